@@ -11,6 +11,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,9 @@ import java.util.Map;
 final class MessageGenerator {
   private static final int MAX_ATTEMPTS = 10_000;
   private static final int MAX_ELEMENTS = 4;
+
+  /** Records of one type that are drawn as parts of others; then they are used again. */
+  private static final int KEPT_PARTS = 64;
 
   /** One text or list in so many is long. */
   private static final int LONG_OF = 64;
@@ -49,6 +53,7 @@ final class MessageGenerator {
   private final RandomStream random;
   private final Collection<Class<?>> registered;
   private final List<ActorRef<?>> actors;
+  private final Map<Class<?>, List<Object>> parts = new HashMap<>();
 
   /**
    * @param registered what may stand where an interface is asked for
@@ -62,7 +67,7 @@ final class MessageGenerator {
 
   /** A message, which is a record or a constant. */
   Object message(Class<?> type) {
-    return value(type, "");
+    return type.isRecord() ? record(type) : value(type, "");
   }
 
   private Object value(Type type, String name) {
@@ -85,12 +90,23 @@ final class MessageGenerator {
       return plain.getEnumConstants()[random.nextInt(plain.getEnumConstants().length)];
     }
     if (plain.isRecord()) {
-      return record(plain);
+      return part(plain);
     }
     if (plain.isInterface()) {
       return value(pick(registered.stream().filter(plain::isAssignableFrom).toList()), name);
     }
     return number(plain);
+  }
+
+  /** Drawn anew for each attempt at the whole, the attempts of all levels would multiply. */
+  private Object part(Class<?> type) {
+    List<Object> kept = parts.computeIfAbsent(type, unused -> new ArrayList<>());
+    if (kept.size() >= KEPT_PARTS) {
+      return pick(kept);
+    }
+    Object fresh = record(type);
+    kept.add(fresh);
+    return fresh;
   }
 
   private Object record(Class<?> type) {
