@@ -8,6 +8,7 @@ import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
@@ -31,6 +32,7 @@ final class NetworkModel implements LibraryModel {
   private final RunningStatistics statistics;
   private final int[] frozen;
   private final Labels labels;
+  private final List<QuickConvolution> convolutions;
   private final ParameterVector results;
 
   NetworkModel(NetworkSpec spec, int features, int classes, int maxBatch) {
@@ -42,6 +44,7 @@ final class NetworkModel implements LibraryModel {
     shape = InputShape.of(layered, features);
     int outputs = check.outputs(shape, features, classes);
     PlainSteps.in(layered);
+    convolutions = QuickConvolution.in(layered.layers());
     updater = layered.newUpdater();
     parameters = layered.network().params();
     gradients = layered.network().getGradientsViewArray();
@@ -125,6 +128,7 @@ final class NetworkModel implements LibraryModel {
   public void close() {
     parameters.close();
     gradients.close();
+    CloseHelper.closeAll(convolutions);
     CloseHelper.closeAll(labels, results);
   }
 }
