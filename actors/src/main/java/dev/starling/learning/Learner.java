@@ -138,6 +138,15 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
+   * After {@link #onRestored}: the run went on while the learner was away, and is {@code elapsedNs}
+   * old now. Where step sizes fall with time its own would otherwise be those of long ago, and in
+   * the end it would draw every model to its own data.
+   */
+  public void catchUpWithRun(long elapsedNs, long nowNs) {
+    updates.startBy(nowNs - elapsedNs);
+  }
+
+  /**
    * Has come back with no state that could be read: its clocks start once it has received whole
    * models, whose mean takes the place of its own; see {@link FirstModels}. If none comes within
    * {@value FirstModels#MAX_AWAIT_NS} ns they start with its own: where nobody gossips any more it

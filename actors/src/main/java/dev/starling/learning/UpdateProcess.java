@@ -94,6 +94,11 @@ final class UpdateProcess implements AutoCloseable {
     startedNs = startedAtNs;
   }
 
+  /** The run began at {@code startedAtNs} at the latest. */
+  void startBy(long startedAtNs) {
+    startedNs = Math.min(startedNs, startedAtNs);
+  }
+
   /**
    * The learner has come back with no state, and others are at {@code updates}: its step size goes
    * on from there. It still makes as many updates as it was asked for, but if it made what it

@@ -136,9 +136,9 @@ final class Seat implements LearnerEffects {
   /** The learner has come back with nothing, and waits for a model. */
   void awaitModel(long nowNs) {
     if (log != null) {
-      log.onAwaitModel(0, 0, nowNs);
+      log.onAwaitModel(0, nowNs, nowNs);
     }
-    learner.awaitModel(0, 0, nowNs, effects);
+    learner.awaitModel(0, nowNs, nowNs, effects);
     noteState();
   }
 
@@ -148,6 +148,7 @@ final class Seat implements LearnerEffects {
       log.onRestored(nowNs);
     }
     learner.onRestored(saved, nowNs, effects);
+    learner.catchUpWithRun(nowNs, nowNs);
     countedBefore = learner.counters().snapshot();
     noteState();
   }

@@ -57,6 +57,7 @@ final class SeatBeginning {
       case NEXT_PUSH -> inputs.awaitModel(updates, elapsedNs, nowNs);
       case CHECKPOINT -> {
         inputs.onRestored(state.saved().get(), nowNs);
+        learner.catchUpWithRun(elapsedNs, nowNs);
         restored = learner.counters().snapshot();
         state = StartingState.NEW;
       }
