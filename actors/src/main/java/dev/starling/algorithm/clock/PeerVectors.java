@@ -3,7 +3,9 @@ package dev.starling.algorithm.clock;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -17,6 +19,9 @@ final class PeerVectors implements SavedPart {
   /** In the order of the learners: sums of float32 depend on it. */
   private final NavigableMap<Integer, Kept> all = new TreeMap<>();
 
+  /** Of those that were forgotten: to take memory outside the heap costs more than to mix it. */
+  private final Deque<ParameterVector> spare = new ArrayDeque<>();
+
   PeerVectors(int parameters) {
     this.parameters = parameters;
   }
@@ -27,7 +32,15 @@ final class PeerVectors implements SavedPart {
 
   /** What is kept of {@code learner}; zeros at first. */
   Kept of(int learner) {
-    return all.computeIfAbsent(learner, first -> new Kept(first, parameters));
+    return all.computeIfAbsent(learner, first -> new Kept(first, zeros()));
+  }
+
+  private ParameterVector zeros() {
+    if (spare.isEmpty()) {
+      return ParameterVector.allocate(parameters);
+    }
+    spare.peek().fill(0);
+    return spare.pop();
   }
 
   Collection<Kept> all() {
@@ -37,7 +50,7 @@ final class PeerVectors implements SavedPart {
   void forget(int learner) {
     Kept gone = all.remove(learner);
     if (gone != null) {
-      gone.vector.close();
+      spare.push(gone.vector);
     }
   }
 
@@ -67,13 +80,15 @@ final class PeerVectors implements SavedPart {
 
   /** Forgets all. */
   void clear() {
-    all.values().forEach(each -> each.vector.close());
+    all.values().forEach(each -> spare.push(each.vector));
     all.clear();
   }
 
   @Override
   public void close() {
     clear();
+    spare.forEach(ParameterVector::close);
+    spare.clear();
   }
 
   /** What is kept of one learner. */
@@ -88,9 +103,9 @@ final class PeerVectors implements SavedPart {
     /** In which of its lives. */
     int life;
 
-    private Kept(int learner, int parameters) {
+    private Kept(int learner, ParameterVector vector) {
       this.learner = learner;
-      vector = ParameterVector.allocate(parameters);
+      this.vector = vector;
     }
 
     /** Takes over all that a parcel says. */

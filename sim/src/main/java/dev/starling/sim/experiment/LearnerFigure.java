@@ -30,7 +30,9 @@ public enum LearnerFigure implements SweptFigure {
   SECONDS("virtual time (s)"),
   STRAGGLER_SECONDS("virtual time with learner 0 ten times slower (s)"),
   TARGET_SECONDS("virtual time until the worst has 80 % (s)"),
-  TARGET_MEGABYTES("sent until then by all learners together (MB)");
+  TARGET_MEGABYTES("sent until then by all learners together (MB)"),
+  STEP_SIZE("step size at the start"),
+  UPDATES("updates of a learner, in the mean");
 
   private final String title;
 
@@ -63,6 +65,17 @@ public enum LearnerFigure implements SweptFigure {
   @Override
   public boolean isBetterLarge() {
     return this == WORST_ACCURACY;
+  }
+
+  /** Versions say what a model has heard of, not with which weight: less stale is not better. */
+  @Override
+  public boolean isRanked() {
+    return this != STALENESS && this != LOCAL_STALENESS && this != STEP_SIZE && this != UPDATES;
+  }
+
+  /** Whether it asks when all learners were first good enough. */
+  public boolean needsTarget() {
+    return this == TARGET_SECONDS || this == TARGET_MEGABYTES;
   }
 
   /** Whether it asks for a scalar model with a quadratic objective. */

@@ -31,6 +31,11 @@ public interface SweptFigure {
     return false;
   }
 
+  /** Whether arms can be put in order by it; else it is only shown. */
+  default boolean isRanked() {
+    return true;
+  }
+
   /** As the header of a CSV file names it. */
   default String column() {
     return key().replace('-', '_');

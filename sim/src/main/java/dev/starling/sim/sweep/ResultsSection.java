@@ -3,6 +3,7 @@ package dev.starling.sim.sweep;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.SweptFigure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,6 +65,7 @@ final class ResultsSection {
         .flatMap(
             key ->
                 experiment.figures().stream()
+                    .filter(SweptFigure::isRanked)
                     .flatMap(figure -> Ranking.of(key, figure, results).stream()))
         .sorted(Comparator.comparingInt(each -> conditions.indexOf(each.condition())))
         .map(each -> List.of(each.condition(), each.figure().key(), each.winners()))

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /** Looks at a run on its grid, and knows its figures at the end. Used by one thread. */
-final class TrialObserver implements VirtualRunListener {
+final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private static final double NANOS = 1e9;
-  private static final double TARGET_ACCURACY = 0.8;
 
   private final TrialPlan plan;
   private final RunDescription run;
@@ -31,8 +30,8 @@ final class TrialObserver implements VirtualRunListener {
   private final boolean followsSettling;
   private final List<MetricsRow> rows = new ArrayList<>();
 
-  /** The first sample in which all learners were that good; null before. */
-  private MetricsRow target;
+  /** Null where no figure asks for it. */
+  private final TargetProbe target;
 
   /**
    * @param decay of this run and of those before it
@@ -44,6 +43,10 @@ final class TrialObserver implements VirtualRunListener {
     run = assembly.description();
     boolean isQuadratic = plan.figures().stream().anyMatch(LearnerFigure::needsQuadratic);
     quadratic = isQuadratic ? new QuadraticProbe(Optima.of(assembly)) : null;
+    target =
+        plan.figures().stream().anyMatch(LearnerFigure::needsTarget)
+            ? new TargetProbe(assembly)
+            : null;
     followsDecay = plan.figures().contains(LearnerFigure.DECAY);
     followsSettling =
         plan.figures().contains(LearnerFigure.SETTLING)
@@ -55,13 +58,13 @@ final class TrialObserver implements VirtualRunListener {
     if (followsSettling) {
       rows.add(row);
     }
-    if (target == null && row.accuracy() != null && row.accuracy().min() >= TARGET_ACCURACY) {
-      target = row;
-    }
   }
 
   @Override
   public void onGrid(VirtualCluster cluster) {
+    if (target != null) {
+      target.look(cluster);
+    }
     double seconds = cluster.nowNs() / NANOS;
     if (seconds < plan.burnInSeconds()) {
       return;
@@ -72,6 +75,13 @@ final class TrialObserver implements VirtualRunListener {
     }
     if (followsDecay) {
       decay.look(cluster, seconds);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (target != null) {
+      target.close();
     }
   }
 
@@ -112,9 +122,10 @@ final class TrialObserver implements VirtualRunListener {
                   .orElse(Double.NaN);
       case SECONDS -> outcome.seconds();
       case STRAGGLER_SECONDS -> Double.NaN;
-      case TARGET_SECONDS -> target == null ? Double.NaN : target.seconds();
-      case TARGET_MEGABYTES ->
-          target == null || target.gossip() == null ? Double.NaN : target.gossip().bytes() / 1e6;
+      case TARGET_SECONDS -> target.seconds();
+      case TARGET_MEGABYTES -> target.megabytes();
+      case STEP_SIZE -> run.steps().stepSize();
+      case UPDATES -> (double) outcome.counters().updates() / run.learners();
     };
   }
 

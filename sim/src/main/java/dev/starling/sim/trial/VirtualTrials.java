@@ -12,8 +12,6 @@ import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
 import dev.starling.sim.report.SettlingJudge;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The host of the runs of an experiment. Threads may share it; all that it keeps are the step sizes
@@ -23,13 +21,8 @@ public final class VirtualTrials implements TrialHost {
   private static final String TWO_MEANS = "synthetic:two-means";
   private static final String ID = "trial";
 
-  /**
-   * By one alone a step size may be chosen that most others do not bear. Experiments count theirs
-   * from 1: what chooses a step size is not what it is judged by.
-   */
-  private static final List<Long> CHOOSING_SEEDS = List.of(0L, -1L, -2L);
-
-  private final Map<TrialPlan, String> chosen = new ConcurrentHashMap<>();
+  private final StepSizeChoice choice =
+      new StepSizeChoice((plan, seed) -> runOnce(plan, seed, new DecayProbe()).validationLoss());
 
   @Override
   public void check(TrialPlan plan) {
@@ -45,6 +38,9 @@ public final class VirtualTrials implements TrialHost {
     }
     boolean isQuadratic = run.model().equals("linear") && run.data().source().startsWith(TWO_MEANS);
     for (LearnerFigure figure : plan.figures()) {
+      if (figure.needsTarget() && run.isStaged()) {
+        throw new IllegalArgumentException("run.stages must be 1 to measure " + figure.key());
+      }
       if (figure.needsQuadratic() && !isQuadratic) {
         throw new IllegalArgumentException(
             "run.model must be linear on data.source " + TWO_MEANS + " to measure " + figure.key());
@@ -99,7 +95,7 @@ public final class VirtualTrials implements TrialHost {
       return runOnce(plan, seed, decay).figures();
     }
     if (plan.keepsStepSize()) {
-      String size = chosen.computeIfAbsent(plan.quiet(), quiet -> bestForMost(quiet, decay));
+      String size = choice.of(plan.quiet());
       return runOnce(plan.with(size), seed, decay).figures();
     }
     Chosen best = best(plan, seed, decay);
@@ -111,24 +107,6 @@ public final class VirtualTrials implements TrialHost {
           runOnce(slowed, seed, decay).figures()[LearnerFigure.SECONDS.ordinal()];
     }
     return best.measured().figures();
-  }
-
-  /** The step size with the least loss in the mean over some seeds of their own. */
-  private static String bestForMost(TrialPlan plan, DecayProbe decay) {
-    String best = "";
-    double least = Double.NaN;
-    for (String number : plan.stepSizes()) {
-      String size = "steps.size=" + number;
-      double loss = 0;
-      for (long seed : CHOOSING_SEEDS) {
-        loss += runOnce(plan.with(size), seed, decay).validationLoss();
-      }
-      if (best.isEmpty() || loss < least) {
-        best = size;
-        least = loss;
-      }
-    }
-    return best;
   }
 
   /** Tries all step sizes of {@code plan}. */
@@ -156,15 +134,16 @@ public final class VirtualTrials implements TrialHost {
     RunConfig config = EqualWork.config(plan, seed);
     RunAssembly assembly = RunAssembly.open(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
-    TrialObserver observer = new TrialObserver(assembly, plan, decay);
-    VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
-    double worst =
-        outcome.learners().stream()
-            .mapToDouble(learner -> learner.validation().loss())
-            .map(loss -> Double.isNaN(loss) ? Double.POSITIVE_INFINITY : loss)
-            .max()
-            .orElse(Double.POSITIVE_INFINITY);
-    return new Measured(observer.figures(outcome), worst);
+    try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
+      VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
+      double worst =
+          outcome.learners().stream()
+              .mapToDouble(learner -> learner.validation().loss())
+              .map(loss -> Double.isNaN(loss) ? Double.POSITIVE_INFINITY : loss)
+              .max()
+              .orElse(Double.POSITIVE_INFINITY);
+      return new Measured(observer.figures(outcome), worst);
+    }
   }
 
   @Override
