@@ -45,6 +45,9 @@ public final class VirtualCluster implements AutoCloseable {
   private final ArrayDeque<Seat> senders = new ArrayDeque<>();
   private final LearnerPresence roster = new LearnerPresence();
 
+  /** Null where no machine ever stands still. */
+  private final Bursts bursts;
+
   private long nowNs;
   private long inputs;
   private long stalenessSamples;
@@ -71,6 +74,7 @@ public final class VirtualCluster implements AutoCloseable {
     OptionCheck.atLeast("learners", "learners", learners, 1);
     OptionCheck.share("loss", loss);
     wakes = new DeadlineQueue(CLOCKS * learners);
+    bursts = options.bursts().hasPauses() ? options.bursts() : null;
     seats = new Seat[learners];
     all = new Seats(seats, roster);
     for (int id = 0; id < learners; id++) {
@@ -306,7 +310,11 @@ public final class VirtualCluster implements AutoCloseable {
   }
 
   void wakeAt(int id, Wake kind, long deadlineNs) {
-    wakes.set(slot(id, kind), deadlineNs);
+    wakes.set(
+        slot(id, kind),
+        bursts == null
+            ? deadlineNs
+            : bursts.runsAtNs(id, seats.length, Math.max(deadlineNs, nowNs)));
   }
 
   /** This learner has a message to send, once its input has returned. */

@@ -11,16 +11,18 @@ package dev.starling.sim;
  *     metrics; at least 1. The final scores are of all learners
  * @param network between the learners
  * @param churn of the learners
+ * @param bursts in which their machines run
  */
 public record VirtualOptions(
     double stepSeconds,
     double stepJitter,
     int evaluatedLearners,
     NetworkOptions network,
-    ChurnOptions churn) {
+    ChurnOptions churn,
+    Bursts bursts) {
   /** Milliseconds per mini-batch, a perfect network, and nobody leaves. */
   public static final VirtualOptions DEFAULT =
-      new VirtualOptions(0.001, 0.1, 100, NetworkOptions.PERFECT, ChurnOptions.NONE);
+      new VirtualOptions(0.001, 0.1, 100, NetworkOptions.PERFECT, ChurnOptions.NONE, Bursts.NONE);
 
   /** Checks every option. */
   public VirtualOptions {
@@ -33,18 +35,18 @@ public record VirtualOptions(
   }
 
   public VirtualOptions withStepTime(double seconds, double jitter) {
-    return new VirtualOptions(seconds, jitter, evaluatedLearners, network, churn);
+    return new VirtualOptions(seconds, jitter, evaluatedLearners, network, churn, bursts);
   }
 
   public VirtualOptions withEvaluatedLearners(int changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, changed, network, churn);
+    return new VirtualOptions(stepSeconds, stepJitter, changed, network, churn, bursts);
   }
 
   public VirtualOptions withNetwork(NetworkOptions changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, changed, churn);
+    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, changed, churn, bursts);
   }
 
   public VirtualOptions withChurn(ChurnOptions changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, network, changed);
+    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, network, changed, bursts);
   }
 }

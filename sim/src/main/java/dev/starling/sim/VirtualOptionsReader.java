@@ -50,7 +50,8 @@ public final class VirtualOptionsReader {
                     keys.meanDownSeconds(),
                     keys.crashes(),
                     run.churn().detectionSeconds(),
-                    keys.checkpointSeconds())));
+                    keys.checkpointSeconds()),
+                new Bursts(keys.bursts(), keys.burstPeriodSeconds())));
   }
 
   private static List<NetworkPartition> partitions(String text, int learners) {

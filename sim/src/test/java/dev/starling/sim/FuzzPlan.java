@@ -48,7 +48,8 @@ record FuzzPlan(
             random.nextInt(2) * random.nextDouble(),
             1,
             network(random, learners),
-            churn(random, learners)),
+            churn(random, learners),
+            Bursts.NONE),
         SECONDS);
   }
 

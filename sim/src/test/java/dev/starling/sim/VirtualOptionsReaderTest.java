@@ -34,6 +34,8 @@ class VirtualOptionsReaderTest {
         read(
             "virtual.step-time=2ms",
             "virtual.step-jitter=0.5",
+            "virtual.bursts=[0.1,1]",
+            "virtual.burst-period=20ms",
             "virtual.evaluated-learners=7",
             "network.latency=uniform:0.01,0.03",
             "network.bandwidth=1e6",
@@ -73,7 +75,8 @@ class VirtualOptionsReaderTest {
                     List.of(
                         new NetworkPartition(10, 20, some), new NetworkPartition(30, 31.5, one))),
                 new ChurnOptions(
-                    List.of(ChurnEvent.of(2, 3, ChurnEvent.Kind.CRASH)), 20, 5, false, 1, 3)));
+                    List.of(ChurnEvent.of(2, 3, ChurnEvent.Kind.CRASH)), 20, 5, false, 1, 3),
+                new Bursts(List.of(0.1, 1.0), 0.02)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -90,6 +93,7 @@ class VirtualOptionsReaderTest {
         "churn.mean-up=2s | churn.mean-up and churn.mean-down must both",
         "churn.checkpoint=1us | churn.checkpoint must be 0.001 s or more, or 0 for none",
         "virtual.step-time=0s | virtual.step-time must be above 0 seconds",
+        "virtual.bursts=[0] | virtual.bursts must list a share in (0, 1]",
         "virtual.step-tim=1s | did you mean virtual.step-time?",
         "virtual.evaluated-learners=0 | must be a whole number of at least 1",
       })

@@ -27,7 +27,6 @@ final class IdleKeys {
           new Rule("gossip.weight", "gossip.mixing", "uniform"),
           new Rule("clock.update-rate", "clock.kind", "paced"),
           new Rule("clock.compute-delay", "clock.kind", "paced"),
-          new Rule("clock.speeds", "clock.kind", "paced"),
           new Rule("clock.lead", "clock.kind", "natural"),
           new Rule("gossip.rate", "algorithm.name", "gossip", "exchange"),
           new Rule("gossip.staleness-target", "algorithm.name", "gossip", "exchange"),
@@ -76,6 +75,11 @@ final class IdleKeys {
               "nobody comes back without churn.events, churn.trace or churn.mean-up"));
     }
     return lines;
+  }
+
+  /** A real natural clock is as fast as its machine. */
+  static Stream<String> warningsInRealTime(Settings settings, RunKeys keys) {
+    return new Rule("clock.speeds", "clock.kind", "paced").warning(settings, keys);
   }
 
   /** One line for each. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a run: defaults, under a user's file, under overrides; read once and checked
@@ -191,7 +192,10 @@ public final class RunConfig {
 
   /** One line for each key that was set but has an effect in virtual time alone. */
   public List<String> warningsInRealTime() {
-    return VirtualConfig.warnings(settings, keys);
+    return Stream.concat(
+            IdleKeys.warningsInRealTime(settings, keys),
+            VirtualConfig.warnings(settings, keys).stream())
+        .toList();
   }
 
   /** One line for each key that was set but has an effect in real time alone. */

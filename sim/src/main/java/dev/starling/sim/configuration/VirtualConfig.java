@@ -53,6 +53,14 @@ public final class VirtualConfig {
     return settings.number("virtual.step-jitter");
   }
 
+  public List<Double> bursts() {
+    return settings.numbers("virtual.bursts");
+  }
+
+  public double burstPeriodSeconds() {
+    return settings.seconds("virtual.burst-period");
+  }
+
   public int evaluatedLearners() {
     return settings.wholeWithin("virtual.evaluated-learners", 1, MANY);
   }
@@ -110,6 +118,8 @@ public final class VirtualConfig {
   void requireReadable() {
     stepSeconds();
     stepJitter();
+    bursts();
+    burstPeriodSeconds();
     evaluatedLearners();
     latency();
     bytesPerSecond();

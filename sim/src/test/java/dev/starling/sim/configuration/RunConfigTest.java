@@ -162,8 +162,10 @@ class RunConfigTest {
         .containsExactly(
             file()
                 + ":1: gossip.rate = 10 has no effect: gossip.capacity is law,"
-                + " not fixed or own-model or freshest or last-updater",
-            "clock.speeds = 1,2 has no effect: clock.kind is natural, not paced");
+                + " not fixed or own-model or freshest or last-updater");
+    assertThat(config.warningsInRealTime())
+        .containsExactly("clock.speeds = 1,2 has no effect: clock.kind is natural, not paced");
+    assertThat(config.warningsInVirtualTime()).isEmpty();
     assertThat(
             set("data.source=held.csv", "data.placement=local", "data.test=other.csv").warnings())
         .singleElement()

@@ -1,0 +1,42 @@
+package dev.starling.sim;
+
+import java.util.List;
+
+/**
+ * Machines that do not run all the time, because they share cores or have a quota. The learners are
+ * dealt to them in equal blocks; within each period the machines begin one after the other, evenly
+ * apart. While one stands still its learners neither step nor gossip. What comes for them is mixed
+ * at once, which ends as if it had waited in a log that never fills. Immutable.
+ *
+ * @param shares of each period for which each machine runs, in (0, 1]
+ * @param periodSeconds above 0
+ */
+public record Bursts(List<Double> shares, double periodSeconds) {
+  /** One machine that always runs. */
+  public static final Bursts NONE = new Bursts(List.of(1.0), 0.1);
+
+  /** Checks the numbers. */
+  public Bursts {
+    shares = List.copyOf(shares);
+    if (shares.isEmpty() || !shares.stream().allMatch(share -> share > 0 && share <= 1)) {
+      throw new IllegalArgumentException(
+          "virtual.bursts must list a share in (0, 1] for each machine, such as [0.1, 1, 1], was "
+              + shares);
+    }
+    OptionCheck.above0("virtual.burst-period", "seconds", periodSeconds);
+  }
+
+  /** Whether any machine ever stands still. */
+  boolean hasPauses() {
+    return shares.stream().anyMatch(share -> share < 1);
+  }
+
+  /** The first time from {@code dueNs} on at which the machine of {@code learner} runs. */
+  long runsAtNs(int learner, int learners, long dueNs) {
+    int machine = (int) ((long) learner * shares.size() / learners);
+    long periodNs = Math.max(1, OptionCheck.nanos(periodSeconds));
+    long sinceNs = Math.floorMod(dueNs - periodNs / shares.size() * machine, periodNs);
+    boolean runs = sinceNs < shares.get(machine) * periodNs;
+    return runs ? dueNs : Math.max(dueNs, dueNs - sinceNs + periodNs);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.starling.sim;
+
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.sim.configuration.RunConfig;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs in virtual time as their keys describe them. */
+final class Configured {
+  private Configured() {}
+
+  /** With overrides that are parted by blanks. */
+  static VirtualOutcome run(String overrides) {
+    RunConfig config =
+        RunConfig.load(
+            Optional.empty(), List.of(("measuring.evaluation=1h " + overrides).split(" +")));
+    RunDescription run = config.describe("test");
+    return VirtualRun.run(
+        RunAssembly.open(run),
+        VirtualOptionsReader.read(config.virtual(), run),
+        VirtualRunListener.NONE);
+  }
+
+  static double worstAccuracy(VirtualOutcome outcome) {
+    return outcome.learners().stream()
+        .mapToDouble(each -> each.test().accuracy())
+        .min()
+        .orElseThrow();
+  }
+}
