@@ -208,7 +208,7 @@ public final class Learner implements AutoCloseable {
 
   /** The next push is due, or in rounds a look at what is missing. */
   public void onGossipTick(long nowNs, LearnerEffects effects) {
-    if (protocol.isByUpdates()) {
+    if (protocol.keepsOwnTime()) {
       if (state != LearnerState.STOPPED && state != LearnerState.CLOSED && !isOut()) {
         protocol.onTick(nowNs, effects);
         endRound(nowNs, effects);
@@ -452,7 +452,7 @@ public final class Learner implements AutoCloseable {
     updates.onMixed(theta);
     state = activeState();
     if (state == LearnerState.RUNNING) {
-      updates.next(protocol.isSending(), nowNs, effects);
+      updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
     }
   }
 

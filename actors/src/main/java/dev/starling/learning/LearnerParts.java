@@ -5,8 +5,10 @@ import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.clock.ClockAlgorithm;
 import dev.starling.algorithm.clock.ClockAlgorithms;
 import dev.starling.algorithm.clock.ClockSetup;
+import dev.starling.algorithm.clock.PackedPush;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.learning.clock.ClockProtocol;
+import dev.starling.learning.clock.PackedPushProtocol;
 import dev.starling.learning.exchange.ExchangeProtocol;
 import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.mixing.FirstModels;
@@ -93,9 +95,15 @@ record LearnerParts(
             topology.isComplete(),
             readers);
     Optimizer optimizer =
-        settings.gossip().protocol() == GossipSettings.Protocol.OWN_CLOCKS
-            ? onOwnClock(settings, task.parameters(), seed, incarnation, topology, versions)
-            : Optimizers.of(settings, task.parameters(), seed);
+        switch (settings.gossip().protocol()) {
+          case OWN_CLOCKS ->
+              ClockAlgorithms.make(
+                  clockSetup(settings, task.parameters(), seed, incarnation, topology, versions));
+          case PACKED_PUSH ->
+              new PackedPush(
+                  clockSetup(settings, task.parameters(), seed, incarnation, topology, versions));
+          case PUSH, EXCHANGE, ROUNDS -> Optimizers.of(settings, task.parameters(), seed);
+        };
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
     UpdateProcess updates =
@@ -127,6 +135,8 @@ record LearnerParts(
     GossipProtocol protocol;
     if (optimizer instanceof RoundAlgorithm algorithm) {
       protocol = new RoundsProtocol(settings.gossip(), algorithm, topology, peers, model);
+    } else if (optimizer instanceof PackedPush algorithm) {
+      protocol = new PackedPushProtocol(settings, algorithm, peers, model, incarnation);
     } else if (optimizer instanceof ClockAlgorithm algorithm) {
       protocol = new ClockProtocol(settings, algorithm, peers, model, incarnation);
     } else if (settings.gossip().protocol() == GossipSettings.Protocol.EXCHANGE) {
@@ -197,23 +207,22 @@ record LearnerParts(
     theta.close();
   }
 
-  private static ClockAlgorithm onOwnClock(
+  private static ClockSetup clockSetup(
       LearnerSettings settings,
       int parameters,
       long seed,
       int incarnation,
       Topology topology,
       VersionVector versions) {
-    return ClockAlgorithms.make(
-        new ClockSetup(
-            settings.gossip().algorithm().orElseThrow(),
-            Optimizers.of(settings.optimizer(), parameters),
-            parameters,
-            seed,
-            versions.owner(),
-            incarnation,
-            topology,
-            (learner, version) -> Version.behind(version, versions.of(learner))));
+    return new ClockSetup(
+        settings.gossip().algorithm().orElseThrow(),
+        Optimizers.of(settings.optimizer(), parameters),
+        parameters,
+        seed,
+        versions.owner(),
+        incarnation,
+        topology,
+        (learner, version) -> Version.behind(version, versions.of(learner)));
   }
 
   /** Whether no step has to make up for the speed of its learner. */

@@ -53,6 +53,10 @@ final class UpdateProcess implements AutoCloseable {
 
   private long startedNs;
   private long wakeAtNs;
+
+  /** Before it the link allows no update. */
+  private long earliestNs = Long.MIN_VALUE;
+
   private int stepsDone;
   private boolean held;
 
@@ -177,18 +181,20 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /**
-   * Asks for the next update; {@code sending}: whether a push is being held back. A learner far
-   * ahead of many others waits too: lanes that share cores run in bursts, and one that trained on
-   * alone would draw the common model to its own data.
+   * Asks for the next update, not before {@code allowedNs}; {@code sending}: whether a push is
+   * being held back. A learner far ahead of many others waits too: lanes that share cores run in
+   * bursts, and one that trained on alone would draw the common model to its own data.
    */
-  void next(boolean sending, long nowNs, LearnerEffects effects) {
+  void next(boolean sending, long allowedNs, long nowNs, LearnerEffects effects) {
     held = sending && !clock.isPaced();
     isAhead = leads();
-    if (held) {
-      wake(nowNs + MAX_HOLD_NS, effects);
-    } else {
-      wake(isAhead ? nowNs + waitNs() : clock.next(nowNs), effects);
+    long dueNs = held ? nowNs + MAX_HOLD_NS : isAhead ? nowNs + waitNs() : clock.next(nowNs);
+    earliestNs = allowedNs > nowNs ? allowedNs : Long.MIN_VALUE;
+    if (earliestNs > dueNs) {
+      counters.updatesSlowed++;
+      clock.start(earliestNs);
     }
+    wake(dueNs, effects);
   }
 
   /** A model was mixed, with what it tells of others. */
@@ -287,7 +293,7 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   private void wake(long deadlineNs, LearnerEffects effects) {
-    wakeAtNs = deadlineNs;
-    effects.wakeAt(Wake.STEP, deadlineNs);
+    wakeAtNs = Math.max(deadlineNs, earliestNs);
+    effects.wakeAt(Wake.STEP, wakeAtNs);
   }
 }

@@ -58,6 +58,9 @@ final class LearnerPlan {
     if (gossip.isByUpdates()) {
       return GossipSettings.ownClocks(gossip.algorithm().attacking(attack));
     }
+    if (gossip.isPackedPush()) {
+      return GossipSettings.packedPush(gossip.algorithm());
+    }
     return gossip.isExchange() ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
   }
 

@@ -485,6 +485,11 @@ public record RunDescription(
       return !algorithm.isGossip();
     }
 
+    /** Whether learners push at random times, and compress what they push. */
+    public boolean isPackedPush() {
+      return algorithm.isGossip() && !algorithm.compression().equals(Compressors.NONE);
+    }
+
     /** Whether they wait for each other then. */
     public boolean isInRounds() {
       return isByUpdates() && ClockAlgorithms.find(algorithm.name()).isEmpty();

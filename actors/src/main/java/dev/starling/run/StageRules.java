@@ -26,6 +26,7 @@ final class StageRules {
     require(
         !data.placement().isLocal(), stages, "data that all nodes read: data.placement = shared");
     require(topology.equals("complete"), stages, "run.topology = complete");
+    require(!gossip.isPackedPush(), stages, "algorithm.compression = none");
     require(!clock.isPaced(), stages, "clock.kind = natural");
     require(
         churn.equals(ChurnPlan.NONE),

@@ -146,7 +146,8 @@ class ArchitectureTest {
   @ArchTest static final ArchRule onnxShouldStayInItsRoom = roomsOf("onnx..", "ops.onnx");
 
   @ArchTest
-  static final ArchRule blasShouldStayInItsRooms = roomsOf("org.bytedeco..", "params", "model");
+  static final ArchRule blasShouldStayInItsRooms =
+      roomsOf("org.bytedeco..", "params", "model", "model.dl4j");
 
   /**
    * Beside the data plane stands only the bare loop that bounds it, which must share none of it.

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.parcel.FrameKind;
 import dev.starling.learning.parcel.Offer;
 import dev.starling.learning.parcel.Parcel;
 import dev.starling.params.Kernels;
@@ -256,7 +257,9 @@ final class FaultyNetwork implements AutoCloseable {
 
   /** The source trains on while its push leaves, so what it checked then may be gone. */
   private boolean isFitToLeave(Learner source, Link.Sending sending, int index) {
-    if (!carriesParameters(sending.parcel, index)) {
+    // Packed words may look like anything, and were made of a model that was checked.
+    if (!carriesParameters(sending.parcel, index)
+        || sending.parcel.parametersKind == FrameKind.PACKED_MODEL) {
       return true;
     }
     slice.wrap(

@@ -15,6 +15,7 @@ import dev.starling.sim.summary.DivergenceSummary;
 import dev.starling.sim.summary.GossipSummary;
 import dev.starling.sim.summary.LaggingLearner;
 import dev.starling.sim.summary.MeasuredRun;
+import dev.starling.sim.summary.Packing;
 import dev.starling.sim.summary.RunSummary;
 import dev.starling.sim.summary.Spread;
 import dev.starling.sim.summary.StagesSummary;
@@ -114,7 +115,8 @@ final class SummaryMaker {
         dropped(),
         outcome.network().bytes(),
         null,
-        Clamp.everHeld(outcome.carried()));
+        Clamp.everHeld(outcome.carried()),
+        Packing.of(counters.pushesPacked, counters.updatesSlowed));
   }
 
   private Map<String, Long> dropped() {

@@ -64,19 +64,25 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
     return copies.map(SentCopies::words).orElse(parameters());
   }
 
-  /** Whether parcels leave packed. */
-  public final boolean isPacking() {
+  /** Whether parcels of {@code kind} leave packed. */
+  public boolean isPacked(int kind) {
     return copies.isPresent();
   }
 
   /** Puts what {@link #fill} has written into fewer words. */
-  public final void pack(int target, Contents parcel) {
+  public void pack(int target, Contents parcel) {
     copies.ifPresent(each -> each.pack(target, parcel));
   }
 
-  /** Turns a packed parcel back into what was written. */
-  public final void unpack(int source, ParameterVector theta, Contents parcel) {
+  /**
+   * Turns a packed parcel back into what was written.
+   *
+   * @param out for an answer
+   * @return whether there is something to be taken
+   */
+  public boolean unpack(int source, ParameterVector theta, Contents parcel, Outbox out) {
     copies.ifPresent(each -> each.unpack(source, theta, parcel));
+    return true;
   }
 
   /**

@@ -43,11 +43,13 @@ public record ClockKind(
    */
   public ClockKind requireFits(Topology graph, AlgorithmSettings settings) {
     requireFits(graph, name, needs);
-    if (!settings.compression().equals(Compressors.NONE)) {
+    if (Compressors.parse(settings.compression()).isPresent()) {
       requireFits(graph, "algorithm.compression", Need.FEW_NEIGHBOURS);
-      if (settings.compression().equals("sign")) {
+      if (settings.compression().matches("sign|rotated:1")) {
         throw new IllegalArgumentException(
-            "algorithm.compression = sign leaves so much out that learners on own clocks mix mostly"
+            "algorithm.compression = "
+                + settings.compression()
+                + " leaves so much out that learners on own clocks mix mostly"
                 + " noise; qsgd:4 or top-k:0.05 would do, or --algorithm choco");
       }
     }
@@ -58,7 +60,7 @@ public record ClockKind(
     return this;
   }
 
-  private static void requireFits(Topology graph, String what, Need needs) {
+  static void requireFits(Topology graph, String what, Need needs) {
     String lack = needs.lackOf(graph);
     if (!lack.isEmpty()) {
       throw new IllegalArgumentException(what + " needs " + needs + ", and " + lack);

@@ -2,6 +2,7 @@ package dev.starling.algorithm.clock;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.compress.Compressors;
 import dev.starling.topology.Topology;
 
 /**
@@ -23,4 +24,17 @@ public record ClockSetup(
     int self,
     int incarnation,
     Topology topology,
-    Ages ages) {}
+    Ages ages) {
+  /** The same for an algorithm that does its own packing. */
+  ClockSetup unpacked() {
+    return new ClockSetup(
+        settings.packedBy(Compressors.NONE),
+        local,
+        parameters,
+        seed,
+        self,
+        incarnation,
+        topology,
+        ages);
+  }
+}

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.compress;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,6 +9,9 @@ import java.util.regex.Pattern;
 public final class Compressors {
   /** The name of none: vectors are sent as they are. */
   public static final String NONE = "none";
+
+  /** The name of none in particular: pushes take as few bits as their link asks for. */
+  public static final String ADAPTIVE = "adaptive";
 
   private static final Pattern NAMED = Pattern.compile("([a-z-]+)(?::([0-9]+(?:\\.[0-9]+)?))?");
   private static final double USUAL_SHARE = 0.05;
@@ -18,7 +22,7 @@ public final class Compressors {
 
   /**
    * The compressor that {@code text} names; empty for {@value #NONE}. {@code top-k:S} and {@code
-   * random-k:S} send a share S of the values, {@code qsgd:B} B bits of each.
+   * random-k:S} send a share S of the values, {@code qsgd:B} and {@code rotated:B} B bits of each.
    *
    * @throws IllegalArgumentException when there is none
    */
@@ -33,16 +37,27 @@ public final class Compressors {
         switch (name) {
           case "top-k" -> new TopK(share(number));
           case "random-k" -> new RandomK(share(number));
-          case "qsgd" -> new LevelCompressor(bits(number));
+          case "qsgd" -> new LevelCompressor(bits(name, number, 2, MOST_BITS));
+          case "rotated" ->
+              new RotatedCompressor(bits(name, number, 1, RotatedCompressor.MOST_BITS));
           case "sign" -> withoutNumber(text, number, new SignCompressor());
           case "half" -> withoutNumber(text, number, new HalfCompressor());
           default ->
               throw new IllegalArgumentException(
                   "there is no compression '%s'; choose none, top-k:SHARE, random-k:SHARE,"
                           .formatted(text)
-                      + " qsgd:BITS, sign or half");
+                      + " qsgd:BITS, rotated:BITS, sign or half; gossip also takes adaptive");
         };
     return Optional.of(found);
+  }
+
+  /**
+   * As {@link #parse}; of {@value #ADAPTIVE} all that it chooses from, those with more words first.
+   */
+  public static List<Compressor> choices(String text) {
+    return text.equals(ADAPTIVE)
+        ? List.of(new RotatedCompressor(4), new RotatedCompressor(2), new RotatedCompressor(1))
+        : parse(text).stream().toList();
   }
 
   private static Compressor withoutNumber(String text, String number, Compressor found) {
@@ -62,11 +77,12 @@ public final class Compressors {
     return share;
   }
 
-  private static int bits(String number) {
+  private static int bits(String name, String number, int least, int most) {
     double bits = number == null ? USUAL_BITS : Double.parseDouble(number);
-    if (bits != Math.rint(bits) || bits < 2 || bits > MOST_BITS) {
+    if (bits != Math.rint(bits) || bits < least || bits > most) {
       throw new IllegalArgumentException(
-          "qsgd takes 2 to %d bits, such as qsgd:4, was %s".formatted(MOST_BITS, number));
+          "%s takes %d to %d bits, such as %s:4, was %s"
+              .formatted(name, least, most, name, number));
     }
     return (int) bits;
   }

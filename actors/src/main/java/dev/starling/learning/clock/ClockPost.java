@@ -59,6 +59,16 @@ final class ClockPost implements Outbox, AutoCloseable {
     return isSending;
   }
 
+  /** Parcels that wait for their turn. */
+  int waiting() {
+    return outbox.size();
+  }
+
+  /** Words of the vector in the parcel that left last; 0 unless the algorithm wrote it. */
+  int wordsLeaving() {
+    return parcel.type() == Parcel.Type.SHARE ? contents.to() - contents.from() : 0;
+  }
+
   /** Whether something was not sent because it is not finite. */
   boolean isBroken() {
     return isBroken;
@@ -130,6 +140,8 @@ final class ClockPost implements Outbox, AutoCloseable {
     isSending = false;
     if (parcel.type() != Parcel.Type.REQUEST) {
       model.counters().count(outcome);
+      boolean wasPacked = wordsLeaving() > 1 && algorithm.isPacked(contents.kind());
+      model.counters().pushesPacked += wasPacked && outcome == Offer.SENT ? 1 : 0;
     }
   }
 
@@ -162,10 +174,10 @@ final class ClockPost implements Outbox, AutoCloseable {
     long number = Double.doubleToRawLongBits(contents.number());
     parcel.aim(Parcel.Type.SHARE, parcel.target(), sequence, number);
     model.versions().copyTo(versions);
-    parcel.carryVersions(versions, model.versions().own(), 0);
+    parcel.carryVersions(versions, model.versions().own(), model.gossip().trim());
     parcel.carryParameters(contents.vector(), contents.from(), contents.to());
     parcel.vouch();
-    if (algorithm.isPacking()) {
+    if (algorithm.isPacked(kind)) {
       parcel.markPacked();
     }
   }

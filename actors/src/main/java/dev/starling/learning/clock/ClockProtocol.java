@@ -208,6 +208,10 @@ public final class ClockProtocol implements GossipProtocol {
     post.close();
   }
 
+  ClockPost post() {
+    return post;
+  }
+
   /** For a parcel of each kind and a whole model to everybody. */
   private int outboxLimit() {
     long most = (1L + algorithm.kinds()) * model.versions().origins().learners();
@@ -242,6 +246,7 @@ public final class ClockProtocol implements GossipProtocol {
     parcel.contents().setVersion(version, Version.incarnation(version));
     if (!isOpened(parcel)) {
       arriving.finish(parcel);
+      post.sendNext(effects);
       return Mixed.NOTHING;
     }
     // What was mixed as the update began is told of before a newer model takes its place.
@@ -260,7 +265,7 @@ public final class ClockProtocol implements GossipProtocol {
       case MODEL_VERSIONS -> !check.claimsOurFuture(frame) && parcel.takeVersions(frame);
       case PACKED_MODEL -> {
         counters.framesMixed++;
-        yield algorithm.isPacking() && parcel.takeParameters(frame);
+        yield algorithm.isPacked(parcel.contents().kind()) && parcel.takeParameters(frame);
       }
       case MODEL_PARAMETERS -> {
         counters.framesMixed++;
@@ -269,7 +274,9 @@ public final class ClockProtocol implements GossipProtocol {
             algorithm.sumsOf(parcel.contents().kind()) == null
                 ? model.guard().isSane(frame.parameters())
                 : Kernels.isSane(frame.parameters(), Float.MAX_VALUE);
-        yield isSane && !algorithm.isPacking() && parcel.takeParameters(frame);
+        yield isSane
+            && !algorithm.isPacked(parcel.contents().kind())
+            && parcel.takeParameters(frame);
       }
       default -> false;
     };
@@ -277,9 +284,9 @@ public final class ClockProtocol implements GossipProtocol {
 
   /** Whether there is something in it to be taken; of a sum only that is left. */
   private boolean isOpened(ArrivingParcel parcel) {
-    if (algorithm.isPacking()) {
-      algorithm.unpack(parcel.source(), model.theta(), parcel.contents());
-      return model.guard().isSane(parcel.contents().vector());
+    if (algorithm.isPacked(parcel.contents().kind())) {
+      return algorithm.unpack(parcel.source(), model.theta(), parcel.contents(), post)
+          && model.guard().isSane(parcel.contents().vector());
     }
     ToldSums sums = algorithm.sumsOf(parcel.contents().kind());
     return sums == null

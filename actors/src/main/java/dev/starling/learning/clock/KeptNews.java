@@ -13,6 +13,9 @@ import org.agrona.collections.Int2ObjectHashMap;
  * its own model contains them. Used by one thread.
  */
 final class KeptNews {
+  /** Of the source's trim of the gossip rate, which is 0 unless learners push. */
+  private static final double TRIM_WEIGHT = 0.5;
+
   private final ClockAlgorithm algorithm;
   private final MixedModel model;
   private final Int2ObjectHashMap<SourceNews> kept = new Int2ObjectHashMap<>();
@@ -29,7 +32,7 @@ final class KeptNews {
       kept.put(parcel.source(), parcel.handOverNews());
       learnOfMixed(effects);
     } else {
-      model.learn(parcel.news(), 0, false, effects);
+      model.learn(parcel.news(), TRIM_WEIGHT, false, effects);
     }
   }
 

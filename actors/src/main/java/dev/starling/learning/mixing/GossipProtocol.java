@@ -46,6 +46,19 @@ public interface GossipProtocol extends AutoCloseable {
     return isInRounds();
   }
 
+  /** Whether ticks come when the protocol asks for them, and not by the gossip clock. */
+  default boolean keepsOwnTime() {
+    return isByUpdates();
+  }
+
+  /**
+   * Asked once after each update: when the link allows the next; at most {@code nowNs} for any
+   * time.
+   */
+  default long nextUpdateNs(long nowNs) {
+    return nowNs;
+  }
+
   /** Whether the next update waits, because what comes of the last one is not mixed yet. */
   default boolean isWaiting() {
     return false;

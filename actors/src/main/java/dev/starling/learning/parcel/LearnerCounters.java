@@ -32,6 +32,13 @@ public final class LearnerCounters {
   public long framesInQuarantine;
   public long framesAfterStop;
   public long scaleCapped;
+
+  /** Pushes that left compressed; not saved. */
+  public long pushesPacked;
+
+  /** Updates that waited because the link had no room for their pushes; not saved. */
+  public long updatesSlowed;
+
   public long quarantines;
   public long restarts;
 
@@ -297,6 +304,8 @@ public final class LearnerCounters {
     framesOutlived += times * other.framesOutlived;
     framesInQuarantine += times * other.framesInQuarantine;
     framesAfterStop += times * other.framesAfterStop;
+    pushesPacked += times * other.pushesPacked;
+    updatesSlowed += times * other.updatesSlowed;
     scaleCapped += times * other.scaleCapped;
     quarantines += times * other.quarantines;
     restarts += times * other.restarts;

@@ -29,6 +29,10 @@ public final class ParcelOutbox {
     this.limit = limit;
   }
 
+  public int size() {
+    return size;
+  }
+
   public boolean isEmpty() {
     return size == 0;
   }

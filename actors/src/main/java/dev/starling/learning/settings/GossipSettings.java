@@ -52,6 +52,11 @@ public record GossipSettings(
     return following(Protocol.OWN_CLOCKS, algorithm);
   }
 
+  /** Pushes are compressed as {@code algorithm} has it. */
+  public static GossipSettings packedPush(AlgorithmSettings algorithm) {
+    return following(Protocol.PACKED_PUSH, algorithm);
+  }
+
   /** Learners that read a model at each gossip event. */
   public int readersPerEvent() {
     return protocol == Protocol.EXCHANGE ? 2 : 1;
@@ -75,6 +80,8 @@ public record GossipSettings(
     /** All mix after each update, and wait for each other: see {@link RoundAlgorithm}. */
     ROUNDS,
     /** Each sends after each of its updates, and waits for nobody: see {@link ClockAlgorithm}. */
-    OWN_CLOCKS
+    OWN_CLOCKS,
+    /** As {@link #PUSH}, with compressed differences in place of models. */
+    PACKED_PUSH
   }
 }

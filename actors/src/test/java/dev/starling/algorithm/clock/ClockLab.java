@@ -294,7 +294,7 @@ final class ClockLab implements AutoCloseable {
       contents.vector().copyFrom(flight.vector);
       contents.setNumber(flight.scalar);
       contents.setVersion(flight.version, Version.incarnation(flight.version));
-      algorithm.unpack(flight.source, models[flight.target], contents);
+      algorithm.unpack(flight.source, models[flight.target], contents, null);
       ToldSums sums = algorithm.sumsOf(flight.kind);
       if (sums == null || sums.open(flight.source, contents)) {
         algorithm.receive(models[flight.target], flight.source, contents, from(flight.target));

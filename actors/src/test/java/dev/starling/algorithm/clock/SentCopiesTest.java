@@ -13,7 +13,7 @@ class SentCopiesTest {
 
   /** Where {@link FreshGradient} settles without packing, though every third parcel is lost. */
   @ParameterizedTest
-  @ValueSource(strings = {"top-k:0.1", "random-k:0.1", "qsgd:4", "sign", "half"})
+  @ValueSource(strings = {"top-k:0.1", "random-k:0.1", "qsgd:4", "rotated:2", "sign", "half"})
   void shouldSettleWhereWholeModelsDo(String compression) {
     AlgorithmSettings packed =
         new AlgorithmSettings("fresh-gradient", 1, 1, 0, 1).packedBy(compression);
@@ -25,7 +25,7 @@ class SentCopiesTest {
       lab.saveAndRestore();
       lab.run(6_000, 1);
       double[] limit = {1.745068, 1.758725, 2, 2.241275, 2.254932};
-      assertThat(lab.algorithms.get(0).isPacking()).isTrue();
+      assertThat(lab.algorithms.get(0).isPacked(0)).isTrue();
       assertThat(lab.values()).containsExactly(limit, within(1e-3));
     }
   }

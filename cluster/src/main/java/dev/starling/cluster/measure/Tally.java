@@ -120,5 +120,9 @@ public enum Tally {
   /** Frames of a learner that says it has made more updates than anybody can have. */
   DROPPED_MADE_UP,
   /** Frames that were taken, but for versions of others that cannot be true. */
-  DROPPED_VERSIONS
+  DROPPED_VERSIONS,
+  /** Pushes that left compressed. */
+  PUSHES_PACKED,
+  /** Updates that waited because the link had no room for their pushes. */
+  UPDATES_SLOWED
 }

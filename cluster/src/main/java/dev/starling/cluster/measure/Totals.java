@@ -78,6 +78,8 @@ public record Totals(long[] counts) implements ControlMessage {
                 - learner.framesAfterStop())
         .add(Tally.DROPPED_OUTLIVED, learner.framesOutlived())
         .add(Tally.DROPPED_STOPPED, learner.framesAfterStop())
+        .add(Tally.PUSHES_PACKED, learner.pushesPacked)
+        .add(Tally.UPDATES_SLOWED, learner.updatesSlowed)
         .add(Tally.SCALE_CAPPED, learner.scaleCapped())
         .add(Tally.QUARANTINES, learner.quarantines());
   }

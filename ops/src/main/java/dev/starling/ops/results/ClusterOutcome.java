@@ -28,6 +28,7 @@ import dev.starling.sim.summary.LaneShares;
 import dev.starling.sim.summary.LatenessMillis;
 import dev.starling.sim.summary.MeasuredRun;
 import dev.starling.sim.summary.MemorySummary;
+import dev.starling.sim.summary.Packing;
 import dev.starling.sim.summary.RunSummary;
 import dev.starling.sim.summary.Spread;
 import dev.starling.sim.summary.StagesSummary;
@@ -274,7 +275,9 @@ public final class ClusterOutcome implements Outcome {
         totals.dropped(),
         totals.bytes(),
         lateness(last.tickLateness()),
-        Clamp.everHeld(hasWindow() ? result.window().carried() : last.carried()));
+        Clamp.everHeld(hasWindow() ? result.window().carried() : last.carried()),
+        Packing.of(
+            last.totals().get(Tally.PUSHES_PACKED), last.totals().get(Tally.UPDATES_SLOWED)));
   }
 
   private static LatenessMillis lateness(Lateness late) {

@@ -3,6 +3,7 @@ package dev.starling.sim.configuration;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Algorithms;
 import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.clock.PackedPush;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
@@ -91,6 +92,11 @@ final class DescriptionReader {
             kind ->
                 settings.checked(
                     "algorithm.name", () -> kind.requireFits(topology, run.gossip().algorithm())));
+    if (run.gossip().isPackedPush()) {
+      settings.checked(
+          "algorithm.compression",
+          () -> PackedPush.requireFits(topology, run.gossip().algorithm().compression()));
+    }
     settings.checked(
         "gossip.feedback-gain",
         () ->
@@ -194,11 +200,19 @@ final class DescriptionReader {
           "algorithm.mixing",
           RobustRules.NONE,
           "needs the models of several learners at once, and " + name + " mixes each as it comes");
-      requireUsual(
-          "algorithm.compression",
-          Compressors.NONE,
-          "needs neighbours who hear from each other again and again, and " + name + " has none");
-      return AlgorithmSettings.GOSSIP;
+      if (name.equals(EXCHANGE) || settings.text("gossip.protocol").equals(EXCHANGE)) {
+        requireUsual(
+            "algorithm.compression",
+            Compressors.NONE,
+            "changes what is sent, and exchange keeps the exact sum of two models");
+      } else if (!settings.text("gossip.mixing").equals("uniform")
+          || settings.number("gossip.weight") != 0.5) {
+        requireUsual(
+            "algorithm.compression",
+            Compressors.NONE,
+            "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
+      }
+      return AlgorithmSettings.GOSSIP.packedBy(settings.text("algorithm.compression"));
     }
     boolean areAllAlike = settings.text("algorithm.least-share").equals(AutoValues.AUTO);
     return new AlgorithmSettings(

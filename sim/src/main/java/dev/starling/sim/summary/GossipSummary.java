@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param bytes moved by pushes, versions included
  * @param lateMs how late gossip ticks ran; null in virtual time
  * @param clamp how far link and lane held it back; null when they never did
+ * @param packing what was done to send less; null for nothing
  */
 public record GossipSummary(
     Double rate,
@@ -34,7 +35,8 @@ public record GossipSummary(
     Map<String, Long> dropped,
     long bytes,
     LatenessMillis lateMs,
-    Clamp clamp) {
+    Clamp clamp,
+    Packing packing) {
   /** Copies the reasons, sorted, and drops what is not finite. */
   public GossipSummary {
     rate = Finite.orNull(rate);

@@ -33,8 +33,9 @@ public final class AlgorithmsText {
       %s
       There, same-spread helps learners that each begin with a model of their own (run.init = own).
 
-      algorithm.compression packs models, as top-k, random-k, qsgd or half, with these:
-      %s
+      algorithm.compression packs models, as top-k, random-k, qsgd, rotated or half, with these:
+      gossip, %s
+      With adaptive, gossip packs as much as its link asks for, and then slows the learners.
       """;
 
   private AlgorithmsText() {}

@@ -73,6 +73,24 @@ final class GossipText {
     if (gossip.lateMs() != null) {
       lines.detail("", "ticks %s", late(gossip.lateMs()));
     }
+    if (gossip.packing() != null) {
+      packing(gossip);
+    }
+  }
+
+  private void packing(GossipSummary gossip) {
+    lines.add(
+        "packing",
+        "%s of %s models left compressed; one took %s in the mean",
+        Figures.count(gossip.packing().pushes()),
+        Figures.count(gossip.sent()),
+        Figures.bytes(gossip.bytes() / Math.max(1, gossip.sent())));
+    if (gossip.packing().updatesSlowed() > 0) {
+      lines.add(
+          "",
+          "%s updates waited, since links were too slow even for the smallest pushes",
+          Figures.count(gossip.packing().updatesSlowed()));
+    }
   }
 
   private static String asked(GossipSummary gossip) {

@@ -225,7 +225,19 @@ class RunSummaryTest {
         .updates(new UpdateSummary(1, 1.0, 1.0, 1.0, late, last))
         .gossip(
             new GossipSummary(
-                1.0, 1.0, 1.0, 1, 1, 1, 1, 1, Map.of("moved", 2L), 1, late, new Clamp(1, 1.0, 1.0)))
+                1.0,
+                1.0,
+                1.0,
+                1,
+                1,
+                1,
+                1,
+                1,
+                Map.of("moved", 2L),
+                1,
+                late,
+                new Clamp(1, 1.0, 1.0),
+                null))
         .staleness(
             new MeasuredStaleness(
                 1.0,

@@ -64,6 +64,7 @@ public final class SampleSummary {
         Map.of("moved", 3L, "evicted", 28L),
         5_736_960_000L,
         null,
-        clamp);
+        clamp,
+        null);
   }
 }

@@ -213,7 +213,8 @@ class SummaryTextTest {
                     null,
                     1,
                     null,
-                    new Clamp(0.98, 138.2, 2.113)))
+                    new Clamp(0.98, 138.2, 2.113),
+                    null))
             .lanes(new LaneShares(2, 0.4, 0.25, 0.2, 0.05, 0.1))
             .build();
     assertThat(text(held))
@@ -271,6 +272,7 @@ class SummaryTextTest {
                 204,
                 Map.of("absent", 3L),
                 5_736_960_000L,
+                null,
                 null,
                 null))
         .staleness(

@@ -1,0 +1,41 @@
+package dev.starling.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UnevenLearnersTest {
+  private static final String RUN = "data.source=digits run.model=softmax run.learners=9 ";
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, 0", "1, 9, 9", "1, 10, 100", "2, 0, 50", "3, 99, 99", "3, 100, 150"})
+  void shouldLetMachinesRunOneAfterTheOther(int learner, long dueMs, long runsMs) {
+    assertThat(new Bursts(List.of(0.1, 0.5), 0.1).runsAtNs(learner, 4, dueMs * 1_000_000))
+        .isEqualTo(runsMs * 1_000_000);
+  }
+
+  @Test
+  void shouldLoseLessToBurstsWhereNobodyGetsFarAhead() {
+    String bursts = RUN + "data.source=fashion-mini run.updates=400 virtual.bursts=[0.1,1,1] ";
+
+    assertThat(Configured.worstAccuracy(Configured.run(bursts)))
+        .isGreaterThan(Configured.worstAccuracy(Configured.run(bursts + "clock.lead=0")) + 0.05);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0s", "1s"})
+  void shouldComeToRestTogetherThoughSomeWereAway(String checkpoint) {
+    VirtualOutcome outcome =
+        Configured.run(
+            RUN
+                + "clock.kind=paced run.updates=0 run.seconds=30 churn.mean-up=15s churn.mean-down=2s churn.checkpoint="
+                + checkpoint);
+
+    assertThat(outcome.churn().departures()).isPositive();
+    assertThat(outcome.consensusRms()).isLessThan(1e-3);
+  }
+}
