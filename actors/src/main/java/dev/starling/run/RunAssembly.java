@@ -8,6 +8,8 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.stage.StageLoad;
+import dev.starling.learning.stage.StageNetwork;
 import dev.starling.learning.stage.StagePlace;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluation;
@@ -24,7 +26,9 @@ import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 import dev.starling.version.Version;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -213,6 +217,21 @@ public final class RunAssembly {
         Batch batch = Batch.allocate(rows, part.features())) {
       return Evaluator.evaluate(staged, none, part, batch);
     }
+  }
+
+  /** What each stage of the model asks of its machine; of a run with stages. */
+  public List<StageLoad> stageLoads() {
+    int stages = description.stages();
+    List<StageLoad> loads = new ArrayList<>();
+    try (Workspace workspace = newNodeWorkspace()) {
+      for (int stage = 0; stage < stages; stage++) {
+        try (StageNetwork network = Models.stage(workspace.model(), stage, stages, 1, null)) {
+          loads.add(
+              StageLoad.of(new StagePlace(stage, stages), network, description.steps().batch()));
+        }
+      }
+    }
+    return loads;
   }
 
   /** Learner {@code id} on its own partition, to be closed by the caller before the workspace. */

@@ -23,6 +23,8 @@ import java.util.List;
  *     a path that every node sees; "" for none
  * @param stages learners that hold one copy of the model together, each a stage of it; 1 where each
  *     holds all of it
+ * @param stageNodes for each learner the name of the node that is to hold its stage; empty to let
+ *     the cluster choose
  */
 public record RunDescription(
     String id,
@@ -43,7 +45,8 @@ public record RunDescription(
     ChurnPlan churn,
     Checkpoints checkpoints,
     String from,
-    int stages) {
+    int stages,
+    List<String> stageNodes) {
   /** Ten times what virtual time was made for: beyond it a typing error is likelier than a run. */
   public static final int MAX_LEARNERS = 10_000_000;
 
@@ -59,8 +62,10 @@ public record RunDescription(
     }
     requireCanAttack(faults.attacks(), learners, gossip);
     Check.atLeast("run.stages", stages, 1);
+    stageNodes = List.copyOf(stageNodes);
+    StageRules.requireNodes(stages, learners, stageNodes);
     if (stages > 1) {
-      StageRules.require(stages, learners, data, topology, clock, gossip, churn);
+      StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restart()) {
@@ -147,7 +152,8 @@ public record RunDescription(
         churn,
         itsCheckpoints,
         from,
-        stages);
+        stages,
+        stageNodes);
   }
 
   /** Of a run whose learners each hold all of the model. */
@@ -189,7 +195,8 @@ public record RunDescription(
         churn,
         checkpoints,
         from,
-        1);
+        1,
+        List.of());
   }
 
   /** Of a run whose learners all stay as they are, and are not saved. */

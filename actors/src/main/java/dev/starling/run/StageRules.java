@@ -1,6 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.clock.ClockAlgorithms;
+import java.util.List;
 
 /** What a run cannot have whose learners hold stages of a model. Stateless. */
 final class StageRules {
@@ -14,6 +15,7 @@ final class StageRules {
       int learners,
       RunDescription.Data data,
       String topology,
+      RunDescription.Steps steps,
       RunDescription.Clock clock,
       RunDescription.Gossip gossip,
       ChurnPlan churn) {
@@ -27,6 +29,7 @@ final class StageRules {
         !data.placement().isLocal(), stages, "data that all nodes read: data.placement = shared");
     require(topology.equals("complete"), stages, "run.topology = complete");
     require(!gossip.isPackedPush(), stages, "algorithm.compression = none");
+    require(!steps.atomic(), stages, "steps.atomic = false: each step waits for a pass");
     require(!clock.isPaced(), stages, "clock.kind = natural");
     require(
         churn.equals(ChurnPlan.NONE),
@@ -36,6 +39,17 @@ final class StageRules {
         ClockAlgorithms.find(gossip.algorithmName()).isEmpty(),
         stages,
         "--algorithm gossip, or one in rounds such as local-sgd");
+  }
+
+  static void requireNodes(int stages, int learners, List<String> nodes) {
+    if (!nodes.isEmpty() && stages == 1) {
+      throw new IllegalArgumentException("run.stage-nodes needs run.stages above 1");
+    }
+    if (!nodes.isEmpty() && nodes.size() != learners) {
+      throw new IllegalArgumentException(
+          "run.stage-nodes must name a node for each of the %d learners, and names %d"
+              .formatted(learners, nodes.size()));
+    }
   }
 
   private static void require(boolean isGiven, int stages, String what) {

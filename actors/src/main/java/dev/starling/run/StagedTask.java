@@ -63,6 +63,11 @@ final class StagedTask implements LocalTask {
   }
 
   @Override
+  public void onReplaced() {
+    passes.onReplaced();
+  }
+
+  @Override
   public Optional<StagePasses> passes() {
     return Optional.of(passes);
   }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StagedRunTest {
   private static final int STAGES = 3;
@@ -53,6 +55,37 @@ class StagedRunTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void shouldHealAStageThatHasDiverged(int stage) {
+    VirtualOutcome outcome =
+        train(
+            2 * STAGES,
+            STAGES,
+            AlgorithmSettings.GOSSIP,
+            new VirtualRunListener() {
+              @Override
+              public void onGrid(VirtualCluster cluster) {
+                if (cluster.nowNs() == 100_000_000) {
+                  cluster.learner(stage).parameters().fill(Float.NaN);
+                }
+              }
+            });
+
+    assertThat(outcome.counters().quarantines).isBetween(1L, 2L * STAGES);
+    assertThat(outcome.learners()).allMatch(learner -> learner.updates() == UPDATES);
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.9);
+  }
+
+  @Test
+  void shouldLearnToWaitForPassesThatTakeMinutes() {
+    VirtualOutcome outcome =
+        Configured.run(
+            "data.source=digits run.model=mlp:8,8 run.stages=3 run.updates=20 run.seconds=20000 virtual.step-time=30s measuring.grid=100s");
+
+    assertThat(outcome.learners()).allMatch(learner -> learner.updates() == 20);
+  }
+
   private static VirtualOutcome train(
       int learners, int stages, AlgorithmSettings algorithm, VirtualRunListener listener) {
     RunDescription run =
@@ -66,7 +99,7 @@ class StagedRunTest {
             true,
             new RunDescription.Limits(UPDATES, 0, 0),
             new RunDescription.Steps(1, 16, 0.3, "cosine", 0, 0, false, true),
-            new RunDescription.Clock("natural", 10, 0, List.of(1.0)),
+            new RunDescription.Clock("natural", 10, 0, List.of(1.0), 2),
             new RunDescription.Gossip("push", "law", 0, 1, false, 0.01, "uniform", 0.5, algorithm),
             new RunDescription.Versions(1024, 64),
             new RunDescription.Divergence(1e6, true),
@@ -75,7 +108,8 @@ class StagedRunTest {
             ChurnPlan.NONE,
             Checkpoints.NONE,
             "",
-            stages);
+            stages,
+            List.of());
     return VirtualRun.run(RunAssembly.open(run), VirtualOptions.DEFAULT, listener);
   }
 }

@@ -24,7 +24,7 @@ import org.agrona.CloseHelper;
  */
 public final class StagePasses implements AutoCloseable {
   /** As the first pass comes back nobody knows yet how long one takes. */
-  private static final long FIRST_PATIENCE_NS = 30_000_000_000L;
+  private static final long FIRST_PATIENCE_NS = 4_000_000_000L;
 
   private static final long LEAST_PATIENCE_NS = 1_000_000_000;
 
@@ -46,6 +46,10 @@ public final class StagePasses implements AutoCloseable {
   private long returned;
   private long delays;
   private long lost;
+
+  /** Whether a pass was given up since the patience last grew. */
+  private boolean hasGivenUp;
+
   private Pass leaving;
 
   /**
@@ -161,6 +165,11 @@ public final class StagePasses implements AutoCloseable {
     boolean isForward = frame.kind() == FrameKind.PASS;
     Pass pass = isForward ? arriving(frame, nowNs) : awaiting(frame);
     if (pass == null) {
+      if (!isForward && hasGivenUp) {
+        // It was not lost but slow, and so will the next be.
+        slowestNs = 2 * patienceNs() / PATIENCE_FACTOR;
+        hasGivenUp = false;
+      }
       return false;
     }
     ParameterVector target = isForward ? pass.inputs : pass.outputs;
@@ -218,7 +227,20 @@ public final class StagePasses implements AutoCloseable {
         versions.release(pass, passes);
         pass.moveTo(Pass.State.FREE, nowNs);
         lost++;
+        hasGivenUp = true;
       }
+    }
+  }
+
+  /**
+   * θ has been replaced: passes under way are forgotten, since what they hold may have diverged.
+   */
+  public void onReplaced() {
+    for (Pass pass : passes) {
+      versions.release(pass, passes);
+      // Of the one that the host is sending, the memory is free once that is gone.
+      pass.isLeaving &= pass == leaving;
+      pass.state = Pass.State.FREE;
     }
   }
 

@@ -1,14 +1,19 @@
 package dev.starling.cluster.keeper;
 
+import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.attendance.AttendanceBook;
 import dev.starling.cluster.attendance.NodeDeparture;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Starts the learners of a run: tells each one that has no seat to start, again and again until it
@@ -34,6 +39,7 @@ final class LearnerSeating {
   /** Starts all that have no seat, in the phases in which learners may have one. */
   void startMissing() {
     if (run.phase() == RunPhase.SEATING || run.isRunning()) {
+      placeStages();
       run.missing().forEach(this::start);
       timers.startAgain();
     }
@@ -46,9 +52,28 @@ final class LearnerSeating {
     }
   }
 
+  /** These nodes are all that are left, reachable or not. */
+  void retain(Set<ActorRef<ReporterMessage>> all) {
+    run.stageHomes()
+        .retain(
+            all.stream()
+                .map(keeper.addresses()::of)
+                .map(NodeAddress::text)
+                .collect(Collectors.toSet()));
+  }
+
+  private void placeStages() {
+    double atSeconds = run.isRunning() ? Double.NaN : 0;
+    run.stageHomes().place().forEach(line -> run.tell(new RunEvent.Placed(line, atSeconds)));
+  }
+
   private void start(int learner) {
+    Optional<String> address = run.addressFor(learner);
+    if (run.description().isStaged() && address.isEmpty()) {
+      return;
+    }
     LearnerMessage.Start start = run.seats().start(run.id(), learner, keeper.fromLearners());
-    keeper.learners().tell(learner, run.addressFor(learner), start);
+    keeper.learners().tell(learner, address, start);
   }
 
   /**
@@ -92,6 +117,7 @@ final class LearnerSeating {
     if (run.isRunning() && run.seats().livesOn(left.learner(), left.node())) {
       run.seats().noteUpdates(left.learner(), left.updates());
       run.handOver(left.learner(), clock.nowSeconds());
+      placeStages();
       run.missing().filter(learner -> learner == left.learner()).forEach(this::start);
       timers.startAgain();
       timers.publishSoon();

@@ -67,13 +67,15 @@ final class RunCourse {
       KeeperContext keeper,
       RunBackup record,
       AttendanceBook book,
-      Set<ActorRef<ReporterMessage>> reachable) {
+      Set<ActorRef<ReporterMessage>> reachable,
+      Set<ActorRef<ReporterMessage>> all) {
     RunState run =
         new RunState(record.run(), record.secret(), record.submitter(), book, keeper.parts());
     run.resume(record);
     keeper.log().warn("run {}: its keeper has gone, going on here", run.id());
     RunCourse course = new RunCourse(keeper, run, book);
     course.missing = record;
+    course.learnerStarter.retain(all);
     reachable.forEach(course::welcome);
     if (record.ending()) {
       // Not before its nodes are known: nobody is let in any more after that.
@@ -96,7 +98,8 @@ final class RunCourse {
   /** A node can be reached; the first time, it is asked to take part. */
   void welcome(ActorRef<ReporterMessage> reporter) {
     String address = NodeAddress.text(keeper.addresses().of(reporter));
-    if (run.isPinned() && keeper.membership().isLeaving(address)) {
+    if ((run.isPinned() || run.description().isStaged())
+        && keeper.membership().isLeaving(address)) {
       return;
     }
     run.add(reporter, keeper.addresses().of(reporter))
@@ -104,6 +107,7 @@ final class RunCourse {
             node -> {
               keeper.log().info("run {}: node {} takes part", run.id(), keeper.whois(node));
               node.arrives(keeper.membership().nameOf(address), clock.nowSeconds());
+
               node.tell(preparation());
             });
   }
@@ -114,6 +118,7 @@ final class RunCourse {
 
   /** These nodes are all that are left, reachable or not. */
   void retain(Set<ActorRef<ReporterMessage>> all) {
+    learnerStarter.retain(all);
     run.nodesBeside(all).forEach(this::bidFarewell);
     goOn();
   }
@@ -159,6 +164,7 @@ final class RunCourse {
         .ifPresent(
             node -> {
               node.prepared(prepared.route());
+              run.stageHomes().hear(node, prepared);
               run.ledger().welcome(node.name());
               node.heard(keeper.clock().nanoTime());
               if (run.phase() == RunPhase.ENDING) {
@@ -213,7 +219,9 @@ final class RunCourse {
         case SEATING -> {
           keeper.log().info("run {}: starting its learners", run.id());
           timers.limit(RunPhase.SEATING);
-          learnerStarter.startMissing();
+          run.stageHomes()
+              .refusal(run.nodes())
+              .ifPresentOrElse(this::fail, learnerStarter::startMissing);
         }
         case CONNECTING -> {
           keeper.log().info("run {}: connecting", run.id());

@@ -53,6 +53,7 @@ public final class RunKeeper extends AbstractBehavior<KeeperMessage> {
   private final KeeperContext keeper;
   private final CoordinatedShutdown ending;
   private final BackupQuery backupQuery = new BackupQuery();
+  private Set<ActorRef<ReporterMessage>> all = Set.of();
   private Set<ActorRef<ReporterMessage>> reachable = Set.of();
 
   /** Runs and their parts: two of one id would share their directory and their frames. */
@@ -157,6 +158,7 @@ public final class RunKeeper extends AbstractBehavior<KeeperMessage> {
       return this;
     }
     reachable = nodes.reachable();
+    all = nodes.all();
     if (backupQuery.ask(reachable, keeper.self())) {
       keeper.timers().startSingleTimer(new BackupQueryTimeout(), MAX_BACKUP_QUERY);
     }
@@ -178,7 +180,7 @@ public final class RunKeeper extends AbstractBehavior<KeeperMessage> {
         .ifPresent(
             record -> {
               book = new AttendanceBook(record.attendance());
-              course = RunCourse.goOn(keeper, record, book, reachable);
+              course = RunCourse.goOn(keeper, record, book, reachable, all);
               used.add(partOf(record.run()));
             });
     stopping |= backupQuery.isLast();

@@ -41,6 +41,7 @@ final class RunState {
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
   private final SeatBook seats;
   private final DataHomes dataHomes;
+  private final StageHomes stageHomes;
   private final BitSet finished = new BitSet();
   private final ReportRound round = new ReportRound();
   private final UnheardLearners unheard = new UnheardLearners();
@@ -72,6 +73,7 @@ final class RunState {
     liveAtFirst = description.churn().liveAtFirst(description.learners());
     seats = new SeatBook(description.learners());
     dataHomes = new DataHomes(description.learners(), description.data().placement());
+    stageHomes = new StageHomes(description);
     churn = new ChurnSchedule(description.churn(), description.learners());
     ledger = new RunStatistics(description, churn);
     if (description.checkpoints().isResumed()) {
@@ -112,6 +114,10 @@ final class RunState {
     return ledger;
   }
 
+  StageHomes stageHomes() {
+    return stageHomes;
+  }
+
   SeatBook seats() {
     return seats;
   }
@@ -133,6 +139,7 @@ final class RunState {
     }
     phase = RunPhase.RUNNING;
     seats.resume(record);
+    stageHomes.resume(record);
     churn.resume(seats.incarnations());
   }
 
@@ -227,7 +234,9 @@ final class RunState {
 
   /** Address of the node to which a learner is pinned; empty when it may live anywhere. */
   Optional<String> addressFor(int learner) {
-    return dataHomes.home(learner, nodes.values()).map(node -> NodeAddress.text(node.address()));
+    Optional<RunNode> home =
+        description.isStaged() ? stageHomes.home(learner) : dataHomes.home(learner, nodes.values());
+    return home.map(node -> NodeAddress.text(node.address()));
   }
 
   /**
@@ -237,6 +246,7 @@ final class RunState {
    */
   BitSet remove(RunNode gone, double nowSeconds) {
     nodes.remove(gone.reporter());
+    stageHomes.remove(gone);
     BitSet homeless = seats.on(gone);
     noteLoss(homeless.stream(), false, nowSeconds);
     homeless.or(dataHomes.of(gone));
@@ -278,6 +288,7 @@ final class RunState {
   /** A learner has handed its seat over, for its shard to move or its node to leave. */
   void handOver(int learner, double nowSeconds) {
     dataHomes.leaves(seats.home(learner));
+    stageHomes.leaves(learner);
     noteLoss(IntStream.of(learner), true, nowSeconds);
     unseat(learner, nowSeconds);
   }

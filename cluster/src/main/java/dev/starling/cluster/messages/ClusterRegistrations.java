@@ -15,11 +15,13 @@ import dev.starling.cluster.attendance.UnlistedLosses;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
+import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.AgeCounts;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.BatchSums;
@@ -158,6 +160,9 @@ public final class ClusterRegistrations implements KryoRegistrations {
   private static void registerEvents(Registry registry) {
     registry
         .record(180, RunEvent.Refused.class)
+        .record(255, NodeStrength.class)
+        .record(256, StageLoad.class)
+        .record(257, RunEvent.Placed.class)
         .record(181, RunEvent.Begun.class)
         .record(182, RunEvent.Progressed.class)
         .record(183, RunEvent.Finished.class)

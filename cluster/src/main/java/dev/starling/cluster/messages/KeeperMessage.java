@@ -5,6 +5,8 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
@@ -55,8 +57,16 @@ public interface KeeperMessage extends ControlMessage {
    * A node has loaded the data and can seat learners.
    *
    * @param elapsedNs run time of the node, or -1 while its clocks stand
+   * @param strength measured for a run with stages alone
+   * @param loads of the stages of its model; else empty
    */
-  record NodePrepared(String runId, Route route, ActorRef<ReporterMessage> reporter, long elapsedNs)
+  record NodePrepared(
+      String runId,
+      Route route,
+      ActorRef<ReporterMessage> reporter,
+      long elapsedNs,
+      NodeStrength strength,
+      List<StageLoad> loads)
       implements KeeperMessage {}
 
   /** What a node was told last to keep. */

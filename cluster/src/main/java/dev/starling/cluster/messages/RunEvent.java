@@ -62,6 +62,9 @@ public sealed interface RunEvent extends ControlMessage {
     double atSeconds();
   }
 
+  /** A stage of the model has been given its node. */
+  record Placed(String text, double atSeconds) implements Attended {}
+
   /** A node has left, or was given up. */
   record Departed(NodeDeparture node) implements Attended {
     @Override

@@ -13,7 +13,8 @@ import org.agrona.concurrent.SystemNanoClock;
 /**
  * Where learners live, and the ways to them from this node. Those who may live anywhere go where
  * Akka's own strategy has room for them, as {@link RestingAllocation} lets it; those whose data lie
- * on one node live there, as {@link dev.starling.run.DataPlacement} has divided them.
+ * on one node live there, as {@link dev.starling.run.DataPlacement} has divided them, and stages of
+ * a model where {@link StagePlanner} has put them.
  */
 public record LearnerPlacement(
     ActorRef<ShardingEnvelope<LearnerMessage>> movable,

@@ -10,9 +10,10 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.lane.LaneGroup;
 
 /**
- * Learners that train on the own data of one node, as entities of Akka Cluster Sharding: an
- * entity's id is the learner's index and its node's address, {@code 7@10.77.0.1:25520}, and the
- * learners of a node are one shard, which {@link PinnedAllocation} allows nowhere else.
+ * Learners that train on the own data of one node, or hold a stage there, as entities of Akka
+ * Cluster Sharding: an entity's id is the learner's index and its node's address, {@code
+ * 7@10.77.0.1:25520}, and the learners of a node are one shard, which {@link PinnedAllocation}
+ * allows nowhere else.
  */
 final class PinnedShards {
   private static final char AT = '@';

@@ -60,7 +60,8 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private ReporterMessage.Remember kept = ReporterMessage.Remember.NOTHING;
   private RunDescription asked;
   private PreparedRun run;
-  private NodeMemory memoryBefore = NodeMemory.NONE;
+  private Readiness readiness;
+
   private NodeTally tally;
   private ReturnNotices resumed;
   private long startNs;
@@ -171,6 +172,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void onOpened(PreparedRun opened) {
     run = opened;
+    readiness = null;
     tally = exchange.prepare(run, node.name());
     learners = new LiveLearners(run.liveAtFirst());
     resumed = new ReturnNotices(tasks.runId(), node.name());
@@ -178,20 +180,30 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     // What the learners of a former run took is free by then.
     tasks.whenDone(
         node.onEachLane(lane -> lane.prepare(opened))
-            .thenApplyAsync(done -> NodeMemory.measure(), blocking),
+            .thenApplyAsync(done -> Readiness.measure(opened.assembly(), node), blocking),
         this::onMeasured);
   }
 
-  private void onMeasured(NodeMemory withoutLearners) {
-    memoryBefore = withoutLearners;
+  private void onMeasured(Readiness measured) {
+    readiness = measured;
+
     tellPrepared();
   }
 
   private void tellPrepared() {
+    if (readiness == null) {
+      // It is told when that is measured.
+      return;
+    }
     long elapsedNs = running ? node.clock().nanoTime() - startNs : NOT_RUNNING;
     keeper.tell(
         new KeeperMessage.NodePrepared(
-            tasks.runId(), node.route(), getContext().getSelf(), elapsedNs));
+            tasks.runId(),
+            node.route(),
+            getContext().getSelf(),
+            elapsedNs,
+            readiness.strength(),
+            readiness.loads()));
     resumed.tell(keeper);
   }
 
@@ -304,7 +316,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             blocking,
             run,
             tally,
-            memoryBefore,
+            readiness == null ? NodeMemory.NONE : readiness.memory(),
             this::tellKeeper,
             ended -> {
               end = ended;

@@ -16,6 +16,7 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.attendance.Attendance;
 import dev.starling.cluster.attendance.AttendanceBook;
+import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.membership.TestMember;
 import dev.starling.cluster.messages.KeeperMessage;
@@ -70,7 +71,9 @@ class RunKeeperTest {
               "kept",
               Route.local("here", "127.0.0.1", 1, 1),
               reporter.getRef(),
-              Duration.ofSeconds(5).toNanos()));
+              Duration.ofSeconds(5).toNanos(),
+              NodeStrength.UNKNOWN,
+              List.of()));
       assertThat(submitter.receiveMessage(PATIENCE))
           .isInstanceOfSatisfying(
               RunEvent.Departed.class, gone -> assertThat(gone.node().node()).isEqualTo("lost"));

@@ -2,6 +2,7 @@ package dev.starling.ops.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.starling.cluster.aeron.DriverNeeds;
+import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.ops.doctor.MachineFacts.Driver;
 import dev.starling.ops.doctor.MachineFacts.Java;
 import dev.starling.ops.doctor.MachineFacts.Memory;
@@ -13,10 +14,12 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** Reads the facts of this machine, and changes nothing. What cannot be read is absent. */
 public final class MachineReader {
@@ -30,19 +33,28 @@ public final class MachineReader {
 
   /** Reads and judges; takes a second or two, most of it to load native libraries. */
   public static List<Finding> examine(PlannedNode wanted) {
-    return Doctor.examine(
-        new MachineFacts(
-            java(),
-            natives(),
-            new Processors(
-                Runtime.getRuntime().availableProcessors(),
-                ControlGroups.processors(
-                    SystemFiles.text(Path.of("/proc/self/cgroup")), CONTROL_GROUPS)),
-            memory(),
-            driver(wanted),
-            NetworkReader.read(wanted),
-            clockSynchronised(),
-            openFiles(SystemFiles.text(Path.of("/proc/self/limits")))));
+    Natives natives = natives();
+    List<Finding> findings =
+        new ArrayList<>(
+            Doctor.examine(
+                new MachineFacts(
+                    java(),
+                    natives,
+                    new Processors(
+                        Runtime.getRuntime().availableProcessors(),
+                        ControlGroups.processors(
+                            SystemFiles.text(Path.of("/proc/self/cgroup")), CONTROL_GROUPS)),
+                    memory(),
+                    driver(wanted),
+                    NetworkReader.read(wanted),
+                    clockSynchronised(),
+                    openFiles(SystemFiles.text(Path.of("/proc/self/limits"))))));
+    if (natives.blasThreads().isPresent()) {
+      NodeStrength strength =
+          NodeStrength.measure(wanted.bind().orElse("127.0.0.1"), SystemNanoClock.INSTANCE);
+      findings.add(Finding.ok("for stages", strength.text()));
+    }
+    return findings;
   }
 
   private static Java java() {

@@ -20,6 +20,7 @@ import dev.starling.topology.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Makes the description of a run from its settings, key by key. */
 final class DescriptionReader {
@@ -68,7 +69,11 @@ final class DescriptionReader {
         churn(),
         new Checkpoints(settings.text("checkpoint.dir"), settings.seconds("checkpoint.interval")),
         FilePaths.absolute("run.from", settings.text("run.from")),
-        settings.wholeWithin("run.stages", 1, MANY));
+        settings.wholeWithin("run.stages", 1, MANY),
+        Stream.of(settings.text("run.stage-nodes").split("[,;]", -1))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .toList());
   }
 
   /**

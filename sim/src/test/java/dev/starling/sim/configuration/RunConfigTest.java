@@ -208,6 +208,7 @@ class RunConfigTest {
               patience = 0
               model = "mlp:64"
               stages = 1
+              stage-nodes = ""
               from = ""
               topology = "complete"
               init = "common"
