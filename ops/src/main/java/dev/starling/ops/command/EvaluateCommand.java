@@ -4,6 +4,7 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.DataSet;
 import dev.starling.data.Target;
 import dev.starling.data.source.DataSources;
+import dev.starling.model.Curvature;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.VersionLines;
 import dev.starling.ops.terminal.Console;
@@ -92,6 +93,13 @@ public final class EvaluateCommand implements Callable<Integer> {
       defaultValue = "text")
   private OutputFormat format;
 
+  @Option(
+      names = "--step-size",
+      paramLabel = "SIZE",
+      description =
+          "Also tells how curved the loss is, and how many learners are worth it that add steps of this size to one model.")
+  private Double stepSize;
+
   public EvaluateCommand(Console console) {
     this.console = console;
   }
@@ -99,6 +107,12 @@ public final class EvaluateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     JvmFlags.require();
+    if (stepSize != null && !(stepSize > 0 && Double.isFinite(stepSize))) {
+      throw new IllegalArgumentException("--step-size must be above 0, was " + stepSize);
+    }
+    if (stepSize != null && format == OutputFormat.JSON) {
+      throw new IllegalArgumentException("--step-size answers in words: leave --format json out");
+    }
     String source =
         data == null
             ? null
@@ -107,6 +121,9 @@ public final class EvaluateCommand implements Callable<Integer> {
     JudgedModel judged = JudgedModel.find(new JudgedModel.Wanted(file, source, model, seed, part));
     judged.doubt().ifPresent(line -> console.people().println("starling: " + line));
     judge(judged.model(), judged.samples());
+    if (stepSize != null) {
+      tellCurvature(judged.model(), judged.samples());
+    }
     return ExitCode.OK.number();
   }
 
@@ -121,6 +138,21 @@ public final class EvaluateCommand implements Callable<Integer> {
       print(kind, samples, score);
       console.result().print(ScoreText.details(score, told));
     }
+  }
+
+  private void tellCurvature(SavedModel saved, DataSet samples) {
+    Curvature curvature = Curvature.of(saved.description().spec(), saved.theta(), samples);
+    console
+        .result()
+        .println(
+            curvature.largest() > 0
+                ? "curvature   %s: of learners that add steps of %s, up to %s are worth it, and over %s diverge"
+                    .formatted(
+                        Figures.compact(curvature.largest()),
+                        Figures.compact(stepSize),
+                        Figures.compact(curvature.learnersWorthIt(stepSize)),
+                        Figures.compact(curvature.mostLearners(stepSize)))
+                : "curvature   none can be measured at this model");
   }
 
   private void print(String kind, DataSet samples, ModelScore score) {

@@ -32,6 +32,9 @@ public final class ExperimentCatalogue {
           "churn",
           "loss",
           "rounds",
+          "weak-links",
+          "teleportation",
+          "noloco",
           "algorithms",
           "algorithms-64");
 
