@@ -13,6 +13,7 @@ final class BenchCatalogue {
           new RoundsBenchmark(),
           new NodeBenchmark(),
           new SgdBenchmark(),
+          new LeNetBenchmark(),
           new VirtualTimeBenchmark(),
           new VersionEngineBenchmark(),
           new GrowthBenchmark(),

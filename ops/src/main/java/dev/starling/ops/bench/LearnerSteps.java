@@ -32,8 +32,11 @@ final class LearnerSteps implements Contender {
    * @param hidden width of the hidden layer; 0 for softmax regression
    */
   LearnerSteps(DataSet data, int hidden, int batchSize) {
+    this(data, hidden == 0 ? "softmax" : "mlp:" + hidden, batchSize);
+  }
+
+  LearnerSteps(DataSet data, String spec, int batchSize) {
     this.batchSize = batchSize;
-    String spec = hidden == 0 ? "softmax" : "mlp:" + hidden;
     model = Models.parse(spec).create(data.features(), data.classes(), batchSize);
     gradient = ParameterVector.allocate(model.parameters());
     batch = Batch.allocate(batchSize, data.features());

@@ -59,7 +59,7 @@ final class SgdBenchmark implements Benchmark {
     all.add(new LearnerSteps(data, hidden, batch));
     all.add(new BareProducts(data.features(), hidden, CLASSES, batch));
     if (!pace.small()) {
-      Optional<TorchSteps> torch = TorchSteps.start(data, hidden, batch);
+      Optional<TorchSteps> torch = TorchSteps.start(data, String.valueOf(hidden), batch);
       torch.ifPresent(all::add);
       Dl4jSteps.start(data, hidden, batch).ifPresent(all::add);
     }

@@ -19,13 +19,14 @@ final class TorchSteps implements Contender {
   /**
    * Starts it, ready to measure.
    *
+   * @param model "lenet", or the width of the hidden layer, 0 for none
    * @return empty, after a word on standard error, where no Python has PyTorch
    */
-  static Optional<TorchSteps> start(DataSet data, int hidden, int batch) {
+  static Optional<TorchSteps> start(DataSet data, String model, int batch) {
     List<String> arguments =
         List.of(
             String.valueOf(batch),
-            String.valueOf(hidden),
+            model,
             String.valueOf(data.features()),
             String.valueOf(data.classes()),
             String.valueOf(data.size()));

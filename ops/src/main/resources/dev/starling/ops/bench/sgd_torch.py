@@ -1,6 +1,6 @@
 """PyTorch's side of `starling bench sgd`: reads "SECONDS" lines, answers samples per second of SGD on one thread.
 
-Arguments: batch size, width of the hidden layer (0 for softmax regression), features, classes, samples.
+Arguments: batch size, width of the hidden layer (0 for softmax regression) or "lenet", features, classes, samples.
 """
 import sys
 import time
@@ -9,12 +9,20 @@ import torch
 import torch.nn as nn
 import torch.nn.functional as F
 
-batch, hidden, features, classes, samples = (int(word) for word in sys.argv[1:6])
+kind = sys.argv.pop(2)
+batch, features, classes, samples = (int(word) for word in sys.argv[1:5])
 torch.set_num_threads(1)
 torch.manual_seed(1)
 x = torch.rand(samples, features) * (torch.rand(samples, features) < 0.5)
 y = torch.randint(0, classes, (samples,))
-if hidden:
+if kind == "lenet":
+    model = nn.Sequential(
+        nn.Unflatten(1, (1, 28, 28)),
+        nn.Conv2d(1, 20, 5), nn.ReLU(), nn.MaxPool2d(2),
+        nn.Conv2d(20, 50, 5), nn.ReLU(), nn.MaxPool2d(2),
+        nn.Flatten(), nn.Linear(800, 500), nn.ReLU(), nn.Linear(500, classes),
+    )
+elif hidden := int(kind):
     model = nn.Sequential(nn.Linear(features, hidden), nn.ReLU(), nn.Linear(hidden, classes))
 else:
     model = nn.Linear(features, classes)

@@ -114,6 +114,27 @@ class LanFailureTest {
     killInMidRun(cluster.oldest(), HANDED_ON_EVERY_UPDATES);
   }
 
+  @Test
+  void shouldTakeLostStagesFromTheOtherCopy() {
+    int victim = cluster.oldest();
+    String options =
+        "--data digits --split iid --model mlp:16,16 --stages 3 --step-size 0.05 --updates 10000000";
+    LanRun run = cluster.train(cluster.otherThan(victim), options.split(" "));
+    run.awaitUpdates(1_000, 60);
+
+    cluster.kill(victim);
+    cluster.node(cluster.oldest()).awaitWord("live again", 60);
+    run.awaitUpdates(
+        run.rows().stream().mapToLong(row -> (long) row.updates().max()).max().orElseThrow() + 200,
+        60);
+    cluster.stopRun();
+    RunSummary summary = run.awaitEnd(60);
+
+    assertThat(run.printed().lines().filter(line -> line.contains(", stage "))).hasSize(6 + 2);
+    assertThat(summary.departures().get(0).fromPush()).isEqualTo(2);
+    assertThat(summary.accuracy().min()).isGreaterThan(0.85);
+  }
+
   /**
    * @param forgotten updates of a learner that nobody may know of but who was killed
    */

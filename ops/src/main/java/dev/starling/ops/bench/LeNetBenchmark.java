@@ -1,0 +1,41 @@
+package dev.starling.ops.bench;
+
+import dev.starling.data.DataSet;
+import java.util.ArrayList;
+import java.util.List;
+
+/** SGD of a learner whose model is a network of DL4J, on one thread. */
+final class LeNetBenchmark implements Benchmark {
+  private static final int CLASSES = 10;
+  private static final int BATCH = 32;
+
+  @Override
+  public String name() {
+    return "lenet";
+  }
+
+  @Override
+  public String title() {
+    return "SGD of a learner, LeNet on images of 28 × 28, one thread";
+  }
+
+  @Override
+  public List<Contest> contests(Pace pace) {
+    return List.of(
+        new Contest(
+            "batch " + BATCH,
+            "samples/s",
+            () -> contenders(pace),
+            new Target.ShareOf(TorchSteps.NAME, 1),
+            "the products of matrices, of which DL4J makes those of the way forward twice"));
+  }
+
+  private static List<Contender> contenders(Pace pace) {
+    DataSet data = GeneratedData.of(pace.size(6_000, 300), pace.size(784, 16), CLASSES);
+    List<Contender> all = new ArrayList<>(List.of(new LearnerSteps(data, "lenet", BATCH)));
+    if (!pace.small()) {
+      TorchSteps.start(data, "lenet", BATCH).ifPresent(all::add);
+    }
+    return all;
+  }
+}
