@@ -453,6 +453,8 @@ public final class Learner implements AutoCloseable {
     state = activeState();
     if (state == LearnerState.RUNNING) {
       updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
+    } else {
+      protocol.onThrough(nowNs, effects);
     }
   }
 

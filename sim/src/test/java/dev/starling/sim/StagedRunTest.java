@@ -47,6 +47,9 @@ class StagedRunTest {
           }
         });
 
+    assertThat(parts.get(0).length + parts.get(1).length + parts.get(2).length)
+        .as("each parameter is in one mean")
+        .isEqualTo(65 * 24 + 2 * 25 * 24 + 25 * 10);
     for (int learner = STAGES; learner < 3 * STAGES; learner++) {
       assertThat(parts.get(learner)).hasSameSizeAs(parts.get(learner % STAGES));
       for (int i = 0; i < parts.get(learner).length; i++) {
@@ -77,11 +80,13 @@ class StagedRunTest {
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.9);
   }
 
-  @Test
-  void shouldLearnToWaitForPassesThatTakeMinutes() {
+  @ParameterizedTest
+  @ValueSource(strings = {"virtual.step-time=30s", "network.bandwidth=150 network.frame=32"})
+  void shouldLearnToWaitForPassesThatTakeMinutes(String slowness) {
     VirtualOutcome outcome =
         Configured.run(
-            "data.source=digits run.model=mlp:8,8 run.stages=3 run.updates=20 run.seconds=20000 virtual.step-time=30s measuring.grid=100s");
+            "data.source=digits run.model=mlp:8,8 run.stages=3 run.updates=20 run.seconds=20000 measuring.grid=100s "
+                + slowness);
 
     assertThat(outcome.learners()).allMatch(learner -> learner.updates() == 20);
   }

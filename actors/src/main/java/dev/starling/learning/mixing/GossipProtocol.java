@@ -92,6 +92,9 @@ public interface GossipProtocol extends AutoCloseable {
   /** The learner has made an update; {@code isLast}: it makes no more. */
   default void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {}
 
+  /** The learner has just ended its last update, and asks for no further step. */
+  default void onThrough(long nowNs, LearnerEffects effects) {}
+
   /** The learner has no model, or one that has diverged, and waits for another's. */
   default void onModelLost(long nowNs, LearnerEffects effects) {}
 

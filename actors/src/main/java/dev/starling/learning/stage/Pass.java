@@ -34,6 +34,9 @@ final class Pass implements AutoCloseable {
 
   long sinceNs;
 
+  /** When a part of it came last, or else {@link #sinceNs}. */
+  long heardNs;
+
   Pass(int inputs, int outputs) {
     this.inputs = ParameterVector.allocate(inputs);
     this.outputs = ParameterVector.allocate(outputs);
@@ -44,6 +47,7 @@ final class Pass implements AutoCloseable {
     received = 0;
     isLost = false;
     sinceNs = nowNs;
+    heardNs = nowNs;
   }
 
   @Override

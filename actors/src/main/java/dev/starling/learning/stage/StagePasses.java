@@ -180,6 +180,8 @@ public final class StagePasses implements AutoCloseable {
     target.copyFrom(frame.offset(), frame.parameters());
     pass.received += frame.length();
     if (pass.received < whole) {
+      // One that is still coming is not lost, however slow its link.
+      pass.heardNs = nowNs;
       return false;
     }
     if (!isForward) {
@@ -223,7 +225,7 @@ public final class StagePasses implements AutoCloseable {
     for (Pass pass : passes) {
       boolean isAwaited = pass.state == Pass.State.AHEAD || pass.state == Pass.State.ARRIVING;
       long patienceNs = pass.isLost ? LEAST_PATIENCE_NS : patienceNs();
-      if (isAwaited && !pass.isLeaving && nowNs - pass.sinceNs >= patienceNs) {
+      if (isAwaited && !pass.isLeaving && nowNs - pass.heardNs >= patienceNs) {
         versions.release(pass, passes);
         pass.moveTo(Pass.State.FREE, nowNs);
         lost++;

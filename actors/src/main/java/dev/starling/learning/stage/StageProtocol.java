@@ -67,6 +67,15 @@ public final class StageProtocol implements GossipProtocol {
   public void onStepped(long nowNs, LearnerEffects effects) {
     passes.onUpdated();
     post.to(effects).sendNext(model.versions().own());
+    // Passes go forward during a round. Else the learner says when it goes on: it may be too far
+    // ahead.
+    if (between.isByUpdates()) {
+      effects.wakeAt(Wake.STEP, nowNs);
+    }
+  }
+
+  @Override
+  public void onThrough(long nowNs, LearnerEffects effects) {
     effects.wakeAt(Wake.STEP, nowNs);
   }
 

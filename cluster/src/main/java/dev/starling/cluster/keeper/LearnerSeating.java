@@ -117,7 +117,6 @@ final class LearnerSeating {
     if (run.isRunning() && run.seats().livesOn(left.learner(), left.node())) {
       run.seats().noteUpdates(left.learner(), left.updates());
       run.handOver(left.learner(), clock.nowSeconds());
-      placeStages();
       run.missing().filter(learner -> learner == left.learner()).forEach(this::start);
       timers.startAgain();
       timers.publishSoon();

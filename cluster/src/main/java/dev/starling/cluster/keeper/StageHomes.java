@@ -64,13 +64,16 @@ final class StageHomes {
   /** The nodes at these addresses are all that are left, reachable or not. */
   void retain(Set<String> addresses) {
     recalled.values().retainAll(addresses);
+    strengths.keySet().removeIf(node -> !addresses.contains(NodeAddress.text(node.address())));
   }
 
-  /** A learner has given up its seat, which it does when its node leaves. */
+  /**
+   * A learner has given up its seat, which it does when its node leaves. It gets another once that
+   * is gone: it may be the keeper's, and the next keeper would not know where it went.
+   */
   void leaves(int learner) {
     if (run.isStaged()) {
       strengths.remove(homes[learner]);
-      homes[learner] = null;
     }
   }
 

@@ -90,7 +90,7 @@ final class AutoValues {
     int stages = settings.wholeWithin("run.stages", 1, RunDescription.MAX_LEARNERS / 2);
     String whole = isTable && !isLocal ? "4" : USUAL.get(LEARNERS);
     decide(LEARNERS, stages > 1 ? Integer.toString(2 * stages) : whole);
-    decide(SPLIT, isTable ? "iid" : USUAL.get(SPLIT));
+    decide(SPLIT, isTable || stages > 1 ? "iid" : USUAL.get(SPLIT));
   }
 
   private void decideAlgorithm() {

@@ -35,6 +35,7 @@ public final class ExperimentCatalogue {
           "weak-links",
           "teleportation",
           "noloco",
+          "stages",
           "algorithms",
           "algorithms-64");
 

@@ -172,9 +172,10 @@ public final class SummaryText {
   private void stages(StagesSummary stages) {
     add(
         "stages",
-        "%d, %d copies of the model; gradients come %s updates late (%s when all are busy)",
+        "%d, %d %s of the model; gradients come %s updates late (%s when all are busy)",
         stages.delay().size(),
         stages.copies(),
+        stages.copies() == 1 ? "copy" : "copies",
         stages.delay().stream()
             .map(delay -> Figures.fixed(delay, 2))
             .collect(Collectors.joining(", ")),
