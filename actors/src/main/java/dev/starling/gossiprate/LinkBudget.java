@@ -23,6 +23,11 @@ public final class LinkBudget {
   /** What is left of an estimate after a window that was faster. */
   private static final double MEMORY = 0.98;
 
+  /** Where pushes are rare, it falls to 1/e in this time. */
+  private static final double MEMORY_SECONDS = 5;
+
+  private static final int REPAIR_PUSHES = 32;
+
   /** Updates that may follow each other at once, as those of a random clock do. */
   private static final int BURST_UPDATES = 8;
 
@@ -36,6 +41,10 @@ public final class LinkBudget {
   private int measured;
   private double nsPerWord;
   private int choice;
+
+  /** By how much pushes are larger than chosen, in the mean: whole models follow losses. */
+  private double repairWords;
+
   private long paidNs = Long.MIN_VALUE;
 
   /**
@@ -54,20 +63,26 @@ public final class LinkBudget {
    * The link has taken a push.
    *
    * @param gossipRate λ in pushes per second, as asked for
+   * @param isJammed whether as many pushes wait as may; there is no time for a whole window then
    */
-  public void onSent(int sentWords, long tookNs, double gossipRate) {
+  public void onSent(int sentWords, long tookNs, double gossipRate, boolean isJammed) {
+    repairWords += (Math.max(0, sentWords - words[choice]) - repairWords) / REPAIR_PUSHES;
     window[measured++] = (double) tookNs / sentWords;
-    if (measured < WINDOW) {
+    if (measured < WINDOW && (!isJammed || isSmallest())) {
       return;
     }
+    Arrays.sort(window, 0, measured);
+    double median = window[measured / 2];
     measured = 0;
-    Arrays.sort(window);
-    nsPerWord = Math.max(window[WINDOW / 2], MEMORY * nsPerWord);
+    nsPerWord =
+        Math.max(
+            median,
+            Math.min(MEMORY, StrictMath.exp(-WINDOW / gossipRate / MEMORY_SECONDS)) * nsPerWord);
     double loadPerWord = gossipRate * nsPerWord / NS_PER_SECOND;
-    while (!isSmallest() && loadPerWord * words[choice] > MOST_LOAD) {
+    while (!isSmallest() && loadPerWord * (words[choice] + repairWords) > MOST_LOAD) {
       choice++;
     }
-    if (choice > 0 && loadPerWord * words[choice - 1] < MOST_LOAD / 2) {
+    if (choice > 0 && loadPerWord * (words[choice - 1] + repairWords) < MOST_LOAD / 2) {
       choice--;
     }
   }
@@ -83,7 +98,10 @@ public final class LinkBudget {
       return nowNs;
     }
     long gapNs =
-        (long) Math.min(LONGEST_GAP_NS, pushesPerUpdate * words[choice] * nsPerWord / MOST_LOAD);
+        (long)
+            Math.min(
+                LONGEST_GAP_NS,
+                pushesPerUpdate * (words[choice] + repairWords) * nsPerWord / MOST_LOAD);
     paidNs = Math.max(paidNs, nowNs - BURST_UPDATES * gapNs) + gapNs;
     return paidNs;
   }

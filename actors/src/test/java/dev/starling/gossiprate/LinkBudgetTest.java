@@ -54,7 +54,7 @@ class LinkBudgetTest {
 
   private void send(int pushes, long nsPerWord) {
     for (int i = 0; i < pushes; i++) {
-      budget.onSent(WORDS[budget.choice()], nsPerWord * WORDS[budget.choice()], RATE);
+      budget.onSent(WORDS[budget.choice()], nsPerWord * WORDS[budget.choice()], RATE, false);
     }
   }
 }

@@ -268,6 +268,7 @@ final class Seat implements LearnerEffects {
   @Override
   public void send(Parcel toSend) {
     message = toSend;
+    pushTarget = toSend.isPush() ? toSend.target() : pushTarget;
     cluster.addSender(this);
   }
 

@@ -29,6 +29,12 @@ class PackedPushRunTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"network.loss=0.1", "run.learners=3 network.bandwidth=5e3"})
+  void shouldHoldItWithLossesAndWithFewPeers(String trouble) {
+    assertThat(Configured.run(ADAPTIVE + WEAK + trouble).staleness().mean()).isLessThan(1.3);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0, false, false", "250e3, true, false", "5e3, true, true"})
   void shouldFirstSendLessAndThenSlowTheLearners(String bandwidth, boolean packs, boolean slows) {
     VirtualOutcome outcome = Configured.run(ADAPTIVE + "network.bandwidth=" + bandwidth);
@@ -62,6 +68,7 @@ class PackedPushRunTest {
     "algorithm.name=swift, gossip also takes adaptive",
     "algorithm.name=choco, gossip also takes adaptive",
     "gossip.weight=0.1, chooses the weight",
+    "algorithm.compression=top-k, lets copies lag",
     "algorithm.compression=rotated:5, 1 to 4 bits"
   })
   void shouldRefuseWhatItDoesNotGoWith(String setting, String reason) {

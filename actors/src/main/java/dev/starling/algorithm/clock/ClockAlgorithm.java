@@ -64,6 +64,11 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
     return copies.map(SentCopies::words).orElse(parameters());
   }
 
+  /** Whether parcels of {@code kind} are pushes of the gossip clock. */
+  public boolean isPush(int kind) {
+    return false;
+  }
+
   /** Whether parcels of {@code kind} leave packed. */
   public boolean isPacked(int kind) {
     return copies.isPresent();

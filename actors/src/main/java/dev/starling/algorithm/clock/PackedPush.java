@@ -67,6 +67,12 @@ public final class PackedPush extends ClockAlgorithm {
     if (!Compressors.choices(compression).isEmpty()) {
       ClockKind.requireFits(graph, compression, ClockKind.Need.FEW_NEIGHBOURS);
     }
+    if (!compression.matches("adaptive|half|rotated.*")) {
+      throw new IllegalArgumentException(
+          compression
+              + " lets copies lag, which holds back learners that hear from each other as seldom as"
+              + " with gossip; adaptive, rotated:2 or half would do, or --algorithm swift");
+    }
     return compression;
   }
 
@@ -85,9 +91,32 @@ public final class PackedPush extends ClockAlgorithm {
     return IntStream.range(isAdaptive ? WHOLE : complaint - 1, complaint).toArray();
   }
 
-  /** {@code wanted}, unless {@code peer} could not read that. */
-  public int kindFor(int peer, int wanted) {
-    return lackCopy.get(peer) ? WHOLE : wanted;
+  /** Of the next push: {@code wanted}, unless {@code peer} could not read that. */
+  public int takeKind(int peer, int wanted) {
+    int kind = lackCopy.get(peer) ? WHOLE : wanted;
+    lackCopy.clear(peer);
+    return kind;
+  }
+
+  /** To how many this learner may push. */
+  public int neighbours() {
+    return topology().degree(self());
+  }
+
+  /** What was packed for {@code peer} has not left. */
+  public void onUnsent(int peer) {
+    lackCopy.set(peer);
+  }
+
+  @Override
+  public boolean isPush(int kind) {
+    return kind != complaint;
+  }
+
+  @Override
+  public void forget(int learner) {
+    sent.forget(learner);
+    heard.forget(learner);
   }
 
   @Override

@@ -59,6 +59,11 @@ final class ClockPost implements Outbox, AutoCloseable {
     return isSending;
   }
 
+  /** The parcel that left last. */
+  Parcel leaving() {
+    return parcel;
+  }
+
   /** Parcels that wait for their turn. */
   int waiting() {
     return outbox.size();
@@ -177,6 +182,9 @@ final class ClockPost implements Outbox, AutoCloseable {
     parcel.carryVersions(versions, model.versions().own(), model.gossip().trim());
     parcel.carryParameters(contents.vector(), contents.from(), contents.to());
     parcel.vouch();
+    if (algorithm.isPush(kind)) {
+      parcel.markPush();
+    }
     if (algorithm.isPacked(kind)) {
       parcel.markPacked();
     }

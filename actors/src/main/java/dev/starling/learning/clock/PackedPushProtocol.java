@@ -62,14 +62,15 @@ public final class PackedPushProtocol implements GossipProtocol {
     return parcels.isBroken();
   }
 
+  /** Where the budget makes room, the clock is not to be clamped to what larger pushes allowed. */
   @Override
   public boolean isBusy() {
-    return post.waiting() >= MOST_WAITING;
+    return !slowsUpdates && isJammed();
   }
 
   @Override
   public boolean isSending() {
-    return isBusy();
+    return isJammed();
   }
 
   @Override
@@ -97,19 +98,27 @@ public final class PackedPushProtocol implements GossipProtocol {
 
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
+    if (isJammed()) {
+      model.counters().pushesBusy++;
+      return;
+    }
     if (!post.isSending()) {
       leavingSinceNs = nowNs;
     }
-    post.add(peer, algorithm.kindFor(peer, kinds[budget.choice()]));
+    int waiting = post.waiting();
+    post.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
+    // One to that peer may wait already.
+    model.counters().pushesBusy += post.waiting() == waiting ? 1 : 0;
     post.sendNext(effects);
   }
 
   @Override
   public long nextUpdateNs(long nowNs) {
     GossipProcess gossip = model.gossip();
-    return slowsUpdates && gossip.updateRate() > 0
-        ? budget.onUpdate(gossip.gossipRate() / gossip.updateRate(), nowNs)
-        : nowNs;
+    if (!slowsUpdates || gossip.updateRate() <= 0) {
+      return nowNs;
+    }
+    return budget.onUpdate(gossip.gossipRate() / gossip.updateRate(), nowNs);
   }
 
   @Override
@@ -119,12 +128,13 @@ public final class PackedPushProtocol implements GossipProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    int words = post.wordsLeaving();
-    // The one word of a complaint says nothing of the link.
-    if (outcome == Offer.SENT && words > 1) {
+    if (post.leaving().isPush() && outcome != Offer.SENT) {
+      algorithm.onUnsent(post.leaving().target());
+    } else if (post.leaving().isPush()) {
       int before = budget.choice();
       model.gossip().onSent(nowNs - leavingSinceNs);
-      budget.onSent(words, nowNs - leavingSinceNs, model.gossip().gossipRate());
+      budget.onSent(
+          post.wordsLeaving(), nowNs - leavingSinceNs, model.gossip().gossipRate(), isJammed());
       if (budget.choice() > before) {
         post.discard();
       }
@@ -156,5 +166,9 @@ public final class PackedPushProtocol implements GossipProtocol {
   @Override
   public void close() {
     parcels.close();
+  }
+
+  private boolean isJammed() {
+    return post.waiting() >= Math.max(1, Math.min(MOST_WAITING, algorithm.neighbours()));
   }
 }

@@ -31,6 +31,7 @@ public final class Parcel {
   private int endParameter;
   private boolean isChecked;
   private boolean isPacked;
+  private boolean isPush;
 
   public Parcel() {}
 
@@ -48,6 +49,7 @@ public final class Parcel {
     endParameter = 0;
     isChecked = false;
     isPacked = false;
+    isPush = false;
     return this;
   }
 
@@ -184,5 +186,14 @@ public final class Parcel {
     private boolean carriesModel() {
       return this == MODEL || this == SHARE;
     }
+  }
+
+  /** It stands for a push: links count it, and it may be dropped where the peer takes nothing. */
+  public void markPush() {
+    isPush = true;
+  }
+
+  public boolean isPush() {
+    return isPush;
   }
 }

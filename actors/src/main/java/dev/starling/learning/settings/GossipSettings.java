@@ -23,6 +23,9 @@ public record GossipSettings(
   public static final int DEFAULT_EXCHANGE_SLOTS = 4;
   public static final long DEFAULT_EXCHANGE_TIMEOUT_NS = 1_000_000_000;
 
+  /** A whole model that is asked for may take long where pushes have to be packed. */
+  private static final long WEAK_LINK_TIMEOUT_NS = 600_000_000_000L;
+
   /** One model, one way. */
   public static final GossipSettings PUSH = of(Protocol.PUSH);
 
@@ -54,7 +57,8 @@ public record GossipSettings(
 
   /** Pushes are compressed as {@code algorithm} has it. */
   public static GossipSettings packedPush(AlgorithmSettings algorithm) {
-    return following(Protocol.PACKED_PUSH, algorithm);
+    return new GossipSettings(
+        Protocol.PACKED_PUSH, DEFAULT_EXCHANGE_SLOTS, WEAK_LINK_TIMEOUT_NS, Optional.of(algorithm));
   }
 
   /** Learners that read a model at each gossip event. */

@@ -110,7 +110,7 @@ public final class FrameSender {
 
   /** Begins a parcel, which must stay as it is until the outcome has been taken. */
   public void send(Parcel parcel) {
-    isPush = false;
+    isPush = parcel.isPush();
     isChecked = parcel.isChecked();
     if (aim(parcel.target())) {
       writer.push(
@@ -131,7 +131,7 @@ public final class FrameSender {
     }
   }
 
-  /** Whether what was sent last is a push, and no parcel. */
+  /** Whether what was sent last is a push, packed or not. */
   public boolean isPush() {
     return isPush;
   }

@@ -34,8 +34,8 @@ public final class AlgorithmsText {
       There, same-spread helps learners that each begin with a model of their own (run.init = own).
 
       algorithm.compression packs models, as top-k, random-k, qsgd, rotated or half, with these:
-      gossip, %s
-      With adaptive, gossip packs as much as its link asks for, and then slows the learners.
+      %s
+      gossip takes rotated, half, or adaptive: as much as its link asks for, and then learners are slowed.
       """;
 
   private AlgorithmsText() {}
