@@ -37,7 +37,7 @@ public final class ModelRanking {
    * @param loss NaN when there was no model to be scored, which changes nothing
    */
   public void add(int learner, double accuracy, double loss, long updates, boolean isDiverged) {
-    isOfClasses = !Double.isNaN(accuracy) || isOfClasses && Double.isNaN(loss);
+    isOfClasses = !Double.isNaN(accuracy) || (isOfClasses && Double.isNaN(loss));
     double error = isOfClasses ? 1 - accuracy : loss;
     Standing before = learners.get(learner);
     if (isDiverged || !Double.isFinite(error)) {
@@ -84,8 +84,8 @@ public final class ModelRanking {
         last != null
             && last.isDiverged == worst.isDiverged
             && (last.isDiverged
-                || last.error >= error
-                    && behind(worst.error, last.error) <= chance / CHANCE_OF_CLASSES);
+                || (last.error >= error
+                    && behind(worst.error, last.error) <= chance / CHANCE_OF_CLASSES));
     Standing told = isLastStillBehind ? last : worst;
     named = told.learner;
     Standing[] others =

@@ -44,7 +44,7 @@ abstract class BlockCompressor implements Compressor {
       words[next] = Float.floatToRawIntBits(scale);
       for (int i = 0; i < count && scale > 0; i++) {
         words[next + 1 + i / perWord] |=
-            encode(values[from + i] / scale, random) << i % perWord * bits;
+            encode(values[from + i] / scale, random) << (i % perWord * bits);
       }
       next += blockWords(count);
     }
@@ -58,7 +58,7 @@ abstract class BlockCompressor implements Compressor {
       int count = Math.min(BLOCK, values.length - from);
       float scale = Float.intBitsToFloat(words[next]);
       for (int i = 0; i < count && scale != 0; i++) {
-        int code = words[next + 1 + i / perWord] >>> i % perWord * bits & mask;
+        int code = (words[next + 1 + i / perWord] >>> (i % perWord * bits)) & mask;
         values[from + i] += scale * decode(code);
       }
       next += blockWords(count);

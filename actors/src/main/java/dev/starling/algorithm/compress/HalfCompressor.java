@@ -18,7 +18,7 @@ final class HalfCompressor extends BlockCompressor {
   @Override
   int encode(float value, RandomStream random) {
     int nearest = 1 << (HALF - 1);
-    return Float.floatToRawIntBits(value) + nearest >>> HALF;
+    return (Float.floatToRawIntBits(value) + nearest) >>> HALF;
   }
 
   @Override

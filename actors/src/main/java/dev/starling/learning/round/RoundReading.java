@@ -67,7 +67,7 @@ final class RoundReading {
   /** Whether what is in a frame has been added before. */
   boolean has(FrameView frame) {
     return frame.pushSequence() < label()
-        || isAsked && frame.pushSequence() == label() && sum.has(frame);
+        || (isAsked && frame.pushSequence() == label() && sum.has(frame));
   }
 
   /**

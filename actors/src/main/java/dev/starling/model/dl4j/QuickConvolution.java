@@ -117,8 +117,11 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
         workspaceMgr.createUninitialized(ArrayType.ACTIVATIONS, DataType.FLOAT, shape, 'c');
     INDArray images = inOrder(input);
     convolution.setWeights(memoryOf(weights));
-    convolution.forward(memoryOf(images), biasOf(bias), memoryOf(sums));
-    Reference.reachabilityFence(images);
+    try {
+      convolution.forward(memoryOf(images), biasOf(bias), memoryOf(sums));
+    } finally {
+      Reference.reachabilityFence(images);
+    }
     return sums;
   }
 
@@ -147,14 +150,17 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
             ArrayType.ACTIVATION_GRAD, DataType.FLOAT, input.shape(), 'c');
     INDArray images = inOrder(input);
     INDArray deltas = inOrder(delta);
-    convolution.backward(
-        memoryOf(images),
-        memoryOf(deltas),
-        memoryOf(weightGradView),
-        biasOf(biasGradView),
-        memoryOf(byPixels));
-    Reference.reachabilityFence(images);
-    Reference.reachabilityFence(deltas);
+    try {
+      convolution.backward(
+          memoryOf(images),
+          memoryOf(deltas),
+          memoryOf(weightGradView),
+          biasOf(biasGradView),
+          memoryOf(byPixels));
+    } finally {
+      Reference.reachabilityFence(images);
+      Reference.reachabilityFence(deltas);
+    }
     Gradient gradient = new DefaultGradient();
     if (hasBias) {
       gradient.setGradientFor(ConvolutionParamInitializer.BIAS_KEY, biasGradView);
