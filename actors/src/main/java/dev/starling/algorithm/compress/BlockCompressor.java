@@ -42,9 +42,10 @@ abstract class BlockCompressor implements Compressor {
       Arrays.fill(words, next, next + blockWords(count), 0);
       float scale = scaleOf(Arrays.copyOfRange(values, from, from + count), count);
       words[next] = Float.floatToRawIntBits(scale);
-      for (int i = 0; i < count && scale > 0; i++) {
-        words[next + 1 + i / perWord] |=
-            encode(values[from + i] / scale, random) << (i % perWord * bits);
+      for (int first = 0, word = next + 1; first < count && scale > 0; first += perWord, word++) {
+        for (int i = 0; i < Math.min(perWord, count - first); i++) {
+          words[word] |= encode(values[from + first + i] / scale, random) << (i * bits);
+        }
       }
       next += blockWords(count);
     }
@@ -57,9 +58,10 @@ abstract class BlockCompressor implements Compressor {
     for (int from = 0; from < values.length; from += BLOCK) {
       int count = Math.min(BLOCK, values.length - from);
       float scale = Float.intBitsToFloat(words[next]);
-      for (int i = 0; i < count && scale != 0; i++) {
-        int code = (words[next + 1 + i / perWord] >>> (i % perWord * bits)) & mask;
-        values[from + i] += scale * decode(code);
+      for (int first = 0, word = next + 1; first < count && scale != 0; first += perWord, word++) {
+        for (int i = 0; i < Math.min(perWord, count - first); i++) {
+          values[from + first + i] += scale * decode((words[word] >>> (i * bits)) & mask);
+        }
       }
       next += blockWords(count);
     }

@@ -16,10 +16,18 @@ final class LevelCompressor extends BlockCompressor {
   private final int levels;
   private final double damping;
 
+  /** By code: to work it out takes two divisions and a branch that cannot be foreseen. */
+  private final float[] meanings;
+
   LevelCompressor(int bits) {
     super(bits);
     levels = (1 << (bits - 1)) - 1;
     damping = 1 + Math.min((double) BLOCK / levels / levels, Math.sqrt(BLOCK) / levels);
+    meanings = new float[1 << bits];
+    for (int code = 0; code < meanings.length; code++) {
+      double level = code > levels ? -(code - levels - 1) : code;
+      meanings[code] = (float) (level / levels / damping);
+    }
   }
 
   double damping() {
@@ -48,7 +56,6 @@ final class LevelCompressor extends BlockCompressor {
 
   @Override
   float decode(int code) {
-    double level = code > levels ? -(code - levels - 1) : code;
-    return (float) (level / levels / damping);
+    return meanings[code];
   }
 }

@@ -141,7 +141,7 @@ public final class TrainingRun {
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
     // Who skips the comparison on the page has a run that has finished.
-    return exitCode(results, isStopped || interruption.isRequested() && !page.hasStopped());
+    return exitCode(results, isStopped || (interruption.isRequested() && !page.hasStopped()));
   }
 
   /** Who has the page open reads the results and takes the model there. */

@@ -125,8 +125,7 @@ class LanFailureTest {
     cluster.kill(victim);
     cluster.node(cluster.oldest()).awaitWord("live again", 60);
     run.awaitUpdates(
-        run.rows().stream().mapToLong(row -> (long) row.updates().max()).max().orElseThrow() + 200,
-        60);
+        run.rows().stream().mapToLong(row -> row.updates().max()).max().orElseThrow() + 200, 60);
     cluster.stopRun();
     RunSummary summary = run.awaitEnd(60);
 

@@ -91,7 +91,7 @@ class ReunionTest {
 
   /** The lowest address first. */
   private static List<HostPort> freePorts() throws IOException {
-    InetAddress here = InetAddress.getByName("127.0.0.1");
+    InetAddress here = InetAddress.getAllByName("127.0.0.1")[0];
     try (ServerSocket one = new ServerSocket(0, 1, here);
         ServerSocket other = new ServerSocket(0, 1, here)) {
       return Stream.of(one, other)
