@@ -39,7 +39,7 @@ public final class ExperimentCatalogue {
           "algorithms",
           "algorithms-64");
 
-  /** Those that take hours each. */
+  /** Those that take half an hour each. */
   private static final List<String> LONG = List.of("algorithms", "algorithms-64");
 
   private static final String FOLDER = "dev/starling/sim/experiment/";
