@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -61,7 +62,13 @@ public final class JoinProbe {
 
   private static InetAddress[] addresses(String host) {
     try {
-      return InetAddress.getAllByName(host);
+      InetAddress[] named = InetAddress.getAllByName(host);
+      // Many hosts files give that name to the loopback of IPv4 alone.
+      return host.equalsIgnoreCase("localhost")
+          ? Stream.concat(Stream.of(named), Stream.of(InetAddress.getAllByName("::1")))
+              .distinct()
+              .toArray(InetAddress[]::new)
+          : named;
     } catch (UnknownHostException unknown) {
       throw new NodeException("no machine is known as " + host + ": write its address", unknown);
     }

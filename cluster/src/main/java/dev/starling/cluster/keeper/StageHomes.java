@@ -138,7 +138,7 @@ final class StageHomes {
         "copy %d, stage %d (%,.1f MB) on %s (%s)",
         learner / run.stages(),
         stage,
-        loads.get(stage).memoryBytes() / 1e6,
+        Math.max(0.1, loads.get(stage).memoryBytes() / 1e6),
         homes[learner].name(),
         strengths.get(homes[learner]).text());
   }

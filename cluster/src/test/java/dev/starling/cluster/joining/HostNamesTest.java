@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.cluster.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -32,9 +32,8 @@ class HostNamesTest {
 
   @Test
   void shouldFindANodeAtAnyAddressOfItsName() throws IOException {
-    InetAddress[] here = InetAddress.getAllByName("localhost");
-    Assumptions.assumeTrue(here.length > 1, "localhost has one address: " + Arrays.toString(here));
-    InetAddress second = here[here.length - 1];
+    InetAddress second = InetAddress.getAllByName("::1")[0];
+    Assumptions.assumeTrue(NetworkInterface.getByInetAddress(second) != null, "no IPv6 here");
     try (ServerSocket node = new ServerSocket(0, 1, second)) {
       HostPort typed = new HostPort("localhost", node.getLocalPort());
       assertThat(JoinProbe.require(typed, Optional.empty(), 1000).host())

@@ -146,12 +146,16 @@ public final class EvaluateCommand implements Callable<Integer> {
         .result()
         .println(
             curvature.largest() > 0
-                ? "curvature   %s: of learners that add steps of %s, up to %s are worth it, and over %s diverge"
+                ? """
+                curvature   %s
+                            where learners add whole steps of %s to one model, as with draco:
+                            more than %s of them gain nothing, and more than %s diverge
+                            learners that average their models have no such limit"""
                     .formatted(
                         Figures.compact(curvature.largest()),
                         Figures.compact(stepSize),
-                        Figures.compact(curvature.learnersWorthIt(stepSize)),
-                        Figures.compact(curvature.mostLearners(stepSize)))
+                        Figures.count((long) Math.max(1, curvature.learnersWorthIt(stepSize))),
+                        Figures.count((long) curvature.mostLearners(stepSize)))
                 : "curvature   none can be measured at this model");
   }
 

@@ -172,7 +172,7 @@ public final class SummaryText {
   private void stages(StagesSummary stages) {
     add(
         "stages",
-        "%d, %d %s of the model; gradients come %s updates late (%s when all are busy)",
+        "%d, in %d %s of the model; stage by stage, gradients come %s updates late (%s when all are busy)",
         stages.delay().size(),
         stages.copies(),
         stages.copies() == 1 ? "copy" : "copies",
