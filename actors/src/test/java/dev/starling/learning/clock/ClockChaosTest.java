@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ClockChaosTest {
   /** For each algorithm: six are every graph with three learners and with four. */
-  private static final int SCHEDULES = 18;
+  private static final int SCHEDULES = 200;
 
   private static final int PARAMETERS = 4;
   private static final int UPDATES = 80;
