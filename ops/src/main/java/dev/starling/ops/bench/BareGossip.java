@@ -2,34 +2,35 @@ package dev.starling.ops.bench;
 
 /**
  * The ceiling of the version engine: draws a sender and a receiver, each in proportion to equal
- * rates, and raises one row of counts by the other. No time, no clocks, no graph, nothing measured.
- * Rows too many for the cache are touched some pushes ahead, as far memory asks for it.
+ * rates, and raises one row of counts, a byte each, by the other. No time, no clocks, no graph,
+ * nothing measured. Rows too many for the cache are touched some pushes ahead, as far memory asks
+ * for it.
  */
 final class BareGossip implements Contender {
   private static final int BLOCK = 32;
   private static final int BLOCKS_PER_CALL = 300;
-  private static final int CACHE_LINE = 16;
-  private static final int COUNTS_IN_CACHE = 1 << 18;
+  private static final int CACHE_LINE = 8;
+  private static final int WORDS_IN_CACHE = 1 << 17;
+  private static final long TOPS = 0x8080808080808080L;
 
-  /** Behind the header of a large array, this many counts on, a cache line begins. */
-  private static final int ALIGNED = 12;
+  /** Behind the header of a large array, this many words on, a cache line begins. */
+  private static final int ALIGNED = 6;
 
   private final int learners;
   private final int width;
   private final boolean touches;
-  private final int[] rows;
-  private final int[] carried;
+  private final long[] rows;
   private final int[] sources = new int[BLOCK];
   private final int[] targets = new int[BLOCK];
   private long random = 1;
-  private int touched;
+  private long touched;
 
-  BareGossip(int learners, int width) {
+  BareGossip(int learners, int origins) {
     this.learners = learners;
-    this.width = width;
-    rows = new int[ALIGNED + learners * width];
-    carried = new int[width];
-    touches = rows.length > COUNTS_IN_CACHE;
+    width = origins / Long.BYTES;
+    rows = new long[ALIGNED + learners * width];
+
+    touches = rows.length > WORDS_IN_CACHE;
   }
 
   @Override
@@ -57,12 +58,14 @@ final class BareGossip implements Contender {
   }
 
   private void draw() {
-    int read = 0;
+    long read = 0;
     for (int i = 0; i < BLOCK; i++) {
       long bits = next();
       sources[i] = (int) (((bits >>> 32) * learners) >>> 32);
       targets[i] = (int) (((bits & 0xFFFFFFFFL) * learners) >>> 32);
-      for (int c = ALIGNED; touches && c < ALIGNED + width; c += CACHE_LINE) {
+    }
+    for (int i = 0; touches && i < BLOCK; i++) {
+      for (int c = ALIGNED; c < ALIGNED + width; c += CACHE_LINE) {
         read += rows[sources[i] * width + c] + rows[targets[i] * width + c];
       }
     }
@@ -70,9 +73,11 @@ final class BareGossip implements Contender {
   }
 
   private void push(int source, int target) {
-    System.arraycopy(rows, source, carried, 0, width);
+
     for (int c = 0; c < width; c++) {
-      rows[target + c] = Math.max(rows[target + c], carried[c]);
+      long ahead = (rows[source + c] | TOPS) - rows[target + c];
+      long unborrowed = ahead & TOPS;
+      rows[target + c] += ahead & (unborrowed - (unborrowed >>> (Byte.SIZE - 1)));
     }
   }
 

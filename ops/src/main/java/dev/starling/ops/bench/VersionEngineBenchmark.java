@@ -30,7 +30,7 @@ final class VersionEngineBenchmark implements Benchmark {
         contest(
             pace.size(MANY, 1_000),
             3.5e6,
-            "far memory, from which each event needs two rows of 256 bytes"));
+            "far memory, from which each event needs two rows of 64 bytes"));
   }
 
   private static Contest contest(int learners, double target, String limit) {

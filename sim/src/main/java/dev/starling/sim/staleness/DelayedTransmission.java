@@ -16,7 +16,7 @@ final class DelayedTransmission implements Transmission {
   private int capacity = FIRST_CAPACITY;
   private double[] arrivals = new double[FIRST_CAPACITY];
   private int[] targets = new int[FIRST_CAPACITY];
-  private int[] models;
+  private PackedRows models;
   private int head;
   private int count;
 
@@ -25,7 +25,7 @@ final class DelayedTransmission implements Transmission {
     this.population = population;
     this.delay = delay;
     width = population.versions().width();
-    models = new int[FIRST_CAPACITY * width];
+    models = population.versions().rows().alike(FIRST_CAPACITY);
   }
 
   @Override
@@ -43,7 +43,7 @@ final class DelayedTransmission implements Transmission {
 
   /** Lets the next model arrive. */
   void arrive() {
-    population.mix(models, head * width, targets[head], arrivals[head]);
+    population.mix(models, head, targets[head], arrivals[head]);
     head = (head + 1) % capacity;
     count--;
   }
@@ -57,9 +57,9 @@ final class DelayedTransmission implements Transmission {
     targets[place] = target;
     population.stamp(source, time);
     if (scheme == Scheme.OWN_MODEL) {
-      population.versions().captureOwn(source, models, place * width);
+      population.versions().captureOwn(source, models, place);
     } else {
-      population.versions().capture(source, models, place * width);
+      models.copy(place, population.versions().rows(), source);
     }
     count++;
   }
@@ -73,14 +73,15 @@ final class DelayedTransmission implements Transmission {
     }
     double[] moreArrivals = new double[larger];
     int[] moreTargets = new int[larger];
-    int[] moreModels = new int[larger * width];
+    PackedRows moreModels = models.alike(larger);
     int tail = capacity - head;
     System.arraycopy(arrivals, head, moreArrivals, 0, tail);
     System.arraycopy(arrivals, 0, moreArrivals, tail, head);
     System.arraycopy(targets, head, moreTargets, 0, tail);
     System.arraycopy(targets, 0, moreTargets, tail, head);
-    System.arraycopy(models, head * width, moreModels, 0, tail * width);
-    System.arraycopy(models, 0, moreModels, tail * width, head * width);
+    for (int place = 0; place < capacity; place++) {
+      moreModels.copy(place, models, (head + place) % capacity);
+    }
     arrivals = moreArrivals;
     targets = moreTargets;
     models = moreModels;

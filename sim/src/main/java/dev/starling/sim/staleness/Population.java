@@ -52,12 +52,12 @@ final class Population {
   }
 
   /** A model that left before arrives. */
-  void mix(int[] captured, int offset, int target, double time) {
-    versions.mix(captured, offset, target);
+  void mix(PackedRows captured, int row, int target, double time) {
+    versions.rows().raise(target, captured, row);
     receive(target, time);
   }
 
-  /** Reads what a receipt of {@code learner} will write: see {@link VersionMatrix#touch}. */
+  /** Reads what a receipt of {@code learner} will write: see {@link PackedRows#touch}. */
   int touch(int learner) {
     return receivedAt[learner];
   }

@@ -10,6 +10,9 @@ import java.util.List;
  * halves of the window need. Used by one thread.
  */
 final class StalenessAverages {
+  /** Staleness below this is counted by its value, which is one addition instead of six. */
+  private static final int NEAR = 32;
+
   private final Population population;
   private final VersionMatrix versions;
   private final int columns;
@@ -34,6 +37,10 @@ final class StalenessAverages {
   private final int[] rowMost;
   private final int[] rowLeast;
   private final int[] newest;
+  private final int[] known;
+
+  /** By column and staleness. */
+  private final int[] nearHolders;
 
   /**
    * @param expected measurements that will be made, even
@@ -51,6 +58,8 @@ final class StalenessAverages {
     rowMost = new int[columns];
     rowLeast = new int[columns];
     newest = new int[columns];
+    known = new int[columns];
+    nearHolders = new int[columns * NEAR];
   }
 
   /** Measurements made. */
@@ -62,14 +71,9 @@ final class StalenessAverages {
   void sample(double time) {
     clear();
     for (int holder = 0; holder < versions.learners(); holder++) {
-      int own = versions.columnOf(holder);
-      if (own < 0) {
-        add(versions.values(), versions.row(holder), 0, columns);
-      } else {
-        add(versions.values(), versions.row(holder), 0, own);
-        add(versions.values(), versions.row(holder), own + 1, columns);
-      }
+      count(holder);
     }
+    addNear();
     if (versions.hasBirths()) {
       addAges(time);
     }
@@ -134,27 +138,48 @@ final class StalenessAverages {
     Arrays.setAll(newest, versions::newest);
   }
 
-  private void add(int[] values, int row, int from, int to) {
-    for (int c = from; c < to; c++) {
-      int known = values[row + c];
-      int behind = newest[c] - known;
-      rowSums[c] += behind;
-      rowSquares[c] += (long) behind * behind;
-      rowFresh[c] += behind == 0 ? 1 : 0;
-      rowUnheard[c] += known == 0 ? 1 : 0;
-      rowMost[c] = Math.max(rowMost[c], behind);
-      rowLeast[c] = Math.min(rowLeast[c], behind);
+  private void count(int holder) {
+    versions.rows().read(holder, known);
+    for (int c = 0; c < columns; c++) {
+      int behind = newest[c] - known[c];
+      if (behind < NEAR) {
+        nearHolders[c * NEAR + behind]++;
+      } else {
+        add(c, behind, 1);
+      }
     }
   }
 
+  private void addNear() {
+    for (int c = 0; c < columns; c++) {
+      // The origin is no holder of itself.
+      nearHolders[c * NEAR]--;
+      for (int behind = 0; behind < NEAR; behind++) {
+        if (nearHolders[c * NEAR + behind] > 0) {
+          add(c, behind, nearHolders[c * NEAR + behind]);
+        }
+      }
+    }
+    Arrays.fill(nearHolders, 0);
+  }
+
+  private void add(int c, int behind, int holders) {
+    rowSums[c] += (long) behind * holders;
+    rowSquares[c] += (long) behind * behind * holders;
+    rowFresh[c] += behind == 0 ? holders : 0;
+    rowUnheard[c] += behind == newest[c] ? holders : 0;
+    rowMost[c] = Math.max(rowMost[c], behind);
+    rowLeast[c] = Math.min(rowLeast[c], behind);
+  }
+
   private void addAges(double time) {
-    int[] values = versions.values();
+
     for (int holder = 0; holder < versions.learners(); holder++) {
       int own = versions.columnOf(holder);
-      int births = versions.row(holder) + columns;
+
       for (int c = 0; c < columns; c++) {
         if (c != own) {
-          double age = population.age(values[births + c], time);
+          double age = population.age(versions.rows().get(holder, columns + c), time);
           ages += age;
           ageSquares += age * age;
         }

@@ -19,7 +19,7 @@ final class TickBlock {
 
   private final boolean pulls;
   private final boolean touches;
-  private final VersionMatrix versions;
+  private final PackedRows rows;
   private final Population population;
 
   private final double[] times = new double[LENGTH];
@@ -30,7 +30,7 @@ final class TickBlock {
 
   /** Written only, so that the compiler does not leave out the reads. */
   @SuppressWarnings("unused")
-  private int touched;
+  private long touched;
 
   /**
    * @param ticks of the learners' clocks; in an opportunistic scheme of the capacity that they
@@ -40,9 +40,9 @@ final class TickBlock {
     this.ticks = ticks;
     this.peers = scheme.isOpportunistic() ? null : peers;
     pulls = scheme == Scheme.PULL;
-    touches = !scheme.movesOneOrigin() && !population.versions().fitsTheCache();
+    touches = !scheme.movesOneOrigin();
     this.population = population;
-    versions = population.versions();
+    rows = population.versions().rows();
     refill();
   }
 
@@ -76,7 +76,7 @@ final class TickBlock {
       Arrays.fill(times, Double.POSITIVE_INFINITY);
       return;
     }
-    int read = 0;
+
     for (int i = 0; i < LENGTH; i++) {
       times[i] = ticks.time();
       if (peers != null) {
@@ -84,12 +84,19 @@ final class TickBlock {
         int peer = peers.next(learner);
         sources[i] = pulls ? peer : learner;
         targets[i] = pulls ? learner : peer;
-        if (touches) {
-          read += versions.touch(learner) + versions.touch(peer);
-          read += population.touch(targets[i]);
-        }
       }
       ticks.advance();
+    }
+    if (touches && !rows.fitsTheCache()) {
+      touch();
+    }
+  }
+
+  /** In a loop of its own, which is so short that the processor looks many ticks ahead. */
+  private void touch() {
+    long read = 0;
+    for (int i = 0; i < LENGTH; i++) {
+      read += rows.touch(sources[i]) + rows.touch(targets[i]) + population.touch(targets[i]);
     }
     touched = read;
   }

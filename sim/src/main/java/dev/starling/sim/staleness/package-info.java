@@ -33,8 +33,9 @@
  * simulation. {@link dev.starling.sim.staleness.StalenessTheory} knows which of them holds for an
  * experiment.
  *
- * <p>Times are in time units, any unit, and rates are per time unit. Memory is 4·n·m bytes, twice
- * that with ages, and a hop delay δ adds 4·m bytes for each of the n·λ·δ models under way. A push
- * costs what it takes to fetch two rows: in cache at a thousand learners, from memory at a million.
+ * <p>Times are in time units, any unit, and rates are per time unit. Memory is n rows of m bytes,
+ * of 2·m once an origin has made 128 updates, of 4·m from 32,768 on, and of 8·m with ages; a hop
+ * delay δ adds a row for each of the n·λ·δ models under way. A push costs what it takes to fetch
+ * two rows: in cache at a thousand learners, from memory at a million.
  */
 package dev.starling.sim.staleness;

@@ -61,14 +61,16 @@ class VersionMatrixTest {
   @Test
   void shouldDateWhatItHoldsByWhenItLeftItsOrigin() {
     VersionMatrix matrix = new VersionMatrix(Origins.of(3, 3, 3, 1), true);
-    int[] captured = new int[matrix.width()];
+    PackedRows captured = matrix.rows().alike(1);
     matrix.update(0);
     matrix.stamp(0, 17);
-    matrix.capture(0, captured, 0);
+    captured.copy(0, matrix.rows(), 0);
     matrix.stamp(0, 40);
-    matrix.mix(captured, 0, 2);
-    assertThat(matrix.values()[matrix.row(2) + matrix.columns()]).isEqualTo(17);
+    matrix.rows().raise(2, captured, 0);
+    assertThat(matrix.rows().get(2, matrix.columns())).isEqualTo(17);
     matrix.captureOwn(2, captured, 0);
-    assertThat(captured).containsOnly(0);
+    int[] counts = new int[matrix.width()];
+    captured.read(0, counts);
+    assertThat(counts).containsOnly(0);
   }
 }
