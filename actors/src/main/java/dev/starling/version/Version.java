@@ -30,6 +30,10 @@ public final class Version {
     return (int) (version >>> COUNT_BITS);
   }
 
+  static boolean areOfOneIncarnation(long one, long other) {
+    return (one ^ other) <= COUNT_MASK;
+  }
+
   /** Updates in this incarnation. */
   public static long count(long version) {
     return version & COUNT_MASK;

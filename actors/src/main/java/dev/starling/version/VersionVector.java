@@ -128,24 +128,13 @@ public final class VersionVector {
   public void raise(long[] received) {
     newlyHeard = 0;
     isCatchingUp = false;
-    if (unheard > 0 || !isOfOneIncarnation(received)) {
-      raiseOneByOne(received);
-      return;
-    }
-    long sum = 0;
-    for (int i = 0; i < versions.length; i++) {
-      long known = versions[i];
-      long ahead = received[i] - known;
-      // Without a branch, which would be mispredicted for every other origin.
-      long advance = ahead & ~(ahead >> (Long.SIZE - 1));
-      versions[i] = known + advance;
-      sum += advance;
-    }
+    advances = 0;
+    int raised = unheard > 0 ? 0 : raiseWithinIncarnations(received);
     if (ownColumn >= 0) {
-      sum -= versions[ownColumn] - own;
+      advances -= versions[ownColumn] - own;
       versions[ownColumn] = own;
     }
-    advances = sum;
+    raiseOneByOne(received, raised);
   }
 
   /** N ← {@code received}, as the model is replaced; the owner's version stays. */
@@ -282,17 +271,27 @@ public final class VersionVector {
     return ownColumn;
   }
 
-  private boolean isOfOneIncarnation(long[] received) {
-    long different = 0;
-    for (int i = 0; i < versions.length; i++) {
-      different |= received[i] ^ versions[i];
+  /** Up to the first column whose incarnations differ, which it returns. */
+  private int raiseWithinIncarnations(long[] received) {
+    long sum = 0;
+    int i = 0;
+    for (; i < versions.length; i++) {
+      long known = versions[i];
+      if (!Version.areOfOneIncarnation(known, received[i])) {
+        break;
+      }
+      long ahead = received[i] - known;
+      // Without a branch, which would be mispredicted for every other origin.
+      long advance = ahead & ~(ahead >> (Long.SIZE - 1));
+      versions[i] = known + advance;
+      sum += advance;
     }
-    return Version.incarnation(different) == 0;
+    advances = sum;
+    return i;
   }
 
-  private void raiseOneByOne(long[] received) {
-    advances = 0;
-    for (int i = 0; i < versions.length; i++) {
+  private void raiseOneByOne(long[] received, int first) {
+    for (int i = first; i < versions.length; i++) {
       long known = versions[i];
       if (i == ownColumn) {
         noteLost(received[i]);

@@ -11,6 +11,7 @@ import dev.starling.wire.FrameWriter;
 final class FrameCut {
   private final int versions;
   private final int versionsPerFrame;
+  private final int versionFrames;
   private final int parameters;
   private final int parametersPerFrame;
 
@@ -23,6 +24,7 @@ final class FrameCut {
     this.versions = versions;
     this.parameters = parameters;
     versionsPerFrame = frameParameters == 0 ? versions : Math.min(versions, frameParameters / 2);
+    versionFrames = pieces(versions, versionsPerFrame);
     parametersPerFrame = frameParameters == 0 ? parameters : Math.min(parameters, frameParameters);
   }
 
@@ -37,7 +39,7 @@ final class FrameCut {
   /** Frames of a parcel, at least 1. */
   int frames(SentParcel parcel) {
     int sent = parcel.endParameter - parcel.firstParameter;
-    return beforeParameters(parcel) + (sent + parametersPerFrame - 1) / parametersPerFrame;
+    return beforeParameters(parcel) + pieces(sent, parametersPerFrame);
   }
 
   FrameKind kind(SentParcel parcel, int frame) {
@@ -84,9 +86,12 @@ final class FrameCut {
   }
 
   private int beforeParameters(SentParcel parcel) {
-    int versionFrames =
-        parcel.versionsKind == null ? 0 : (versions + versionsPerFrame - 1) / versionsPerFrame;
-    return heads(parcel) + versionFrames;
+    return heads(parcel) + (parcel.versionsKind == null ? 0 : versionFrames);
+  }
+
+  /** Mostly one, which is told without a division. */
+  private static int pieces(int all, int most) {
+    return all <= most ? Math.min(all, 1) : (all + most - 1) / most;
   }
 
   private static int heads(SentParcel parcel) {

@@ -116,6 +116,12 @@ final class VirtualFrame implements FrameView {
     return liveVersions != null ? liveVersions.column(offset + index) : versions[offset + index];
   }
 
+  /** A learner's own vector holds none: each was looked at on its way in. */
+  @Override
+  public boolean hasNegativeVersion() {
+    return liveVersions == null && FrameView.super.hasNegativeVersion();
+  }
+
   @Override
   public void copyVersions(long[] target, int at) {
     if (liveVersions != null) {

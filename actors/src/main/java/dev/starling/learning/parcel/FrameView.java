@@ -45,6 +45,15 @@ public interface FrameView {
   /** Version of column {@code offset() + index}; only where {@link #carriesVersions()}. */
   long version(int index);
 
+  /** Whether a version is below 0, which no learner's is; only where it has versions. */
+  default boolean hasNegativeVersion() {
+    long signs = 0;
+    for (int i = 0; i < length(); i++) {
+      signs |= version(i);
+    }
+    return signs < 0;
+  }
+
   /** Copies all versions of this frame to {@code target} from {@code at} on; only where it has. */
   default void copyVersions(long[] target, int at) {
     for (int i = 0; i < length(); i++) {

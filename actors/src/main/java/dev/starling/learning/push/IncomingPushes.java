@@ -5,6 +5,7 @@ import dev.starling.learning.parcel.FrameKind;
 import dev.starling.learning.parcel.FrameView;
 import dev.starling.learning.parcel.LearnerCounters;
 import dev.starling.version.VersionVector;
+import java.util.Arrays;
 
 /**
  * The pushes under way to one learner: a bounded table by (session, source), since a source has one
@@ -14,26 +15,36 @@ import dev.starling.version.VersionVector;
  * was quiet for longest when the table is full and another push begins. A slot keeps the number of
  * its push after the push has ended, so that frames that come twice are known.
  *
- * <p>The table is read and shifted for each push, and a host of thousands of learners finds it in
- * far memory each time: so it is a few short arrays, in the order of last use. What a push says is
- * needed only while it is under way, and lies in one of the {@link PushBlocks}. Used by one thread.
+ * <p>The table is read for each push, and a host of thousands of learners finds it in far memory
+ * each time: so it is a ring in one array, in the order of last use, where a new source takes the
+ * place of the quietest and nothing moves. What a push says is needed only while it is under way,
+ * and lies in one of the {@link PushBlocks}. Used by one thread.
  */
 final class IncomingPushes {
+  /** No source is negative. */
+  private static final long UNUSED = -1;
+
   private final VersionVector known;
   private final int parameters;
   private final FrameContentCheck judge;
   private final LearnerCounters counters;
 
-  /** Session and source of each slot; slot 0 was used last, those from {@link #used} on never. */
-  private final long[] keys;
+  private final int slots;
 
-  private final long[] sequences;
+  /** Session and source of each slot, and behind all of those the number of each one's push. */
+  private final long[] table;
 
-  /** Null in slots whose push has ended. */
-  private final IncomingPush[] underWay;
+  /** Null in slots whose push has ended, and in the front one. */
+  private final IncomingPush[] interrupted;
 
   private final PushBlocks blocks;
-  private int used;
+  private int interruptedCount;
+
+  /** The slot used last; the one after it was quiet for longest. */
+  private int front;
+
+  /** The push of the front slot; null when it has ended. */
+  private IncomingPush current;
 
   IncomingPushes(
       int slotCount,
@@ -46,9 +57,10 @@ final class IncomingPushes {
     this.parameters = parameters;
     this.judge = new FrameContentCheck(known, parameters);
     this.counters = counters;
-    keys = new long[slotCount];
-    sequences = new long[slotCount];
-    underWay = new IncomingPush[slotCount];
+    slots = slotCount;
+    table = new long[2 * slots];
+    Arrays.fill(table, UNUSED);
+    interrupted = new IncomingPush[slots];
   }
 
   /**
@@ -85,7 +97,8 @@ final class IncomingPushes {
 
   /** The push that was accepted last is mixed whole. */
   void finish() {
-    end(0);
+    blocks.giveBack(current);
+    current = null;
   }
 
   /**
@@ -93,76 +106,88 @@ final class IncomingPushes {
    * and it counts as partial.
    */
   void abandon() {
-    abandon(0);
+    if (current != null) {
+      finish();
+      counters.pushesPartial++;
+    }
   }
 
   /** Gives up all that is under way. */
   void abandonAll() {
-    for (int slot = 0; slot < used; slot++) {
-      abandon(slot);
+    abandon();
+    for (int slot = 0; slot < slots; slot++) {
+      current = takeInterrupted(slot);
+      abandon();
     }
   }
 
-  /** The push of {@code frame}, in slot 0 from now on; null when it has ended. */
+  /** The push of {@code frame}, in front from now on; null when it has ended. */
   private IncomingPush pushOf(FrameView frame) {
     long key = (long) frame.session() << Integer.SIZE | frame.source();
-    int slot = find(key);
-    if (slot < 0) {
-      slot = quietestSlot();
-      counters.slotsEvicted += underWay[slot] == null ? 0 : 1;
-    } else if (sequences[slot] == frame.pushSequence()) {
-      moveToFront(slot);
-      return underWay[0];
+    boolean isKnown = table[front] == key || turnTo(key);
+    if (!isKnown || table[slots + front] != frame.pushSequence()) {
+      abandon();
+      table[slots + front] = frame.pushSequence();
+      current = blocks.take();
+      current.begin(frame, known, parameters);
     }
-    abandon(slot);
-    moveToFront(slot);
-    keys[0] = key;
-    sequences[0] = frame.pushSequence();
-    underWay[0] = blocks.take();
-    underWay[0].begin(frame, known, parameters);
-    return underWay[0];
+    return current;
+  }
+
+  /** Brings the slot of {@code key} to the front; returns whether it had one. */
+  private boolean turnTo(long key) {
+    putInterrupted(front, current);
+    int slot = find(key);
+    if (slot >= 0) {
+      moveToFront(slot);
+    } else {
+      front = after(front);
+      current = takeInterrupted(front);
+      counters.slotsEvicted += current == null ? 0 : 1;
+    }
+    table[front] = key;
+    return slot >= 0;
   }
 
   private int find(long key) {
-    for (int slot = 0; slot < used; slot++) {
-      if (keys[slot] == key) {
+    for (int slot = 0; slot < slots; slot++) {
+      if (table[slot] == key) {
         return slot;
       }
     }
     return -1;
   }
 
-  /** One that was never used, or the one that was not for longest. */
-  private int quietestSlot() {
-    used = Math.min(used + 1, keys.length);
-    return used - 1;
-  }
-
-  private void moveToFront(int slot) {
-    if (slot == 0) {
-      return;
+  private void moveToFront(int from) {
+    long sequence = table[slots + from];
+    current = takeInterrupted(from);
+    for (int slot = from; slot != front; slot = after(slot)) {
+      int next = after(slot);
+      table[slot] = table[next];
+      table[slots + slot] = table[slots + next];
+      putInterrupted(slot, takeInterrupted(next));
     }
-    long key = keys[slot];
-    long sequence = sequences[slot];
-    IncomingPush push = underWay[slot];
-    System.arraycopy(keys, 0, keys, 1, slot);
-    System.arraycopy(sequences, 0, sequences, 1, slot);
-    System.arraycopy(underWay, 0, underWay, 1, slot);
-    keys[0] = key;
-    sequences[0] = sequence;
-    underWay[0] = push;
+    table[slots + front] = sequence;
   }
 
-  private void abandon(int slot) {
-    if (underWay[slot] != null) {
-      end(slot);
-      counters.pushesPartial++;
+  private int after(int slot) {
+    return slot + 1 == slots ? 0 : slot + 1;
+  }
+
+  private void putInterrupted(int slot, IncomingPush push) {
+    if (push != null) {
+      interrupted[slot] = push;
+      interruptedCount++;
     }
   }
 
-  private void end(int slot) {
-    blocks.giveBack(underWay[slot]);
-    underWay[slot] = null;
+  private IncomingPush takeInterrupted(int slot) {
+    IncomingPush push = interruptedCount == 0 ? null : interrupted[slot];
+    if (push != null) {
+      interrupted[slot] = null;
+      interruptedCount--;
+    }
+    return push;
   }
 
   private static boolean isOfPush(FrameView frame) {
