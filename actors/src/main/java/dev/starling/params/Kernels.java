@@ -36,6 +36,11 @@ public final class Kernels {
    * @param weight w in [0, 1]
    */
   public static void mix(ParameterVector theta, int offset, ParameterView received, float weight) {
+    if (received.length() <= ShortVectors.LONGEST && weight == 0.5f) {
+      ShortVectors.average(
+          received.address(), theta.addressOf(offset, received.length()), received.length());
+      return;
+    }
     for (int from = 0; from < received.length(); from += MIX_BLOCK) {
       int count = Math.min(MIX_BLOCK, received.length() - from);
       FloatCursor target = theta.cursorAt(offset + from, count);
@@ -134,7 +139,9 @@ public final class Kernels {
   }
 
   private static void multiplyColumnByTransposed(MatrixView a, MatrixView b, MatrixView c) {
-    if (a.rows() == 1) {
+    if (a.rows() == 1 && a.columns() <= ShortVectors.LONGEST) {
+      ShortVectors.multiple(b.get(0), a.address(), c.address(), a.columns());
+    } else if (a.rows() == 1) {
       c.clear();
       openblas.cblas_saxpy(a.columns(), b.get(0), a.cursor(), 1, c.cursor(), 1);
     } else {

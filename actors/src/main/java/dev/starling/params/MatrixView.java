@@ -63,4 +63,8 @@ public final class MatrixView {
   FloatCursor cursor() {
     return cursor.at(address);
   }
+
+  long address() {
+    return address;
+  }
 }

@@ -123,6 +123,10 @@ public final class ParameterVector implements AutoCloseable {
     requireOpen();
     requireRange(offset, count, length);
     requireRange(sourceOffset, count, source.length);
+    if (count == 1) {
+      set(offset, source[sourceOffset]);
+      return;
+    }
     UnsafeApi.copyMemory(
         source, arrayOffset(sourceOffset), null, byteAddress(offset), (long) count * Float.BYTES);
   }
@@ -135,6 +139,10 @@ public final class ParameterVector implements AutoCloseable {
     requireOpen();
     requireRange(offset, count, length);
     requireRange(targetOffset, count, target.length);
+    if (count == 1) {
+      target[targetOffset] = get(offset);
+      return;
+    }
     UnsafeApi.copyMemory(
         null, byteAddress(offset), target, arrayOffset(targetOffset), (long) count * Float.BYTES);
   }
@@ -186,9 +194,13 @@ public final class ParameterVector implements AutoCloseable {
 
   /** A BLAS argument at {@code offset}, valid until the next call. */
   FloatCursor cursorAt(int offset, int count) {
+    return cursor.at(addressOf(offset, count));
+  }
+
+  long addressOf(int offset, int count) {
     requireOpen();
     requireRange(offset, count, length);
-    return cursor.at(byteAddress(offset));
+    return byteAddress(offset);
   }
 
   static void requireRange(int offset, int count, int length) {
@@ -199,9 +211,7 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   private long addressOf(int index) {
-    requireOpen();
-    requireRange(index, 1, length);
-    return byteAddress(index);
+    return addressOf(index, 1);
   }
 
   private long byteAddress(int index) {

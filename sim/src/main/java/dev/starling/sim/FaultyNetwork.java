@@ -49,7 +49,9 @@ final class FaultyNetwork implements AutoCloseable {
     instant = options.isInstant();
     faults = new PushFaults[seats.length];
     for (int i = 0; i < seats.length; i++) {
-      faults[i] = new PushFaults(options, loss, seed, i);
+      // Where nothing is drawn one serves all, and stays in the cache.
+      faults[i] =
+          i > 0 && faults[0].isHarmless() ? faults[0] : new PushFaults(options, loss, seed, i);
     }
     links = new Link[options.bytesPerSecond() > 0 ? seats.length : 0];
     for (int i = 0; i < links.length; i++) {

@@ -66,4 +66,12 @@ final class PushFaults {
   boolean keepsFramesTogether() {
     return options.frameLoss() == 0 && options.reordering() == 0 && partitions.isEmpty();
   }
+
+  /** Whether nothing befalls any push. */
+  boolean isHarmless() {
+    return loss == 0
+        && options.duplication() == 0
+        && options.latency().isNone()
+        && keepsFramesTogether();
+  }
 }
