@@ -380,13 +380,20 @@ public record RunDescription(
    * @param speeds factors of the update rate; learner i of n has entry ⌊i·entries/n⌋
    * @param lead natural clocks only: updates by which a learner may be ahead of a third of the
    *     others before it waits for news of them, for a moment; 0 for any
+   * @param sparesSlowNodes natural clocks only: whether a node that would hold up all others gets
+   *     no learners
    */
   public record Clock(
-      String kind, double updateRate, double computeDelaySeconds, List<Double> speeds, int lead) {
+      String kind,
+      double updateRate,
+      double computeDelaySeconds,
+      List<Double> speeds,
+      int lead,
+      boolean sparesSlowNodes) {
 
     /** Learners that wait for nobody. */
     public Clock(String kind, double updateRate, double computeDelaySeconds, List<Double> speeds) {
-      this(kind, updateRate, computeDelaySeconds, speeds, 0);
+      this(kind, updateRate, computeDelaySeconds, speeds, 0, false);
     }
 
     public Clock {

@@ -104,7 +104,7 @@ class StagedRunTest {
             true,
             new RunDescription.Limits(UPDATES, 0, 0),
             new RunDescription.Steps(1, 16, 0.3, "cosine", 0, 0, false, true),
-            new RunDescription.Clock("natural", 10, 0, List.of(1.0), 2),
+            new RunDescription.Clock("natural", 10, 0, List.of(1.0), 2, false),
             new RunDescription.Gossip("push", "law", 0, 1, false, 0.01, "uniform", 0.5, algorithm),
             new RunDescription.Versions(1024, 64),
             new RunDescription.Divergence(1e6, true),

@@ -66,6 +66,7 @@ final class BackupSender {
         all.stream().map(RunNode::name).toList(),
         all.stream().map(node -> run.ledger().counted(node.name())).toList(),
         run.ledger().countedByGone(),
-        attendance);
+        attendance,
+        run.spared().addresses());
   }
 }

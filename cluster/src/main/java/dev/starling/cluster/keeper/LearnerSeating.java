@@ -36,11 +36,25 @@ final class LearnerSeating {
     this.timers = timers;
   }
 
+  /** Every node is prepared. */
+  void begin() {
+    if (!run.isPinned() && !run.description().isStaged()) {
+      for (String line : run.spared().choose(run.nodes(), run.size())) {
+        keeper.log().info("run {}: {}", run.id(), line);
+        run.tell(new RunEvent.Placed(line, 0));
+      }
+      keeper.learners().sparing().spare(run.spared().addresses());
+    }
+    startMissing();
+  }
+
   /** Starts all that have no seat, in the phases in which learners may have one. */
   void startMissing() {
     if (run.phase() == RunPhase.SEATING || run.isRunning()) {
       placeStages();
-      run.missing().forEach(this::start);
+      if (keeper.learners().sparing().isSettled()) {
+        run.missing().forEach(this::start);
+      }
       timers.startAgain();
     }
   }

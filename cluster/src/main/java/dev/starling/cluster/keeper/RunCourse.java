@@ -72,6 +72,7 @@ final class RunCourse {
     RunState run =
         new RunState(record.run(), record.secret(), record.submitter(), book, keeper.parts());
     run.resume(record);
+    keeper.learners().sparing().goOnSparing(record.spared());
     keeper.log().warn("run {}: its keeper has gone, going on here", run.id());
     RunCourse course = new RunCourse(keeper, run, book);
     course.missing = record;
@@ -165,6 +166,7 @@ final class RunCourse {
             node -> {
               node.prepared(prepared.route());
               run.stageHomes().hear(node, prepared);
+              run.spared().hear(node, prepared);
               run.ledger().welcome(node.name());
               node.heard(keeper.clock().nanoTime());
               if (run.phase() == RunPhase.ENDING) {
@@ -219,9 +221,7 @@ final class RunCourse {
         case SEATING -> {
           keeper.log().info("run {}: starting its learners", run.id());
           timers.limit(RunPhase.SEATING);
-          run.stageHomes()
-              .refusal(run.nodes())
-              .ifPresentOrElse(this::fail, learnerStarter::startMissing);
+          run.stageHomes().refusal(run.nodes()).ifPresentOrElse(this::fail, learnerStarter::begin);
         }
         case CONNECTING -> {
           keeper.log().info("run {}: connecting", run.id());

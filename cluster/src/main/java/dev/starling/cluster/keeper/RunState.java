@@ -42,6 +42,7 @@ final class RunState {
   private final SeatBook seats;
   private final DataHomes dataHomes;
   private final StageHomes stageHomes;
+  private final SparedNodes spared = new SparedNodes();
   private final BitSet finished = new BitSet();
   private final ReportRound round = new ReportRound();
   private final UnheardLearners unheard = new UnheardLearners();
@@ -118,6 +119,10 @@ final class RunState {
     return stageHomes;
   }
 
+  SparedNodes spared() {
+    return spared;
+  }
+
   SeatBook seats() {
     return seats;
   }
@@ -140,6 +145,7 @@ final class RunState {
     phase = RunPhase.RUNNING;
     seats.resume(record);
     stageHomes.resume(record);
+    spared.resume(record);
     churn.resume(seats.incarnations());
   }
 

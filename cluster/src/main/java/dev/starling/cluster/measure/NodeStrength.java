@@ -12,7 +12,7 @@ import java.util.Locale;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What a node has for stages of a model.
+ * What a node has for learners, or for stages of a model.
  *
  * @param memoryBytes that its JVM may take
  * @param operationsPerSecond on floats, in products of matrices on one thread

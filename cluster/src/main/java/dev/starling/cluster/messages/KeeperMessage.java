@@ -57,7 +57,7 @@ public interface KeeperMessage extends ControlMessage {
    * A node has loaded the data and can seat learners.
    *
    * @param elapsedNs run time of the node, or -1 while its clocks stand
-   * @param strength measured for a run with stages alone
+   * @param strength measured where stages are placed, or slow nodes spared
    * @param loads of the stages of its model; else empty
    */
   record NodePrepared(

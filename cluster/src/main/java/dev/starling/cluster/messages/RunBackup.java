@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * @param counted by each of these nodes, as it reported last
  * @param countedByGone by the nodes that have gone
  * @param attendance who came and went
+ * @param spared addresses of the nodes that get no learners
  */
 public record RunBackup(
     long sequence,
@@ -50,12 +51,14 @@ public record RunBackup(
     List<String> names,
     List<Totals> counted,
     Totals countedByGone,
-    Attendance attendance)
+    Attendance attendance,
+    List<String> spared)
     implements ControlMessage {
   /** Copies the lists. */
   public RunBackup {
     nodes = List.copyOf(nodes);
     names = List.copyOf(names);
+    spared = List.copyOf(spared);
     counted = List.copyOf(counted);
   }
 

@@ -62,7 +62,7 @@ public sealed interface RunEvent extends ControlMessage {
     double atSeconds();
   }
 
-  /** A stage of the model has been given its node. */
+  /** A stage of the model has been given its node, or a slow node no learners. */
   record Placed(String text, double atSeconds) implements Attended {}
 
   /** A node has left, or was given up. */

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.sharding.typed.ClusterShardingSettings;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.typed.Cluster;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.lane.LaneGroup;
 import java.util.Optional;
@@ -12,26 +13,29 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Where learners live, and the ways to them from this node. Those who may live anywhere go where
- * Akka's own strategy has room for them, as {@link RestingAllocation} lets it; those whose data lie
- * on one node live there, as {@link dev.starling.run.DataPlacement} has divided them, and stages of
- * a model where {@link StagePlanner} has put them.
+ * Akka's own strategy has room for them, as {@link RestingAllocation} and {@link SparingAllocation}
+ * let it; those whose data lie on one node live there, as {@link dev.starling.run.DataPlacement}
+ * has divided them, and stages of a model where {@link StagePlanner} has put them.
  */
 public record LearnerPlacement(
     ActorRef<ShardingEnvelope<LearnerMessage>> movable,
     ActorRef<ShardingEnvelope<LearnerMessage>> pinned,
-    RestingAllocation allocation) {
+    RestingAllocation allocation,
+    SparingAllocation sparing) {
 
   /** Starts this node's regions; on every node, before it joins. */
   public static LearnerPlacement init(ActorSystem<?> system, LaneGroup lanes) {
-    RestingAllocation allocation =
-        new RestingAllocation(
+    SparingAllocation sparing =
+        new SparingAllocation(
             ClusterSharding.get(system)
                 .defaultShardAllocationStrategy(ClusterShardingSettings.create(system)),
-            SystemNanoClock.INSTANCE);
+            Cluster.get(system).selfMember().address());
+    RestingAllocation allocation = new RestingAllocation(sparing, SystemNanoClock.INSTANCE);
     return new LearnerPlacement(
         LearnerShards.init(system, lanes, allocation),
         PinnedShards.init(system, lanes),
-        allocation);
+        allocation,
+        sparing);
   }
 
   /**

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.cluster.typed.Cluster;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.PreparedRun;
@@ -177,11 +178,21 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     learners = new LiveLearners(run.liveAtFirst());
     resumed = new ReturnNotices(tasks.runId(), node.name());
     node.directory().reset(run.description().learners());
+    boolean hasOtherHosts = hasOtherHosts();
     // What the learners of a former run took is free by then.
     tasks.whenDone(
         node.onEachLane(lane -> lane.prepare(opened))
-            .thenApplyAsync(done -> Readiness.measure(opened.assembly(), node), blocking),
+            .thenApplyAsync(
+                done -> Readiness.measure(opened.assembly(), node, hasOtherHosts), blocking),
         this::onMeasured);
+  }
+
+  private boolean hasOtherHosts() {
+    Cluster cluster = Cluster.get(getContext().getSystem());
+    return cluster
+        .state()
+        .members()
+        .exists(member -> !member.address().host().equals(cluster.selfMember().address().host()));
   }
 
   private void onMeasured(Readiness measured) {

@@ -4,21 +4,32 @@ import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
 import java.util.List;
 
 /**
  * What a node finds out about itself before it has learners.
  *
- * @param loads by stage; empty, and the strength unknown, where the model is not cut
+ * @param loads by stage; empty where the model is not cut
  */
 record Readiness(NodeMemory memory, NodeStrength strength, List<StageLoad> loads) {
-  /** Blocks. */
-  static Readiness measure(RunAssembly run, NodeContext node) {
-    return run.description().isStaged()
-        ? new Readiness(
-            NodeMemory.measure(),
-            NodeStrength.measure(node.route().host(), node.clock()),
-            run.stageLoads())
-        : new Readiness(NodeMemory.measure(), NodeStrength.UNKNOWN, List.of());
+  /**
+   * Blocks.
+   *
+   * @param hasOtherHosts whether some node is on another machine; those of one are equally fast
+   */
+  static Readiness measure(RunAssembly assembly, NodeContext node, boolean hasOtherHosts) {
+    RunDescription run = assembly.description();
+    boolean isCompared = run.isStaged() || (hasOtherHosts && maySpare(run));
+    return new Readiness(
+        NodeMemory.measure(),
+        isCompared ? NodeStrength.measure(node.route().host(), node.clock()) : NodeStrength.UNKNOWN,
+        run.isStaged() ? assembly.stageLoads() : List.of());
+  }
+
+  private static boolean maySpare(RunDescription run) {
+    return run.clock().sparesSlowNodes()
+        && !run.clock().isPaced()
+        && !run.data().placement().isLocal();
   }
 }

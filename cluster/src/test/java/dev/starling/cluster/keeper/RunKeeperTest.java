@@ -27,6 +27,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.placement.RestingAllocation;
+import dev.starling.cluster.placement.SparingAllocation;
 import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.cluster.seal.RunSecret;
 import java.time.Duration;
@@ -110,7 +111,11 @@ class RunKeeperTest {
             SystemNanoClock.INSTANCE);
     return member.system.systemActorOf(
         RunKeeper.create(
-            new LearnerPlacement(learners.getRef(), learners.getRef(), allocation),
+            new LearnerPlacement(
+                learners.getRef(),
+                learners.getRef(),
+                allocation,
+                new SparingAllocation(allocation, member.system.address())),
             new Membership(SystemNanoClock.INSTANCE),
             SystemNanoClock.INSTANCE),
         "keeper",

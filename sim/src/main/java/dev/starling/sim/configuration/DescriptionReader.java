@@ -170,7 +170,8 @@ final class DescriptionReader {
         settings.number("clock.update-rate"),
         settings.seconds("clock.compute-delay"),
         settings.numbers("clock.speeds"),
-        settings.wholeWithin("clock.lead", 0, MANY));
+        settings.wholeWithin("clock.lead", 0, MANY),
+        settings.flag("clock.spare-slow-nodes"));
   }
 
   private RunDescription.Gossip gossip() {

@@ -28,6 +28,7 @@ final class IdleKeys {
           new Rule("clock.update-rate", "clock.kind", "paced"),
           new Rule("clock.compute-delay", "clock.kind", "paced"),
           new Rule("clock.lead", "clock.kind", "natural"),
+          new Rule("clock.spare-slow-nodes", "clock.kind", "natural"),
           new Rule("gossip.rate", "algorithm.name", "gossip", "exchange"),
           new Rule("gossip.staleness-target", "algorithm.name", "gossip", "exchange"),
           new Rule("gossip.mixing", "algorithm.name", "gossip"),

@@ -75,7 +75,7 @@ class RunConfigTest {
     assertThat(run.limits().updates()).isEqualTo(10_000);
     assertThat(run.seed()).isEqualTo(-3);
     assertThat(run.clock())
-        .isEqualTo(new RunDescription.Clock("paced", 20, 0.005, List.of(0.5, 1.5), 2));
+        .isEqualTo(new RunDescription.Clock("paced", 20, 0.005, List.of(0.5, 1.5), 2, true));
     assertThat(config.lanes()).hasValue(2);
     assertThat(config.outputDirectory()).contains(Path.of("out/here"));
     assertThat(config.boundsEnabled()).isFalse();

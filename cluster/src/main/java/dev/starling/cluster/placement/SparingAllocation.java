@@ -1,0 +1,102 @@
+package dev.starling.cluster.placement;
+
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.Address;
+import akka.cluster.sharding.ShardCoordinator;
+import akka.dispatch.Futures;
+import dev.starling.cluster.NodeAddress;
+import java.util.Collection;
+import java.util.HashSet;
+import scala.collection.immutable.IndexedSeq;
+import scala.collection.immutable.Map;
+import scala.collection.immutable.Set;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Allocates shards as another strategy does, but to no node that is spared, as long as there is
+ * another. Shards outlive a run, so all are dealt anew before a run that spares other nodes than
+ * the last. Any thread may call it; it is asked on the node of the oldest member, where the keeper
+ * of the run is too.
+ */
+public final class SparingAllocation
+    implements ShardCoordinator.ActorSystemDependentAllocationStrategy {
+  private final ShardCoordinator.ShardAllocationStrategy strategy;
+  private final Address self;
+  private Collection<String> spared = new HashSet<>();
+  private Deal deal = Deal.DONE;
+
+  private enum Deal {
+    ASKED,
+    UNDER_WAY,
+    DONE
+  }
+
+  /**
+   * @param self address of this node, whose own region has none in its path
+   */
+  public SparingAllocation(ShardCoordinator.ShardAllocationStrategy strategy, Address self) {
+    this.strategy = strategy;
+    this.self = self;
+  }
+
+  /** For a run whose learners are to start once it {@link #isSettled()}. */
+  public synchronized void spare(Collection<String> addresses) {
+    if (!addresses.containsAll(spared) || !spared.containsAll(addresses)) {
+      deal = Deal.ASKED;
+    }
+    goOnSparing(addresses);
+  }
+
+  /** For a run that is taken over: its learners stay where they are. */
+  public synchronized void goOnSparing(Collection<String> addresses) {
+    spared = new HashSet<>(addresses);
+  }
+
+  /** Whether a learner that starts now can stay. */
+  public synchronized boolean isSettled() {
+    return deal == Deal.DONE;
+  }
+
+  @Override
+  public void start(ActorSystem system) {
+    if (strategy instanceof ShardCoordinator.ActorSystemDependentAllocationStrategy dependent) {
+      dependent.start(system);
+    }
+  }
+
+  @Override
+  public synchronized Future<ActorRef> allocateShard(
+      ActorRef requester, String shardId, Map<ActorRef, IndexedSeq<String>> current) {
+    return strategy.allocateShard(requester, shardId, withoutSpared(current));
+  }
+
+  @Override
+  public synchronized Future<Set<String>> rebalance(
+      Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
+    if (deal == Deal.ASKED) {
+      Collection<String> all = new HashSet<>();
+      CollectionConverters.asJava(current)
+          .values()
+          .forEach(shards -> all.addAll(CollectionConverters.asJava(shards)));
+      deal = all.isEmpty() ? Deal.DONE : Deal.UNDER_WAY;
+      return Futures.successful(CollectionConverters.asScala(all).<String>toSet());
+    }
+    if (inProgress.isEmpty()) {
+      deal = Deal.DONE;
+    }
+    return strategy.rebalance(withoutSpared(current), inProgress);
+  }
+
+  private Map<ActorRef, IndexedSeq<String>> withoutSpared(Map<ActorRef, IndexedSeq<String>> all) {
+    Map<ActorRef, IndexedSeq<String>> rest =
+        Map.from(all.iterator().filter(region -> !isSpared(region._1())));
+    return rest.isEmpty() ? all : rest;
+  }
+
+  private boolean isSpared(ActorRef region) {
+    Address address = region.path().address();
+    return spared.contains(NodeAddress.text(address.hasLocalScope() ? self : address));
+  }
+}

@@ -1,0 +1,100 @@
+package dev.starling.cluster.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.ShardRegion;
+import akka.cluster.sharding.typed.ClusterShardingSettings;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.pattern.Patterns;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.membership.TestMember;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Against Akka's own coordinator, on two members. */
+class SparingAllocationTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final int SHARDS = 6;
+  private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "spared");
+  private static final Config QUICK =
+      ConfigFactory.parseString("akka.cluster.sharding.rebalance-interval = 100ms");
+
+  @Test
+  void shouldDealShardsAnewWheneverOtherNodesAreSpared() {
+    try (TestMember first = new TestMember(QUICK).form();
+        TestMember second = new TestMember(ConfigFactory.empty()).join(first).awaitUp()) {
+      TestProbe<String> homes = TestProbe.create(first.system);
+      SparingAllocation allocation = init(first, homes.getRef());
+      init(second, homes.getRef());
+      String one = addressOf(first);
+      String other = addressOf(second);
+      homes.awaitAssert(PATIENCE, () -> assertThat(regions(first)).isEqualTo(2));
+
+      assertThat(dealt(first, allocation, homes)).contains(one, other);
+      assertThat(dealt(first, allocation, homes, other)).containsOnly(one);
+      assertThat(dealt(first, allocation, homes, one)).containsOnly(other);
+      assertThat(Collections.frequency(dealt(first, allocation, homes), one)).isEqualTo(SHARDS / 2);
+      assertThat(dealt(first, allocation, homes, one, other))
+          .as("nobody else is left")
+          .contains(one, other);
+
+      allocation.spare(List.of(other, one));
+      assertThat(allocation.isSettled()).as("the same again").isTrue();
+      allocation.goOnSparing(List.of(one));
+      assertThat(allocation.isSettled()).as("in mid-run").isTrue();
+    }
+  }
+
+  private static List<String> dealt(
+      TestMember member, SparingAllocation allocation, TestProbe<String> homes, String... spared) {
+    allocation.spare(List.of(spared));
+    homes.awaitAssert(PATIENCE, () -> assertThat(allocation.isSettled()).isTrue());
+    for (int id = 0; id < SHARDS; id++) {
+      ClusterSharding.get(member.system).entityRefFor(TYPE, Integer.toString(id)).tell("where");
+    }
+    return homes.receiveSeveralMessages(SHARDS, PATIENCE);
+  }
+
+  private static int regions(TestMember member) {
+    Object answer =
+        Patterns.ask(
+                akka.cluster.sharding.ClusterSharding.get(member.system).shardRegion(TYPE.name()),
+                ShardRegion.getCurrentRegionsInstance(),
+                PATIENCE)
+            .toCompletableFuture()
+            .join();
+    return ((ShardRegion.CurrentRegions) answer).getRegions().size();
+  }
+
+  private static SparingAllocation init(TestMember member, ActorRef<String> homes) {
+    ClusterSharding sharding = ClusterSharding.get(member.system);
+    SparingAllocation allocation =
+        new SparingAllocation(
+            sharding.defaultShardAllocationStrategy(ClusterShardingSettings.create(member.system)),
+            member.system.address());
+    sharding.init(
+        Entity.of(
+                TYPE,
+                context ->
+                    Behaviors.<String>receiveMessage(
+                        question -> {
+                          homes.tell(addressOf(member));
+                          return Behaviors.same();
+                        }))
+            .withAllocationStrategy(allocation));
+    return allocation;
+  }
+
+  private static String addressOf(TestMember member) {
+    return NodeAddress.text(member.system.address());
+  }
+}
