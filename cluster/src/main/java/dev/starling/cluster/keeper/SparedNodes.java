@@ -54,8 +54,8 @@ final class SparedNodes {
   private String line(RunNode node, double fastest) {
     return String.format(
         Locale.ROOT,
-        "node %s gets no learners: it has 1/%.0f of the fastest node's speed, and all would wait"
-            + " for it (clock.spare-slow-nodes)",
+        "node %s gets no learners: it has 1/%.0f of the fastest node's speed, and would hold"
+            + " up the run (clock.spare-slow-nodes)",
         node.name(),
         fastest / measured.get(node).operationsPerSecond());
   }

@@ -8,6 +8,8 @@ import akka.dispatch.Futures;
 import dev.starling.cluster.NodeAddress;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
 import scala.collection.immutable.IndexedSeq;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Set;
@@ -27,6 +29,9 @@ public final class SparingAllocation
   private Collection<String> spared = new HashSet<>();
   private Deal deal = Deal.DONE;
 
+  /** Whether a spared node may have shards, from a time when there was no other. */
+  private boolean hasStrays;
+
   private enum Deal {
     ASKED,
     UNDER_WAY,
@@ -43,13 +48,13 @@ public final class SparingAllocation
 
   /** For a run whose learners are to start once it {@link #isSettled()}. */
   public synchronized void spare(Collection<String> addresses) {
-    if (!addresses.containsAll(spared) || !spared.containsAll(addresses)) {
+    if (hasStrays || !addresses.containsAll(spared) || !spared.containsAll(addresses)) {
       deal = Deal.ASKED;
     }
     goOnSparing(addresses);
   }
 
-  /** For a run that is taken over: its learners stay where they are. */
+  /** For a run that is taken over: its learners are not dealt anew. */
   public synchronized void goOnSparing(Collection<String> addresses) {
     spared = new HashSet<>(addresses);
   }
@@ -76,17 +81,33 @@ public final class SparingAllocation
   public synchronized Future<Set<String>> rebalance(
       Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
     if (deal == Deal.ASKED) {
-      Collection<String> all = new HashSet<>();
-      CollectionConverters.asJava(current)
-          .values()
-          .forEach(shards -> all.addAll(CollectionConverters.asJava(shards)));
+      List<String> all = shardsOf(current, region -> true);
       deal = all.isEmpty() ? Deal.DONE : Deal.UNDER_WAY;
-      return Futures.successful(CollectionConverters.asScala(all).<String>toSet());
+      return move(all);
     }
+    Map<ActorRef, IndexedSeq<String>> rest = withoutSpared(current);
+    List<String> strays = shardsOf(current, this::isSpared);
+    hasStrays = !strays.isEmpty();
     if (inProgress.isEmpty()) {
       deal = Deal.DONE;
+      if (hasStrays && rest.size() < current.size()) {
+        // One at a time: a learner that moves may need the model of one that stays.
+        return move(strays.subList(0, 1));
+      }
     }
-    return strategy.rebalance(withoutSpared(current), inProgress);
+    return strategy.rebalance(rest, inProgress);
+  }
+
+  private static Future<Set<String>> move(List<String> shards) {
+    return Futures.successful(CollectionConverters.asScala(shards).<String>toSet());
+  }
+
+  private static List<String> shardsOf(
+      Map<ActorRef, IndexedSeq<String>> current, Predicate<ActorRef> regions) {
+    return CollectionConverters.asJava(current).entrySet().stream()
+        .filter(region -> regions.test(region.getKey()))
+        .flatMap(region -> CollectionConverters.asJava(region.getValue()).stream())
+        .toList();
   }
 
   private Map<ActorRef, IndexedSeq<String>> withoutSpared(Map<ActorRef, IndexedSeq<String>> all) {

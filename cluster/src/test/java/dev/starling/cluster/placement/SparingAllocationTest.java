@@ -41,16 +41,17 @@ class SparingAllocationTest {
 
       assertThat(dealt(first, allocation, homes)).contains(one, other);
       assertThat(dealt(first, allocation, homes, other)).containsOnly(one);
+      allocation.spare(List.of(other));
+      assertThat(allocation.isSettled()).as("the same again").isTrue();
       assertThat(dealt(first, allocation, homes, one)).containsOnly(other);
       assertThat(Collections.frequency(dealt(first, allocation, homes), one)).isEqualTo(SHARDS / 2);
       assertThat(dealt(first, allocation, homes, one, other))
           .as("nobody else is left")
           .contains(one, other);
 
-      allocation.spare(List.of(other, one));
-      assertThat(allocation.isSettled()).as("the same again").isTrue();
       allocation.goOnSparing(List.of(one));
       assertThat(allocation.isSettled()).as("in mid-run").isTrue();
+      homes.awaitAssert(PATIENCE, () -> assertThat(shards(first)).as("left behind").isZero());
     }
   }
 
@@ -65,14 +66,25 @@ class SparingAllocationTest {
   }
 
   private static int regions(TestMember member) {
-    Object answer =
-        Patterns.ask(
-                akka.cluster.sharding.ClusterSharding.get(member.system).shardRegion(TYPE.name()),
-                ShardRegion.getCurrentRegionsInstance(),
-                PATIENCE)
-            .toCompletableFuture()
-            .join();
-    return ((ShardRegion.CurrentRegions) answer).getRegions().size();
+    return ((ShardRegion.CurrentRegions) ask(member, ShardRegion.getCurrentRegionsInstance()))
+        .getRegions()
+        .size();
+  }
+
+  private static int shards(TestMember member) {
+    return ((ShardRegion.CurrentShardRegionState)
+            ask(member, ShardRegion.getShardRegionStateInstance()))
+        .getShards()
+        .size();
+  }
+
+  private static Object ask(TestMember member, Object question) {
+    return Patterns.ask(
+            akka.cluster.sharding.ClusterSharding.get(member.system).shardRegion(TYPE.name()),
+            question,
+            PATIENCE)
+        .toCompletableFuture()
+        .join();
   }
 
   private static SparingAllocation init(TestMember member, ActorRef<String> homes) {
