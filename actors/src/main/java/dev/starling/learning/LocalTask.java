@@ -70,4 +70,9 @@ public interface LocalTask {
 
   /** Reads what {@link #save} has written. */
   default void restore(StateReader in) {}
+
+  /** Whether {@link #putBackOwn} may ever change θ. */
+  default boolean hasOwnParameters() {
+    return true;
+  }
 }

@@ -51,6 +51,9 @@ final class UpdateProcess implements AutoCloseable {
   private final UpdateRateEstimator rates;
   private final LearnerCounters counters;
 
+  /** Of the task, which is three objects further away for each frame. */
+  private final boolean hasOwnParameters;
+
   private long startedNs;
   private long wakeAtNs;
 
@@ -85,6 +88,7 @@ final class UpdateProcess implements AutoCloseable {
     this.peers = peers;
     this.rates = rates;
     this.counters = counters;
+    hasOwnParameters = training.task().hasOwnParameters();
   }
 
   /** The run of this learner begins now. */
@@ -250,7 +254,9 @@ final class UpdateProcess implements AutoCloseable {
 
   /** To be called when others' models were mixed into θ. */
   void onMixed(ParameterVector theta) {
-    training.task().putBackOwn(theta);
+    if (hasOwnParameters) {
+      training.task().putBackOwn(theta);
+    }
   }
 
   /** Forgets what belongs to a model that is gone. */

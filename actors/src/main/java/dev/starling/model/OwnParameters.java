@@ -36,4 +36,8 @@ final class OwnParameters {
   void forget() {
     areKnown = false;
   }
+
+  boolean isEmpty() {
+    return indices.length == 0;
+  }
 }

@@ -114,6 +114,11 @@ public final class PartitionTask implements LocalTask {
   }
 
   @Override
+  public boolean hasOwnParameters() {
+    return !own.isEmpty();
+  }
+
+  @Override
   public void putBackOwn(ParameterVector theta) {
     own.putBack(theta);
   }

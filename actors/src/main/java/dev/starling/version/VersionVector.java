@@ -78,6 +78,11 @@ public final class VersionVector {
     return column < 0 ? Version.NONE : versions[column];
   }
 
+  /** The columns themselves: not to be written, and changed by the owner's next input. */
+  public long[] lendColumns() {
+    return versions;
+  }
+
   /** Copies all columns to the front of {@code target}. */
   public void copyTo(long[] target) {
     System.arraycopy(versions, 0, target, 0, versions.length);
@@ -194,7 +199,7 @@ public final class VersionVector {
    */
   public boolean isAheadOfMany(long lead, IntPredicate counts) {
     long least = Version.count(own) - lead;
-    int near = 0;
+    int counted = 0;
     int far = 0;
     for (int column = 0; column < versions.length; column++) {
       long version = versions[column];
@@ -202,14 +207,12 @@ public final class VersionVector {
           && version != Version.NONE
           && Version.incarnation(version) == 0
           && counts.test(origins.learnerAt(column))) {
-        if (Version.count(version) < least) {
-          far++;
-        } else {
-          near++;
-        }
+        counted++;
+        // The sign: a branch would often be mispredicted.
+        far += (int) ((Version.count(version) - least) >>> (Long.SIZE - 1));
       }
     }
-    return far > 0 && MANY_OF * far >= near + far;
+    return far > 0 && MANY_OF * far >= counted;
   }
 
   /** The owner comes back with no model. */

@@ -122,6 +122,14 @@ final class VirtualFrame implements FrameView {
     return liveVersions == null && FrameView.super.hasNegativeVersion();
   }
 
+  /** A source has no input between the frames of a push that arrives at once. */
+  @Override
+  public long[] lentVersions() {
+    return liveVersions != null && length == liveVersions.count()
+        ? liveVersions.lendColumns()
+        : null;
+  }
+
   @Override
   public void copyVersions(long[] target, int at) {
     if (liveVersions != null) {

@@ -54,6 +54,14 @@ public interface FrameView {
     return signs < 0;
   }
 
+  /**
+   * All versions of the push, where this frame has them all and they stay as they are until its
+   * last frame has come; not to be written. Null where they have to be copied.
+   */
+  default long[] lentVersions() {
+    return null;
+  }
+
   /** Copies all versions of this frame to {@code target} from {@code at} on; only where it has. */
   default void copyVersions(long[] target, int at) {
     for (int i = 0; i < length(); i++) {

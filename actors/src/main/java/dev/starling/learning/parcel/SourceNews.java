@@ -12,6 +12,10 @@ import dev.starling.version.VersionVector;
 public final class SourceNews {
   private int source;
   private long[] versions;
+
+  /** In place of {@link #versions}; null where those were copied. */
+  private long[] lent;
+
   private long sourceVersion;
   private long staleness;
   private boolean wasHeardBefore;
@@ -41,12 +45,16 @@ public final class SourceNews {
 
   /** Takes over the versions of {@code frame}. */
   public void take(FrameView frame) {
-    frame.copyVersions(versions, next);
+    lent = frame.lentVersions();
+    if (lent == null) {
+      frame.copyVersions(versions, next);
+    }
     next += frame.length();
   }
 
   /** Forgets all versions but the source's own, in {@code column} or in none if below 0. */
   public void keepOnly(int column) {
+    lent = null;
     for (int i = 0; i < versions.length; i++) {
       versions[i] = i == column ? sourceVersion : Version.NONE;
     }
@@ -62,7 +70,7 @@ public final class SourceNews {
 
   /** Versions by column; whole once {@link #isComplete()}. */
   public long[] versions() {
-    return versions;
+    return lent == null ? versions : lent;
   }
 
   /** The source's own version as it began to send. */
@@ -98,7 +106,7 @@ public final class SourceNews {
     out.putInt((wasHeardBefore ? 1 : 0) + (isWithoutGap ? 2 : 0));
     out.putDouble(trim);
     out.putInt(versions.length);
-    for (long version : versions) {
+    for (long version : versions()) {
       out.putLong(version);
     }
   }
@@ -112,6 +120,7 @@ public final class SourceNews {
     isWithoutGap = (flags & 2) != 0;
     trim = in.getDouble();
     versions = new long[in.getInt()];
+    lent = null;
     next = versions.length;
     for (int column = 0; column < next; column++) {
       versions[column] = in.getLong();

@@ -48,7 +48,7 @@ final class PackedRows {
 
   int get(int row, int column) {
     int bit = column * bits;
-    return (int) (words[start(row) + bit / Long.SIZE] >>> bit & mask());
+    return (int) ((words[start(row) + bit / Long.SIZE] >>> bit) & mask());
   }
 
   void set(int row, int column, int count) {
@@ -57,16 +57,24 @@ final class PackedRows {
     }
     int bit = column * bits;
     int at = start(row) + bit / Long.SIZE;
-    words[at] = (words[at] & ~(mask() << bit)) | (long) count << bit;
+    words[at] = (words[at] & ~(mask() << bit)) | ((long) count << bit);
   }
 
   /** Fills {@code counts} with the first ones of a row. */
   void read(int row, int[] counts) {
     int start = start(row);
+    int column = 0;
+    // Constant shifts are faster, and the largest runs are too short to outgrow a byte.
+    for (; bits == Byte.SIZE && column + Long.BYTES <= counts.length; column += Long.BYTES) {
+      long word = words[start + column / Long.BYTES];
+      for (int i = 0; i < Long.BYTES; i++) {
+        counts[column + i] = (byte) (word >>> (i * Byte.SIZE));
+      }
+    }
     long mask = mask();
-    for (int column = 0; column < counts.length; column++) {
+    for (; column < counts.length; column++) {
       int bit = column * bits;
-      counts[column] = (int) (words[start + (bit >>> 6)] >>> bit & mask);
+      counts[column] = (int) ((words[start + bit / Long.SIZE] >>> bit) & mask);
     }
   }
 
