@@ -42,7 +42,7 @@ final class BareLearners implements Contender {
 
   @Override
   public String name() {
-    return "bare loop";
+    return BareTraining.NAME;
   }
 
   @Override

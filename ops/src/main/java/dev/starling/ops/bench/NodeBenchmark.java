@@ -33,7 +33,7 @@ final class NodeBenchmark implements Benchmark {
                 List.of(
                     node(run, done -> done.steps() / done.seconds()),
                     new BareTraining(run, HARMONIC)),
-            new Target.ShareOf(BareTraining.NAME, 0.9),
+            new Target.ShareOf(BareTraining.NAME, 0.95),
             "the steps and mixes themselves; beside them clocks, frames, a mailbox per step"),
         new Contest(
             "heap allocated by the lanes",

@@ -11,6 +11,8 @@ final class VirtualTimeBenchmark implements Benchmark {
   private static final int FEATURES = 56;
 
   private static final double TARGET = 1e6;
+  private static final double SHARE_IN_CACHE = 0.45;
+  private static final double SHARE_BEYOND = 0.3;
   private static final double NEVER = 1e-6;
   private static final int[] LEARNERS = {100, 4_140};
   private static final int[] FEW_LEARNERS = {10, 20};
@@ -49,7 +51,10 @@ final class VirtualTimeBenchmark implements Benchmark {
                 new VirtualLearners(
                     new VirtualLearners.Crowd(learners, "logistic", 1, stepsPerPush, 1), data),
                 new BareLearners(learners, data, learns)),
-        new Target.AtLeast(TARGET),
+        learns
+            ? new Target.ShareOf(
+                BareTraining.NAME, learners < LEARNERS[1] ? SHARE_IN_CACHE : SHARE_BEYOND)
+            : new Target.AtLeast(TARGET),
         learns
             ? "two events per push, whose clocks, versions and checks outweigh the arithmetic"
             : "clocks, versions and checks, which outweigh the mixing of "
