@@ -38,4 +38,13 @@ class UnevenLearnersTest {
     assertThat(outcome.churn().departures()).isPositive();
     assertThat(outcome.consensusRms()).isLessThan(1e-3);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void shouldNotLetAFewOfOneSpeedWaitForEachOther(int learners) {
+    String few = RUN + "run.updates=1000 run.learners=" + learners;
+    double virtualSeconds = Configured.run(few + " clock.lead=0").seconds();
+    assertThat(Configured.run(few).seconds()).isLessThan(1.03 * virtualSeconds);
+    assertThat(Configured.run(few + " clock.lead=2").seconds()).isGreaterThan(1.1 * virtualSeconds);
+  }
 }

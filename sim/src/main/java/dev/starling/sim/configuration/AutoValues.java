@@ -40,6 +40,16 @@ final class AutoValues {
    */
   private static final int ROBUST_EVERY = 20;
 
+  /**
+   * Among so few learners a third of the others is one, of whom news is often old by chance: with
+   * the usual lead, learners of one speed would take a fifth longer or more.
+   */
+  private static final int FEW_LEARNERS = 4;
+
+  /** Their leads together, as those of sixteen. */
+  private static final int LEADS_OF_FEW = 32;
+
+  private static final String LEAD = "clock.lead";
   private static final String COMPRESSION = "algorithm.compression";
   private static final String SOURCE = "data.source";
   private static final String LEARNERS = "run.learners";
@@ -52,12 +62,20 @@ final class AutoValues {
   /** What is taken where nothing speaks for another value; in messages, what a value looks like. */
   private static final Map<String, String> USUAL =
       Map.of(
-          LEARNERS, "16",
-          SPLIT, "dirichlet:0.1",
-          OPTIMIZER, "sgd",
-          SIZE, "0.3",
-          MOMENTUM, "0",
-          DECAY, "0");
+          LEARNERS,
+          "16",
+          SPLIT,
+          "dirichlet:0.1",
+          OPTIMIZER,
+          "sgd",
+          SIZE,
+          "0.3",
+          MOMENTUM,
+          "0",
+          DECAY,
+          "0",
+          LEAD,
+          "2");
 
   private final Settings settings;
   private final boolean isTable;
@@ -75,6 +93,7 @@ final class AutoValues {
   static Config in(Settings settings) {
     AutoValues values = new AutoValues(settings);
     values.decideLearners();
+    values.decideLead();
     values.decideSteps();
     values.decideAlgorithm();
     return values.config;
@@ -87,10 +106,23 @@ final class AutoValues {
 
   private void decideLearners() {
     // Each node with data of its own needs a learner, and how many nodes there are is not known.
-    int stages = settings.wholeWithin("run.stages", 1, RunDescription.MAX_LEARNERS / 2);
+    int stages = stages();
     String whole = isTable && !isLocal ? "4" : USUAL.get(LEARNERS);
     decide(LEARNERS, stages > 1 ? Integer.toString(2 * stages) : whole);
     decide(SPLIT, isTable || stages > 1 ? "iid" : USUAL.get(SPLIT));
+  }
+
+  private void decideLead() {
+    int learners =
+        isAuto(LEARNERS)
+            ? config.getInt(LEARNERS)
+            : settings.wholeWithin(LEARNERS, 1, Integer.MAX_VALUE);
+    boolean areFew =
+        learners <= FEW_LEARNERS
+            && stages() == 1
+            && settings.text("clock.kind").equals("natural")
+            && AT_RANDOM_TIMES.contains(settings.text("algorithm.name"));
+    decide(LEAD, areFew ? Integer.toString(LEADS_OF_FEW / learners) : USUAL.get(LEAD));
   }
 
   private void decideAlgorithm() {
@@ -167,5 +199,9 @@ final class AutoValues {
     if (isAuto(key)) {
       config = config.withValue(key, ConfigValueFactory.fromAnyRef(value, ORIGIN));
     }
+  }
+
+  private int stages() {
+    return settings.wholeWithin("run.stages", 1, RunDescription.MAX_LEARNERS / 2);
   }
 }

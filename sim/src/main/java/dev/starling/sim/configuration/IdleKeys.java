@@ -100,7 +100,7 @@ final class IdleKeys {
   }
 
   private static boolean isSet(String key, Settings settings, RunKeys keys) {
-    return !settings.shown(key).equals(keys.defaultOf(key));
+    return !settings.shown(key).equals(keys.exampleOf(key));
   }
 
   /** {@code key} has an effect only where {@code ruler} is one of {@code wanted}. */
