@@ -116,12 +116,6 @@ final class VirtualFrame implements FrameView {
     return liveVersions != null ? liveVersions.column(offset + index) : versions[offset + index];
   }
 
-  /** A learner's own vector holds none: each was looked at on its way in. */
-  @Override
-  public boolean hasNegativeVersion() {
-    return liveVersions == null && FrameView.super.hasNegativeVersion();
-  }
-
   /** A source has no input between the frames of a push that arrives at once. */
   @Override
   public long[] lentVersions() {

@@ -55,6 +55,13 @@ public final class FrameContentCheck {
   }
 
   private boolean hasVersions(FrameView frame) {
-    return frame.offset() <= known.count() - frame.length() && !frame.hasNegativeVersion();
+    if (frame.offset() > known.count() - frame.length()) {
+      return false;
+    }
+    long signs = 0;
+    for (int i = 0; i < frame.length(); i++) {
+      signs |= frame.version(i);
+    }
+    return signs >= 0;
   }
 }

@@ -45,15 +45,6 @@ public interface FrameView {
   /** Version of column {@code offset() + index}; only where {@link #carriesVersions()}. */
   long version(int index);
 
-  /** Whether a version is below 0, which no learner's is; only where it has versions. */
-  default boolean hasNegativeVersion() {
-    long signs = 0;
-    for (int i = 0; i < length(); i++) {
-      signs |= version(i);
-    }
-    return signs < 0;
-  }
-
   /**
    * All versions of the push, where this frame has them all and they stay as they are until its
    * last frame has come; not to be written. Null where they have to be copied.

@@ -73,7 +73,6 @@ final class BareGossip implements Contender {
   }
 
   private void push(int source, int target) {
-
     for (int c = 0; c < width; c++) {
       long ahead = (rows[source + c] | TOPS) - rows[target + c];
       long unborrowed = ahead & TOPS;

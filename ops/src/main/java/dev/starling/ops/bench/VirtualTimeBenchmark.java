@@ -52,8 +52,10 @@ final class VirtualTimeBenchmark implements Benchmark {
                     new VirtualLearners.Crowd(learners, "logistic", 1, stepsPerPush, 1), data),
                 new BareLearners(learners, data, learns)),
         learns
-            ? new Target.ShareOf(
-                BareTraining.NAME, learners < LEARNERS[1] ? SHARE_IN_CACHE : SHARE_BEYOND)
+            ? new Target.Both(
+                new Target.AtLeast(TARGET),
+                new Target.ShareOf(
+                    BareTraining.NAME, learners < LEARNERS[1] ? SHARE_IN_CACHE : SHARE_BEYOND))
             : new Target.AtLeast(TARGET),
         learns
             ? "two events per push, whose clocks, versions and checks outweigh the arithmetic"
