@@ -1,7 +1,6 @@
 package dev.starling.params;
 
 import org.bytedeco.openblas.global.openblas;
-import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * The arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
@@ -11,9 +10,7 @@ import org.nd4j.linalg.factory.Nd4j;
  */
 public final class Kernels {
   static {
-    // ND4J sets the number of BLAS threads to that of the cores as it starts; let it come first.
-    Nd4j.getBackend();
-    openblas.blas_set_num_threads(1);
+    useOneThread();
   }
 
   /**
@@ -23,6 +20,10 @@ public final class Kernels {
   private static final int MIX_BLOCK = 4096;
 
   private Kernels() {}
+
+  static void useOneThread() {
+    openblas.blas_set_num_threads(1);
+  }
 
   /** Threads that a call of BLAS takes, as the loaded library says: 1 where all is well. */
   public static int blasThreads() {

@@ -2,18 +2,16 @@ package dev.starling.params;
 
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
 import org.agrona.UnsafeApi;
-import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
-import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * A fixed number of float32 values outside the heap, in the machine's byte order.
  *
- * <p>The memory is ND4J's, and this object is its owner: ND4J frees what nobody holds, so the array
- * is held here until {@link #close()}. After that every access is refused with an {@link
- * IllegalStateException}; a raw {@link #address()} taken before is then dangling, which is why only
- * the owner's thread may close. Used by one thread at a time.
+ * <p>This object owns the memory until {@link #close()}, or until nobody holds it. After that every
+ * access is refused with an {@link IllegalStateException}; a raw {@link #address()} taken before is
+ * then dangling, which is why only the owner's thread may close. Used by one thread at a time.
  */
 public final class ParameterVector implements AutoCloseable {
   private static final AtomicLong LIVE_BYTES = new AtomicLong();
@@ -21,16 +19,26 @@ public final class ParameterVector implements AutoCloseable {
   private static final long FLOAT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(float[].class);
   private static final long INT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(int[].class);
 
+  static {
+    // Loads BLAS with the first vector, and not in a learner's first step.
+    Kernels.useOneThread();
+  }
+
   private final int length;
   private final FloatCursor cursor = new FloatCursor();
+  private final NativeBlock block;
+
+  /** Null until it is asked for. */
   private INDArray array;
+
+  /** 0 once closed. */
   private long address;
 
   private ParameterVector(int length) {
     this.length = length;
     // ND4J has no empty buffers; one float stands in for none.
-    array = Nd4j.createUninitialized(DataType.FLOAT, Math.max(1, length));
-    address = array.data().pointer().address();
+    block = new NativeBlock(Math.max(Float.BYTES, bytes()));
+    address = block.address();
     LIVE_BYTES.addAndGet(bytes());
     fill(0);
   }
@@ -67,6 +75,9 @@ public final class ParameterVector implements AutoCloseable {
   /** The same memory as ND4J sees it, for networks of its own; valid until {@link #close()}. */
   public INDArray array() {
     requireOpen();
+    if (array == null) {
+      array = Nd4jViews.of(block, Math.max(1, length));
+    }
     return array;
   }
 
@@ -180,16 +191,17 @@ public final class ParameterVector implements AutoCloseable {
   /** Gives the memory back. Only the owner's thread may; a second call does nothing. */
   @Override
   public void close() {
-    if (array != null) {
+    if (!isClosed()) {
       LIVE_BYTES.addAndGet(-bytes());
-      array.close();
+      CloseHelper.close(array);
+      block.close();
       array = null;
       address = 0;
     }
   }
 
   public boolean isClosed() {
-    return array == null;
+    return address == 0;
   }
 
   /** A BLAS argument at {@code offset}, valid until the next call. */
@@ -223,7 +235,7 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   private void requireOpen() {
-    if (array == null) {
+    if (isClosed()) {
       throw new IllegalStateException("the vector of " + length + " parameters is closed");
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.nd4j.linalg.api.ndarray.INDArray;
 
 final class ParameterVectorTest {
 
@@ -124,5 +125,30 @@ final class ParameterVectorTest {
       assertThatThrownBy(() -> view.wrap(vector, 4, 2))
           .isInstanceOf(IndexOutOfBoundsException.class);
     }
+  }
+
+  @Test
+  void shouldShareItsMemoryWithNd4j() {
+    try (ParameterVector vector = ParameterVector.allocate(3)) {
+      vector.set(1, 2);
+      vector.array().addi(1);
+      vector.set(2, 7);
+
+      assertThat(vector.toArray()).containsExactly(1, 3, 7);
+      assertThat(vector.array().toFloatVector()).containsExactly(1, 3, 7);
+      assertThat(vector.array().shape()).containsExactly(3);
+      assertThat(Kernels.blasThreads()).isOne();
+    }
+  }
+
+  @Test
+  void shouldCloseWhatNd4jSeesOfIt() {
+    ParameterVector vector = ParameterVector.allocate(3);
+    INDArray seen = vector.array();
+
+    vector.close();
+
+    assertThatThrownBy(seen::sumNumber).hasMessageContaining("closed");
+    assertThatThrownBy(vector::array).isInstanceOf(IllegalStateException.class);
   }
 }

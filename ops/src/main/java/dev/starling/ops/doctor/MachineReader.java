@@ -66,7 +66,8 @@ public final class MachineReader {
 
   private static Natives natives() {
     try (ParameterVector vector = ParameterVector.allocate(1)) {
-      vector.fill(1);
+      // Starts ND4J, which only networks of DL4J would.
+      vector.array();
       return new Natives(OptionalInt.of(Kernels.blasThreads()), "");
     } catch (LinkageError | RuntimeException fault) {
       return new Natives(OptionalInt.empty(), String.valueOf(fault.getMessage()));
