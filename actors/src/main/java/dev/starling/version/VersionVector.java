@@ -26,6 +26,12 @@ public final class VersionVector {
 
   private long ownLost;
 
+  /** See {@link #bits()}. */
+  private long bits;
+
+  /** Of all columns, modulo 2⁶⁴: what it grows by is what a vector has brought. */
+  private long total;
+
   /** Origins never heard of. */
   private int unheard;
 
@@ -42,7 +48,7 @@ public final class VersionVector {
     this.ownColumn = origins.columnOf(owner);
     this.versions = new long[origins.count()];
     setOwn(own);
-    countUnheard();
+    recount();
   }
 
   public Origins origins() {
@@ -81,6 +87,14 @@ public final class VersionVector {
   /** The columns themselves: not to be written, and changed by the owner's next input. */
   public long[] lendColumns() {
     return versions;
+  }
+
+  /**
+   * Has every bit above the count that some column has, and maybe more: negative if a version is,
+   * and of incarnation 0 only if all are.
+   */
+  public long bits() {
+    return bits;
   }
 
   /** Copies all columns to the front of {@code target}. */
@@ -139,7 +153,36 @@ public final class VersionVector {
       advances -= versions[ownColumn] - own;
       versions[ownColumn] = own;
     }
+    total += advances;
     raiseOneByOne(received, raised);
+  }
+
+  /**
+   * As {@link #raise(long[])}, and quicker for as long as nobody has come back.
+   *
+   * @param receivedBits as {@link #bits()}, of {@code received}
+   */
+  public void raise(long[] received, long receivedBits) {
+    if (unheard > 0 || Version.incarnation(bits | receivedBits) != 0) {
+      raise(received);
+      return;
+    }
+    // Neither a branch nor a sum, so that the compiler takes several columns at once.
+    for (int i = 0; i < versions.length; i++) {
+      long ahead = versions[i] - received[i];
+      versions[i] = received[i] + (ahead & ((ahead >>> (Long.SIZE - 1)) - 1));
+    }
+    if (ownColumn >= 0) {
+      versions[ownColumn] = own;
+    }
+    long raised = 0;
+    for (long version : versions) {
+      raised += version;
+    }
+    advances = raised - total;
+    total = raised;
+    newlyHeard = 0;
+    isCatchingUp = false;
   }
 
   /** N ← {@code received}, as the model is replaced; the owner's version stays. */
@@ -152,7 +195,7 @@ public final class VersionVector {
         versions[i] = received[i];
       }
     }
-    countUnheard();
+    recount();
   }
 
   /** By how many updates the last {@link #raise} advanced the origins heard of before. */
@@ -267,7 +310,7 @@ public final class VersionVector {
       versions[i] = in.getLong();
     }
     setOwn(isNewest ? saved : own);
-    countUnheard();
+    recount();
   }
 
   public int ownColumn() {
@@ -301,16 +344,22 @@ public final class VersionVector {
       } else if (received[i] > known) {
         advances += known == Version.NONE ? 0 : Version.behind(known, received[i]);
         newlyHeard += known == Version.NONE ? 1 : 0;
+        total += received[i] - known;
+        bits |= received[i];
         versions[i] = received[i];
       }
     }
     unheard -= newlyHeard;
   }
 
-  /** The owner is not among them: it is never news. */
-  private void countUnheard() {
+  /** Makes anew all that is kept beside the columns. The owner is never news, so not unheard. */
+  private void recount() {
     unheard = 0;
+    total = 0;
+    bits = 0;
     for (int i = 0; i < versions.length; i++) {
+      total += versions[i];
+      bits |= versions[i];
       unheard += versions[i] == Version.NONE && i != ownColumn ? 1 : 0;
     }
   }
@@ -324,6 +373,8 @@ public final class VersionVector {
   private void setOwn(long version) {
     own = version;
     if (ownColumn >= 0) {
+      total += version - versions[ownColumn];
+      bits |= version;
       versions[ownColumn] = version;
     }
   }

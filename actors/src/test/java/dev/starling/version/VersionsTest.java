@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.random.RandomStream;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -120,5 +122,51 @@ class VersionsTest {
     assertThatThrownBy(() -> Version.of(0, -1)).hasMessageContaining("-1");
     assertThatThrownBy(() -> Version.of(1 << 23, 0)).hasMessageContaining("8388608");
     assertThatThrownBy(() -> Origins.of(0, 1, 1, 0)).hasMessageContaining("learners");
+  }
+
+  @Test
+  void shouldRaiseAlikeWithAndWithoutTheBitsOfTheSource() {
+    for (int seed = 0; seed < 300; seed++) {
+      RandomStream random = RandomStream.named(seed, "versions", 0);
+      int learners = 2 + random.nextInt(12);
+      Origins origins = Origins.of(learners, 8, 5, seed);
+      VersionVector[] plain = new VersionVector[learners];
+      VersionVector[] quick = new VersionVector[learners];
+      Arrays.setAll(plain, id -> new VersionVector(origins, id, 0));
+      Arrays.setAll(quick, id -> new VersionVector(origins, id, 0));
+      for (int push = 1; push < 400; push++) {
+        int from = random.nextInt(learners);
+        int to = (from + 1 + random.nextInt(learners - 1)) % learners;
+        if (random.nextInt(400) == 0) {
+          plain[from] = new VersionVector(origins, from, Version.of(push, 0));
+          quick[from] = new VersionVector(origins, from, Version.of(push, 0));
+        }
+        plain[from].advanceOwn();
+        quick[from].advanceOwn();
+        long[] sent = plain[from].lendColumns();
+        if (random.nextInt(50) == 0) {
+          plain[to].replace(sent);
+          quick[to].replace(sent);
+        }
+        plain[to].raise(sent);
+        quick[to].raise(sent, random.nextInt(5) == 0 ? Long.MAX_VALUE : quick[from].bits());
+
+        assertThat(told(quick[to])).as("seed %d, push %d", seed, push).isEqualTo(told(plain[to]));
+      }
+    }
+  }
+
+  @Test
+  void shouldShowANegativeVersionInItsBits() {
+    VersionVector vector = new VersionVector(Origins.of(3, 3, 1, 5), 0, 1);
+    assertThat(vector.bits()).isNotNegative();
+
+    vector.replace(new long[] {1, 2, -3});
+
+    assertThat(vector.bits()).isNegative();
+  }
+
+  private static List<Object> told(VersionVector vector) {
+    return List.of(vector.toString(), vector.advances(), vector.newlyHeard(), vector.ownLost());
   }
 }

@@ -116,6 +116,11 @@ final class VirtualFrame implements FrameView {
     return liveVersions != null ? liveVersions.column(offset + index) : versions[offset + index];
   }
 
+  @Override
+  public long versionBits() {
+    return lentVersions() == null ? FrameView.super.versionBits() : liveVersions.bits();
+  }
+
   /** A source has no input between the frames of a push that arrives at once. */
   @Override
   public long[] lentVersions() {

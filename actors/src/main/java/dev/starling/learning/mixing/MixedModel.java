@@ -107,7 +107,7 @@ public final class MixedModel {
       versions.replace(news.versions());
     } else {
       boolean catchesUp = versions.isCatchingUp();
-      versions.raise(news.versions());
+      news.raise(versions);
       if (catchesUp) {
         rates.onCaughtUp(versions);
       } else {

@@ -55,13 +55,6 @@ public final class FrameContentCheck {
   }
 
   private boolean hasVersions(FrameView frame) {
-    if (frame.offset() > known.count() - frame.length()) {
-      return false;
-    }
-    long signs = 0;
-    for (int i = 0; i < frame.length(); i++) {
-      signs |= frame.version(i);
-    }
-    return signs >= 0;
+    return frame.offset() <= known.count() - frame.length() && frame.versionBits() >= 0;
   }
 }

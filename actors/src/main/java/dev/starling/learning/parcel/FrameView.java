@@ -45,6 +45,15 @@ public interface FrameView {
   /** Version of column {@code offset() + index}; only where {@link #carriesVersions()}. */
   long version(int index);
 
+  /** Of the versions of this frame, as {@link dev.starling.version.VersionVector#bits()}. */
+  default long versionBits() {
+    long bits = 0;
+    for (int i = 0; i < length(); i++) {
+      bits |= version(i);
+    }
+    return bits;
+  }
+
   /**
    * All versions of the push, where this frame has them all and they stay as they are until its
    * last frame has come; not to be written. Null where they have to be copied.

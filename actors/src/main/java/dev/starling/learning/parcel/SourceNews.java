@@ -16,6 +16,9 @@ public final class SourceNews {
   /** In place of {@link #versions}; null where those were copied. */
   private long[] lent;
 
+  /** Of the versions that are lent. */
+  private long lentBits;
+
   private long sourceVersion;
   private long staleness;
   private boolean wasHeardBefore;
@@ -48,6 +51,8 @@ public final class SourceNews {
     lent = frame.lentVersions();
     if (lent == null) {
       frame.copyVersions(versions, next);
+    } else {
+      lentBits = frame.versionBits();
     }
     next += frame.length();
   }
@@ -71,6 +76,15 @@ public final class SourceNews {
   /** Versions by column; whole once {@link #isComplete()}. */
   public long[] versions() {
     return lent == null ? versions : lent;
+  }
+
+  /** Raises {@code known} to its versions, once {@link #isComplete()}. */
+  public void raise(VersionVector known) {
+    if (lent == null) {
+      known.raise(versions);
+    } else {
+      known.raise(lent, lentBits);
+    }
   }
 
   /** The source's own version as it began to send. */
