@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.random.ExponentialDraws;
 import dev.starling.random.RandomStream;
 
 /**
@@ -17,7 +18,7 @@ final class UpdateClock {
   private final boolean paced;
   private final long computeDelayNs;
   private final double exponentialMeanNs;
-  private RandomStream random;
+  private ExponentialDraws random;
 
   private long scheduledEndNs;
 
@@ -25,7 +26,7 @@ final class UpdateClock {
     this.paced = pace.isPaced();
     this.computeDelayNs = pace.computeDelayNs();
     this.exponentialMeanNs = paced ? NS_PER_SECOND / pace.updateRate() - computeDelayNs : 0;
-    this.random = random;
+    this.random = new ExponentialDraws(random.state());
   }
 
   boolean isPaced() {
@@ -42,7 +43,7 @@ final class UpdateClock {
     if (!paced) {
       return nowNs;
     }
-    scheduledEndNs += computeDelayNs + (long) (exponentialMeanNs * random.nextExponential());
+    scheduledEndNs += computeDelayNs + (long) (exponentialMeanNs * random.next());
     return scheduledEndNs;
   }
 
@@ -57,7 +58,7 @@ final class UpdateClock {
   }
 
   void restore(StateReader in, long nowNs) {
-    random = RandomStream.restored(in.getLong());
+    random = new ExponentialDraws(in.getLong());
     scheduledEndNs = nowNs + in.getLong();
   }
 }

@@ -72,7 +72,11 @@ public final class RandomStream {
    * logarithm of the last draw.
    */
   public double nextDouble() {
-    long bits = nextLong() >>> 11;
+    return unit(nextLong());
+  }
+
+  private static double unit(long word) {
+    long bits = word >>> 11;
     double upper = Double.longBitsToDouble(ONE_BITS | bits >>> 1) - 1;
     return upper + Double.longBitsToDouble(-(bits & 1) & UNIT_BITS);
   }
@@ -120,6 +124,14 @@ public final class RandomStream {
       values[i] = values[j];
       values[j] = swapped;
     }
+  }
+
+  static long after(long state) {
+    return state + GOLDEN_GAMMA;
+  }
+
+  static double exponentialAt(long state) {
+    return ExponentialQuantile.of(unit(scramble(after(state))));
   }
 
   private static long scramble(long z) {

@@ -170,4 +170,14 @@ class RandomStreamTest {
   private interface Draw {
     double next();
   }
+
+  @Test
+  void shouldGiveTheSameExponentialValuesAndStatesWhenTheyAreDrawnEarly() {
+    RandomStream stream = RandomStream.named(3, "clock", 0);
+    ExponentialDraws early = new ExponentialDraws(stream.state());
+    for (int draw = 0; draw < 1000; draw++) {
+      assertThat(early.state()).isEqualTo(stream.state());
+      assertThat(early.next()).isEqualTo(stream.nextExponential());
+    }
+  }
 }

@@ -2,6 +2,7 @@ package dev.starling.learning.mixing;
 
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.random.ExponentialDraws;
 import dev.starling.random.RandomStream;
 
 /**
@@ -20,13 +21,13 @@ public final class GossipClock {
 
   private static final double WORTH_RETIMING = 0.1;
 
-  private RandomStream random;
+  private ExponentialDraws random;
   private boolean armed;
   private long deadlineNs;
   private double rate;
 
   public GossipClock(RandomStream random) {
-    this.random = random;
+    this.random = new ExponentialDraws(random.state());
   }
 
   boolean isArmed() {
@@ -49,7 +50,7 @@ public final class GossipClock {
     rate = newRate;
     armed = rate > 0;
     if (armed) {
-      double intervalNs = random.nextExponential() * NS_PER_SECOND / rate;
+      double intervalNs = random.next() * NS_PER_SECOND / rate;
       deadlineNs += (long) Math.min(intervalNs, LONGEST_NS);
     }
   }
@@ -81,7 +82,7 @@ public final class GossipClock {
   }
 
   void restore(StateReader in, long nowNs) {
-    random = RandomStream.restored(in.getLong());
+    random = new ExponentialDraws(in.getLong());
     armed = in.getInt() != 0;
     deadlineNs = nowNs + in.getLong();
     rate = in.getDouble();
