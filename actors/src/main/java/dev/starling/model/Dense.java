@@ -108,6 +108,11 @@ final class Dense implements AutoCloseable {
 
   /** Fills {@link #values()}, and {@link #activated()} unless this is the last layer. */
   void forward(ParameterVector theta, ParameterVector input, int rows) {
+    if (rows == 1 && outputs == 1 && activation == Activation.LINEAR) {
+      // One number: to hand it through matrices takes as long as to make it.
+      values[0] = Kernels.dot(input, theta, firstWeight, inputs) + theta.get(firstBias);
+      return;
+    }
     Kernels.multiply(
         left.wrap(input, 0, rows, inputs),
         right.wrap(theta, firstWeight, inputs, outputs),
@@ -127,6 +132,11 @@ final class Dense implements AutoCloseable {
    */
   void gradient(ParameterVector input, int rows, ParameterVector gradient) {
     deltaProducts.copyFrom(0, deltas, 0, rows * outputs);
+    if (rows == 1 && outputs == 1) {
+      Kernels.multiple(deltas[0], input, gradient, firstWeight, inputs);
+      gradient.set(firstBias, deltas[0]);
+      return;
+    }
     Kernels.multiplyTransposedLeft(
         left.wrap(input, 0, rows, inputs),
         right.wrap(deltaProducts, 0, rows, outputs),

@@ -1,5 +1,6 @@
 package dev.starling.params;
 
+import org.agrona.UnsafeApi;
 import org.bytedeco.openblas.global.openblas;
 
 /**
@@ -98,6 +99,22 @@ public final class Kernels {
     return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
 
+  /** x·y[offset…], over {@code length} values of two vectors. */
+  public static float dot(ParameterVector x, ParameterVector y, int offset, int length) {
+    return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
+  }
+
+  /** y[offset…] ← a·x, over {@code length} values of two vectors. */
+  public static void multiple(
+      float a, ParameterVector x, ParameterVector y, int offset, int length) {
+    if (length <= ShortVectors.LONGEST) {
+      ShortVectors.multiple(a, x.addressOf(0, length), y.addressOf(offset, length), length);
+    } else {
+      UnsafeApi.setMemory(y.addressOf(offset, length), (long) length * Float.BYTES, (byte) 0);
+      openblas.cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
+    }
+  }
+
   /** Euclidean norm. */
   public static double norm(ParameterVector x) {
     return openblas.cblas_snrm2(x.length(), x.cursorAt(0, x.length()), 1);
@@ -140,9 +157,7 @@ public final class Kernels {
   }
 
   private static void multiplyColumnByTransposed(MatrixView a, MatrixView b, MatrixView c) {
-    if (a.rows() == 1 && a.columns() <= ShortVectors.LONGEST) {
-      ShortVectors.multiple(b.get(0), a.address(), c.address(), a.columns());
-    } else if (a.rows() == 1) {
+    if (a.rows() == 1) {
       c.clear();
       openblas.cblas_saxpy(a.columns(), b.get(0), a.cursor(), 1, c.cursor(), 1);
     } else {

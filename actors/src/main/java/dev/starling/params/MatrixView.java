@@ -63,8 +63,4 @@ public final class MatrixView {
   FloatCursor cursor() {
     return cursor.at(address);
   }
-
-  long address() {
-    return address;
-  }
 }
