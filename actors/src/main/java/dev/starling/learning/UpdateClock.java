@@ -22,6 +22,7 @@ final class UpdateClock {
 
   private long scheduledEndNs;
 
+  /** Goes on from where {@code random} is, which stays there. */
   UpdateClock(UpdatePace pace, RandomStream random) {
     this.paced = pace.isPaced();
     this.computeDelayNs = pace.computeDelayNs();

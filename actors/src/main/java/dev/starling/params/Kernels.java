@@ -2,6 +2,7 @@ package dev.starling.params;
 
 import org.agrona.UnsafeApi;
 import org.bytedeco.openblas.global.openblas;
+import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * The arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
@@ -11,6 +12,11 @@ import org.bytedeco.openblas.global.openblas;
  */
 public final class Kernels {
   static {
+    // Unless told so, ND4J gives BLAS all cores as it starts, and a program around Starling may
+    // start it at any time: let it come first.
+    if (!"1".equals(System.getenv("OMP_NUM_THREADS"))) {
+      Nd4j.getBackend();
+    }
     useOneThread();
   }
 

@@ -8,16 +8,10 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * Shows memory to ND4J, without a copy. ND4J starts with the first use of this class: that takes
- * longer than all else in a short command, and the built-in models need only its BLAS.
+ * Shows memory to ND4J, without a copy. ND4J need not start before the first use of this class:
+ * that takes longer than all else in a short command, and the built-in models need only its BLAS.
  */
 final class Nd4jViews {
-  static {
-    // ND4J sets the number of BLAS threads to that of the cores as it starts.
-    Nd4j.getBackend();
-    Kernels.useOneThread();
-  }
-
   /** Keeps the memory for as long as somebody holds an array of it. */
   private static final class Holding extends FloatPointer {
     private final NativeBlock block;

@@ -26,6 +26,7 @@ public final class GossipClock {
   private long deadlineNs;
   private double rate;
 
+  /** Goes on from where {@code random} is, which stays there. */
   public GossipClock(RandomStream random) {
     this.random = new ExponentialDraws(random.state());
   }

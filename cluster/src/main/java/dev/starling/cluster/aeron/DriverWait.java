@@ -16,7 +16,10 @@ final class DriverWait implements IdleStrategy {
   /** Short: its clients say that they live a few times a second, which is work too. */
   private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** More than a lane writes. */
+  /**
+   * More than a lane writes. Streams that got smaller terms for lack of room may wait for the
+   * driver, but those are many, and share their lane.
+   */
   private static final int BYTES_PER_NS = 12;
 
   private final IdleStrategy local;

@@ -47,7 +47,7 @@ public final class IdleWait implements IdleStrategy {
     return new IdleWait(
         new BackoffIdleStrategy(LOOKS, NO_YIELDS, minParkNs, maxParkNs),
         new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(NAP_MILLIS)),
-        awakeNs / maxParkNs);
+        LOOKS + awakeNs / maxParkNs);
   }
 
   @Override

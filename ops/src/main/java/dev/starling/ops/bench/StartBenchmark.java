@@ -32,7 +32,7 @@ final class StartBenchmark implements Benchmark {
             "train, until each of 16 learners has made its first update",
             UPDATE_SECONDS,
             ChildStart.training(),
-            "loading Akka and ND4J, and the steps by which a node joins its cluster"));
+            "loading Akka and BLAS, and the steps by which a node joins its cluster"));
   }
 
   private static Contest contest(String name, double target, ChildStart own, String limit) {

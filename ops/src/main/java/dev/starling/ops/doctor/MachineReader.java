@@ -70,7 +70,11 @@ public final class MachineReader {
       vector.array();
       return new Natives(OptionalInt.of(Kernels.blasThreads()), "");
     } catch (LinkageError | RuntimeException fault) {
-      return new Natives(OptionalInt.empty(), String.valueOf(fault.getMessage()));
+      Throwable root = fault;
+      while (root.getCause() != null) {
+        root = root.getCause();
+      }
+      return new Natives(OptionalInt.empty(), String.valueOf(root.getMessage()));
     }
   }
 
