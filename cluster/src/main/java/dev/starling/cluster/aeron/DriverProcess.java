@@ -3,8 +3,6 @@ package dev.starling.cluster.aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.driver.status.SystemCounterDescriptor;
-import io.aeron.driver.status.SystemCounters;
 import io.aeron.status.HeartbeatTimestamp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +11,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -28,11 +25,10 @@ public final class DriverProcess {
   private static final long FIRST_CLIENT_NS = TimeUnit.SECONDS.toNanos(30);
   private static final long LAST_CLIENT_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long CHECK_MS = 250;
+  private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-  /**
-   * Its helper has work only when a stream is opened or closed, and would wake each millisecond.
-   */
-  private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(8);
+  /** Short: its clients say that they live a few times a second, which is work too. */
+  private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -152,17 +148,14 @@ public final class DriverProcess {
     int socketBytes = SocketBuffers.receiveBytes();
     int udpTermBytes = Math.min(termBytes, DriverDirectory.TERM_BYTES);
     UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, udpTermBytes);
-    MediaDriver.Context context = new MediaDriver.Context();
-    return context
+    return new MediaDriver.Context()
         .aeronDirectoryName(directory.toString())
         .epochClock(DriverClock.INSTANCE)
         .dirDeleteOnStart(true)
         .dirDeleteOnShutdown(false)
         .warnIfDirectoryExists(false)
         .threadingMode(ThreadingMode.SHARED)
-        .sharedIdleStrategy(DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())))
-        .asyncExecutorIdleStrategy(
-            new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 16, HELPER_PARK_NS))
+        .sharedIdleStrategy(IdleWait.upTo(MAX_PARK_NS, AWAKE_NS))
         .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(DriverLife.LIVENESS_MS))
         .ipcMtuLength(NodeDriver.IPC_MTU_BYTES)
         .ipcTermBufferLength(termBytes)
@@ -177,11 +170,6 @@ public final class DriverProcess {
         .nakUnicastDelayNs(NAK_DELAY_NS)
         .nakUnicastRetryDelayRatio(MAX_QUEUE_NS / NAK_DELAY_NS)
         .retransmitUnicastLingerNs(MAX_QUEUE_NS);
-  }
-
-  private static boolean hasPackets(SystemCounters counted) {
-    return counted.get(SystemCounterDescriptor.BYTES_SENT).get() > 0
-        || counted.get(SystemCounterDescriptor.BYTES_RECEIVED).get() > 0;
   }
 
   private static void joinUninterrupted(Thread main) {
