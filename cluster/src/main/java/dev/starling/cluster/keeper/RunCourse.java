@@ -35,13 +35,11 @@ final class RunCourse {
   private final RunClock clock;
   private final BackupSender records;
   private final RunTimers timers;
+  private final RunDepartures departures;
   private final LearnerSeating learnerStarter;
 
   /** Taken at the end of the run, by node. */
   private final Map<String, Integer> scores = new HashMap<>();
-
-  /** Of the former keeper, until it is known since when the run goes on. */
-  private RunBackup missing;
 
   private boolean isOver;
 
@@ -52,6 +50,7 @@ final class RunCourse {
     clock = new RunClock(keeper.clock());
     records = new BackupSender(run, keeper.clock());
     timers = new RunTimers(keeper.timers(), run, clock);
+    departures = new RunDepartures(run, book, clock);
     learnerStarter = new LearnerSeating(keeper, run, book, clock, timers);
   }
 
@@ -75,7 +74,7 @@ final class RunCourse {
     keeper.learners().sparing().goOnSparing(record.spared());
     keeper.log().warn("run {}: its keeper has gone, going on here", run.id());
     RunCourse course = new RunCourse(keeper, run, book);
-    course.missing = record;
+    course.departures.takeOver(record);
     course.learnerStarter.retain(all);
     reachable.forEach(course::welcome);
     if (record.ending()) {
@@ -131,9 +130,7 @@ final class RunCourse {
         node.dated(keeper.membership().absenceOf(NodeAddress.text(node.address())));
     keeper.logFarewell(run.id(), node, absence, homeless.cardinality());
     if (!run.hasNotBegun()) {
-      book.addDeparture(node.name(), absence, clock::secondsAt, nowSeconds, homeless)
-          .map(RunEvent.Departed::new)
-          .ifPresent(run::tell);
+      departures.onGone(node, absence, nowSeconds, homeless);
       records.handOut();
     }
     if (run.isRunning()) {
@@ -186,32 +183,10 @@ final class RunCourse {
     if (elapsedNs >= 0) {
       node.reach(RunNode.State.RUNNING);
       clock.adopt(elapsedNs);
-      if (missing != null) {
-        // Only now does the new keeper know the time of the run.
-        run.absentOf(missing).stream().forEach(this::noteAbsent);
-        run.missAbsentOf(missing, clock.nowSeconds());
-        missing = null;
-      }
+      departures.onTimeKnown(keeper.membership()::absenceOf);
       timers.awaitEnd();
       timers.awaitChange();
     }
-  }
-
-  /**
-   * The node of that index in the former keeper's record is not there any more, its own above all.
-   */
-  private void noteAbsent(int node) {
-    Membership.Absence absence = keeper.membership().absenceOf(missing.nodes().get(node));
-    double decidedSeconds = clock.secondsAt(absence.removedNs());
-    missing.losses(node, decidedSeconds).forEach(book.returns()::onLost);
-    book.addDeparture(
-            missing.names().get(node),
-            absence,
-            clock::secondsAt,
-            decidedSeconds,
-            missing.learnersOn(node))
-        .map(RunEvent.Departed::new)
-        .ifPresent(run::tell);
   }
 
   /** Does what each phase begins with, as long as nothing is waited for. */
@@ -316,7 +291,7 @@ final class RunCourse {
               boolean waits = !node.isAtLeast(RunNode.State.RUNNING);
               node.reach(RunNode.State.CONNECTED);
               if (run.isRunning() && waits) {
-                if (missing != null) {
+                if (departures.awaitsTime()) {
                   // Nobody whose clocks ran is left to tell the time of the run.
                   adoptClock(node, clock.elapsedNs());
                 }
@@ -384,9 +359,7 @@ final class RunCourse {
     if (run.isRunning()) {
       keeper.log().info("run {}: clocks stop ({})", run.id(), reason);
       run.end(reason);
-      if (missing != null) {
-        run.settle(missing);
-      }
+      departures.onEnding();
       records.handOut();
       timers.limit(RunPhase.ENDING);
       run.tellNodes(new ReporterMessage.Stop(run.id()));

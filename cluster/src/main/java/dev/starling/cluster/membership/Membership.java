@@ -65,8 +65,13 @@ public final class Membership {
   public record Absence(long heardNs, long unreachableNs, long removedNs, String cause) {
     public static final Absence UNSEEN = new Absence(NEVER, NEVER, NEVER, "lost");
 
+    /** Whether the node has left of its own accord, or is about to. */
+    public boolean isInGoodOrder() {
+      return cause.equals("left");
+    }
+
     private boolean hasLeft() {
-      return removedNs != NEVER && cause.equals("left");
+      return removedNs != NEVER && isInGoodOrder();
     }
 
     /**
@@ -146,7 +151,7 @@ public final class Membership {
   /** Whether a node is about to leave in good order. */
   public boolean isLeaving(String node) {
     Absence absence = absenceOf(node);
-    return absence.cause().equals("left") && absence.removedNs() == NEVER;
+    return absence.isInGoodOrder() && absence.removedNs() == NEVER;
   }
 
   /** A word of another node has come; its last one dates its absence. */

@@ -77,11 +77,11 @@ public record RunBackup(
         .filter(learner -> homes[learner] < 0 || someNodes.get(homes[learner]));
   }
 
-  private LearnerLoss loss(int learner, int node, double atSeconds) {
+  private LearnerLoss loss(int learner, int node, boolean isHandedOver, double atSeconds) {
     return new LearnerLoss(
         learner,
         names.get(node),
-        false,
+        isHandedOver,
         lives[learner],
         updates[learner],
         accuracies[learner],
@@ -93,13 +93,14 @@ public record RunBackup(
    * What is known of the learners that lived on the node of that index, without those that were to
    * come by the plan of the run.
    *
+   * @param isHandedOver whether they left it in good order
    * @param atSeconds run time when they were given up; NaN when nobody here saw it
    */
-  public List<LearnerLoss> losses(int node, double atSeconds) {
+  public List<LearnerLoss> losses(int node, boolean isHandedOver, double atSeconds) {
     BitSet liveAtFirst = run.churn().liveAtFirst(homes.length);
     return learnersOn(node).stream()
         .filter(liveAtFirst::get)
-        .mapToObj(learner -> loss(learner, node, atSeconds))
+        .mapToObj(learner -> loss(learner, node, isHandedOver, atSeconds))
         .toList();
   }
 
