@@ -3,6 +3,8 @@ package dev.starling.cluster.aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.driver.status.SystemCounters;
 import io.aeron.status.HeartbeatTimestamp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,10 +27,6 @@ public final class DriverProcess {
   private static final long FIRST_CLIENT_NS = TimeUnit.SECONDS.toNanos(30);
   private static final long LAST_CLIENT_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long CHECK_MS = 250;
-  private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
-
-  /** Short: its clients say that they live a few times a second, which is work too. */
-  private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -148,14 +146,16 @@ public final class DriverProcess {
     int socketBytes = SocketBuffers.receiveBytes();
     int udpTermBytes = Math.min(termBytes, DriverDirectory.TERM_BYTES);
     UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, udpTermBytes);
-    return new MediaDriver.Context()
+    MediaDriver.Context context = new MediaDriver.Context();
+    return context
         .aeronDirectoryName(directory.toString())
         .epochClock(DriverClock.INSTANCE)
         .dirDeleteOnStart(true)
         .dirDeleteOnShutdown(false)
         .warnIfDirectoryExists(false)
         .threadingMode(ThreadingMode.SHARED)
-        .sharedIdleStrategy(IdleWait.upTo(MAX_PARK_NS, AWAKE_NS))
+        .sharedIdleStrategy(DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())))
+        .asyncExecutorIdleStrategy(DriverWait.ofHelper())
         .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(DriverLife.LIVENESS_MS))
         .ipcMtuLength(NodeDriver.IPC_MTU_BYTES)
         .ipcTermBufferLength(termBytes)
@@ -170,6 +170,11 @@ public final class DriverProcess {
         .nakUnicastDelayNs(NAK_DELAY_NS)
         .nakUnicastRetryDelayRatio(MAX_QUEUE_NS / NAK_DELAY_NS)
         .retransmitUnicastLingerNs(MAX_QUEUE_NS);
+  }
+
+  private static boolean hasPackets(SystemCounters counted) {
+    return counted.get(SystemCounterDescriptor.BYTES_SENT).get() > 0
+        || counted.get(SystemCounterDescriptor.BYTES_RECEIVED).get() > 0;
   }
 
   private static void joinUninterrupted(Thread main) {

@@ -45,6 +45,7 @@ public final class EmbeddedDriver extends NodeDriver {
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.INVOKER)
+            .asyncExecutorIdleStrategy(DriverWait.ofHelper())
             .clientLivenessTimeoutNs(LIVENESS_NS)
             .publicationUnblockTimeoutNs(LIVENESS_NS + LIVENESS_NS / 2)
             .ipcMtuLength(IPC_MTU_BYTES)

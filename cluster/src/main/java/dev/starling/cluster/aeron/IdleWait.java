@@ -39,10 +39,15 @@ public final class IdleWait implements IdleStrategy {
    * @param awakeNs after so long without any, at the earliest, it sleeps for longer
    */
   public static IdleStrategy upTo(long maxParkNs, long awakeNs) {
+    return between(MIN_PARK_NS, maxParkNs, awakeNs);
+  }
+
+  /** As {@link #upTo}, with a first sleep of {@code minParkNs}. */
+  static IdleStrategy between(long minParkNs, long maxParkNs, long awakeNs) {
     return new IdleWait(
-        new BackoffIdleStrategy(LOOKS, NO_YIELDS, MIN_PARK_NS, maxParkNs),
+        new BackoffIdleStrategy(LOOKS, NO_YIELDS, minParkNs, maxParkNs),
         new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(NAP_MILLIS)),
-        awakeNs / maxParkNs);
+        LOOKS + awakeNs / maxParkNs);
   }
 
   @Override
