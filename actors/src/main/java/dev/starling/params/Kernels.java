@@ -107,12 +107,14 @@ public final class Kernels {
 
   /** x·y[offset…], over {@code length} values of two vectors. */
   public static float dot(ParameterVector x, ParameterVector y, int offset, int length) {
+    requireTwo(x, y);
     return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
   }
 
   /** y[offset…] ← a·x, over {@code length} values of two vectors. */
   public static void multiple(
       float a, ParameterVector x, ParameterVector y, int offset, int length) {
+    requireTwo(x, y);
     if (length <= ShortVectors.LONGEST) {
       ShortVectors.multiple(a, x.addressOf(0, length), y.addressOf(offset, length), length);
     } else {
@@ -219,8 +221,13 @@ public final class Kernels {
       throw new IllegalArgumentException(
           "vectors of " + x.length() + " and " + y.length() + " parameters");
     }
+    requireTwo(x, y);
+  }
+
+  /** A vector has one cursor, which cannot stand at two places. */
+  private static void requireTwo(ParameterVector x, ParameterVector y) {
     if (x == y) {
-      throw new IllegalArgumentException("a vector cannot be added to itself");
+      throw new IllegalArgumentException("a vector cannot be combined with itself: pass two");
     }
   }
 }

@@ -113,4 +113,12 @@ final class KernelsTest {
     vector.copyFrom(values);
     return vector;
   }
+
+  @Test
+  void shouldRefuseTwoSlicesOfOneVector() {
+    try (ParameterVector one = ParameterVector.allocate(4)) {
+      assertThatThrownBy(() -> Kernels.dot(one, one, 2, 2)).hasMessageContaining("itself");
+      assertThatThrownBy(() -> Kernels.multiple(3, one, one, 2, 2)).hasMessageContaining("itself");
+    }
+  }
 }
