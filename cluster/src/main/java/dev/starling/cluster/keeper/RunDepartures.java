@@ -10,8 +10,8 @@ import java.util.function.Function;
 
 /**
  * Books each node that goes in mid-run once, and tells who follows the run. A keeper that has taken
- * over cannot date anything until a node has told it the time of the run, so the nodes of the
- * former keeper's record wait for that. Used by the keeper's thread.
+ * over cannot date anything until a node has told it the time of the run, so nodes of the former
+ * keeper's record that it never saw wait for that. Used by the keeper's thread.
  */
 final class RunDepartures {
   private final RunState run;
@@ -20,6 +20,9 @@ final class RunDepartures {
 
   /** Of the former keeper, until the time of the run is known; else null. */
   private RunBackup former;
+
+  /** Indices of its nodes whose departure has been told. */
+  private final BitSet booked = new BitSet();
 
   RunDepartures(RunState run, AttendanceBook book, RunClock clock) {
     this.run = run;
@@ -38,8 +41,12 @@ final class RunDepartures {
 
   /** A node that this keeper had asked to take part has been removed from the run. */
   void onGone(RunNode node, Membership.Absence absence, double nowSeconds, BitSet homeless) {
-    if (!awaitsTime() || !former.nodes().contains(NodeAddress.text(node.address()))) {
+    int index = awaitsTime() ? former.nodes().indexOf(NodeAddress.text(node.address())) : -1;
+    if (index < 0 || booked.get(index)) {
       add(node.name(), absence, nowSeconds, homeless);
+    } else {
+      // Undated rather than late: the next record is without the node, and this keeper may go too.
+      addFormer(index, absence, Double.NaN);
     }
   }
 
@@ -50,8 +57,12 @@ final class RunDepartures {
    */
   void onTimeKnown(Function<String, Membership.Absence> absences) {
     if (awaitsTime()) {
-      run.absentOf(former).stream()
-          .forEach(node -> addFormer(node, absences.apply(former.nodes().get(node))));
+      BitSet absent = run.absentOf(former);
+      absent.andNot(booked);
+      for (int node : absent.stream().toArray()) {
+        Membership.Absence absence = absences.apply(former.nodes().get(node));
+        addFormer(node, absence, secondsOf(absence));
+      }
       run.missAbsentOf(former, clock.nowSeconds());
       former = null;
     }
@@ -64,11 +75,15 @@ final class RunDepartures {
     }
   }
 
-  private void addFormer(int node, Membership.Absence absence) {
+  private double secondsOf(Membership.Absence absence) {
+    boolean isLeaving = absence.isInGoodOrder() && absence.removedNs() == Membership.NEVER;
+    return isLeaving ? clock.nowSeconds() : clock.secondsAt(absence.removedNs());
+  }
+
+  private void addFormer(int node, Membership.Absence absence, double atSeconds) {
+    booked.set(node);
     // A keeper leaves together with its node's learners, so its last record still has them there.
     boolean isHandedOver = absence.isInGoodOrder() && !run.isPinned();
-    boolean isLeaving = absence.isInGoodOrder() && absence.removedNs() == Membership.NEVER;
-    double atSeconds = isLeaving ? clock.nowSeconds() : clock.secondsAt(absence.removedNs());
     former.losses(node, isHandedOver, atSeconds).forEach(book.returns()::onLost);
     BitSet homeless = isHandedOver ? new BitSet() : former.learnersOn(node);
     add(former.names().get(node), absence, atSeconds, homeless);

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.starling.cluster.attendance.Attendance;
 import dev.starling.cluster.attendance.AttendanceBook;
 import dev.starling.cluster.attendance.LearnerLoss;
+import dev.starling.cluster.attendance.NodeDeparture;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -51,7 +52,9 @@ class RunDeparturesTest {
     tellTime(LEFT);
 
     assertThat(told()).containsExactly("node first left in good order");
-    assertThat(book.list().departures().get(0).atSeconds()).isEqualTo(5);
+    assertThat(book.list().departures())
+        .extracting(NodeDeparture::atSeconds)
+        .containsExactly(wasStillListed ? Double.NaN : 5);
     assertThat(book.list().missing()).hasSize(3).allMatch(LearnerLoss::isHandedOver);
   }
 
@@ -79,6 +82,15 @@ class RunDeparturesTest {
     remove(welcome(run, "late"), LEFT);
 
     assertThat(told()).containsExactly("node late left in good order");
+  }
+
+  @Test
+  void shouldLeaveTheCauseToTheNextKeeperBeforeTheTimeIsKnown() {
+    remove(welcome(run, "first"), LEFT.of("failed"));
+
+    assertThat(run.record().attendance().departures())
+        .extracting(NodeDeparture::cause)
+        .containsExactly("failed");
   }
 
   private RunState emptyRun() {
