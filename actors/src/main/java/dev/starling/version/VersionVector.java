@@ -3,13 +3,17 @@ package dev.starling.version;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * What a model contains: for each tracked origin the newest {@link Version} that was mixed into it,
  * and the owner's own version, tracked or not. Versions only ever rise, unless the model is
- * replaced by another. Used by one thread.
+ * replaced by another.
+ *
+ * <p>For as long as it is raised only by other vectors, as in virtual time without delays, its
+ * columns take as few bits as they need: see {@link PackedCounts}. Used by one thread.
  */
 public final class VersionVector {
   /** One in so many of the others are many: of three machines, the learners of one. */
@@ -18,19 +22,18 @@ public final class VersionVector {
   private final Origins origins;
   private final int owner;
   private final int ownColumn;
-  private final long[] versions;
+  private final int count;
+
+  /** The columns, packed to {@link #width}. */
+  private long[] words;
+
+  private int width;
   private long own;
 
   /** The own version of an earlier incarnation that θ contains. */
   private long formerOwn;
 
   private long ownLost;
-
-  /** See {@link #bits()}. */
-  private long bits;
-
-  /** Of all columns, modulo 2⁶⁴: what it grows by is what a vector has brought. */
-  private long total;
 
   /** Origins never heard of. */
   private int unheard;
@@ -46,9 +49,11 @@ public final class VersionVector {
     this.origins = origins;
     this.owner = owner;
     this.ownColumn = origins.columnOf(owner);
-    this.versions = new long[origins.count()];
+    count = origins.count();
+    width = PackedCounts.widthFor(own, count);
+    words = PackedCounts.allocate(count, width);
     setOwn(own);
-    recount();
+    countUnheard();
   }
 
   public Origins origins() {
@@ -62,12 +67,12 @@ public final class VersionVector {
 
   /** Number of columns. */
   public int count() {
-    return versions.length;
+    return count;
   }
 
   /** Version of the origin in {@code column}; {@link Version#NONE} when never heard of. */
   public long column(int column) {
-    return versions[column];
+    return PackedCounts.get(words, width, Objects.checkIndex(column, count));
   }
 
   /** The owner's own version. */
@@ -81,42 +86,48 @@ public final class VersionVector {
       return own;
     }
     int column = origins.columnOf(learner);
-    return column < 0 ? Version.NONE : versions[column];
+    return column < 0 ? Version.NONE : column(column);
   }
 
   /** The columns themselves: not to be written, and changed by the owner's next input. */
   public long[] lendColumns() {
-    return versions;
+    widen(PackedCounts.WHOLE);
+    return words;
   }
 
-  /**
-   * Has every bit above the count that some column has, and maybe more: negative if a version is,
-   * and of incarnation 0 only if all are.
-   */
-  public long bits() {
-    return bits;
+  /** Whether some column is below 0, which no version is. */
+  public boolean hasNegative() {
+    if (width < PackedCounts.WHOLE) {
+      return false;
+    }
+    long bits = 0;
+    for (long version : words) {
+      bits |= version;
+    }
+    return bits < 0;
   }
 
   /** Copies all columns to the front of {@code target}. */
   public void copyTo(long[] target) {
-    System.arraycopy(versions, 0, target, 0, versions.length);
+    copyColumns(0, target, 0, count);
   }
 
   /** Copies {@code length} columns, from {@code first} on, to {@code target} from {@code at} on. */
   public void copyColumns(int first, long[] target, int at, int length) {
-    System.arraycopy(versions, first, target, at, length);
-  }
-
-  /** Copies all columns into {@code target} from {@code offset} on. */
-  void copyTo(long[] target, int offset) {
-    System.arraycopy(versions, 0, target, offset, versions.length);
+    if (width == PackedCounts.WHOLE) {
+      System.arraycopy(words, first, target, at, length);
+      return;
+    }
+    for (int i = 0; i < length; i++) {
+      target[at + i] = column(first + i);
+    }
   }
 
   /** Sum over the columns of the updates that {@code received} has and this vector lacks. */
   public long lacks(long[] received) {
     long sum = 0;
-    for (int i = 0; i < versions.length; i++) {
-      sum += Version.behind(versions[i], received[i]);
+    for (int i = 0; i < count; i++) {
+      sum += Version.behind(column(i), received[i]);
     }
     return sum;
   }
@@ -124,15 +135,17 @@ public final class VersionVector {
   /** Sum over the columns of the updates that this vector has and {@code received} lacks. */
   public long exceeds(long[] received) {
     long sum = 0;
-    for (int i = 0; i < versions.length; i++) {
-      sum += Version.behind(received[i], versions[i]);
+    for (int i = 0; i < count; i++) {
+      sum += Version.behind(received[i], column(i));
     }
     return sum;
   }
 
   @Override
   public String toString() {
-    return "learner " + owner + " at " + own + ": " + Arrays.toString(versions);
+    long[] columns = new long[count];
+    copyTo(columns);
+    return "learner " + owner + " at " + own + ": " + Arrays.toString(columns);
   }
 
   /** One more update of the owner. */
@@ -145,57 +158,48 @@ public final class VersionVector {
    * #newlyHeard()} what that brought.
    */
   public void raise(long[] received) {
+    widen(PackedCounts.WHOLE);
     newlyHeard = 0;
     isCatchingUp = false;
     advances = 0;
     int raised = unheard > 0 ? 0 : raiseWithinIncarnations(received);
     if (ownColumn >= 0) {
-      advances -= versions[ownColumn] - own;
-      versions[ownColumn] = own;
+      advances -= words[ownColumn] - own;
+      words[ownColumn] = own;
     }
-    total += advances;
     raiseOneByOne(received, raised);
   }
 
   /**
-   * As {@link #raise(long[])}, and quicker for as long as nobody has come back.
+   * As {@link #raise(long[])}, and quicker while both are packed.
    *
-   * @param receivedBits as {@link #bits()}, of {@code received}
+   * @param received of the same origins and the same thread; it may be packed less closely after
    */
-  public void raise(long[] received, long receivedBits) {
-    if (unheard > 0 || Version.incarnation(bits | receivedBits) != 0) {
-      raise(received);
+  public void raise(VersionVector received) {
+    received.widen(width);
+    widen(received.width);
+    if (width == PackedCounts.WHOLE || (ownColumn >= 0 && received.column(ownColumn) > own)) {
+      raise(received.lendColumns());
       return;
     }
-    // Neither a branch nor a sum, so that the compiler takes several columns at once.
-    for (int i = 0; i < versions.length; i++) {
-      long ahead = versions[i] - received[i];
-      versions[i] = received[i] + (ahead & ((ahead >>> (Long.SIZE - 1)) - 1));
-    }
-    if (ownColumn >= 0) {
-      versions[ownColumn] = own;
-    }
-    long raised = 0;
-    for (long version : versions) {
-      raised += version;
-    }
-    advances = raised - total;
-    total = raised;
-    newlyHeard = 0;
+    newlyHeard = unheard > 0 ? PackedCounts.fillIn(words, received.words, width) : 0;
+    unheard -= newlyHeard;
+    advances = PackedCounts.raise(words, received.words, width);
     isCatchingUp = false;
   }
 
   /** N ← {@code received}, as the model is replaced; the owner's version stays. */
   public void replace(long[] received) {
+    widen(PackedCounts.WHOLE);
     isCatchingUp = false;
-    for (int i = 0; i < versions.length; i++) {
+    for (int i = 0; i < count; i++) {
       if (i == ownColumn) {
         noteLost(received[i]);
       } else {
-        versions[i] = received[i];
+        words[i] = received[i];
       }
     }
-    recount();
+    countUnheard();
   }
 
   /** By how many updates the last {@link #raise} advanced the origins heard of before. */
@@ -211,8 +215,8 @@ public final class VersionVector {
   /** How many of the origins in {@code live} were ever heard of, the owner included. */
   public int countHeard(IntPredicate live) {
     int heard = 1;
-    for (int i = 0; i < versions.length; i++) {
-      if (i != ownColumn && versions[i] != Version.NONE && live.test(origins.learnerAt(i))) {
+    for (int i = 0; i < count; i++) {
+      if (i != ownColumn && column(i) != Version.NONE && live.test(origins.learnerAt(i))) {
         heard++;
       }
     }
@@ -225,9 +229,9 @@ public final class VersionVector {
    */
   public long medianOfOthers() {
     long[] counts =
-        IntStream.range(0, versions.length)
-            .filter(column -> column != ownColumn && versions[column] != Version.NONE)
-            .mapToLong(column -> Version.count(versions[column]))
+        IntStream.range(0, count)
+            .filter(column -> column != ownColumn && column(column) != Version.NONE)
+            .mapToLong(column -> Version.count(column(column)))
             .sorted()
             .toArray();
     return counts.length == 0 ? 0 : counts[counts.length / 2];
@@ -244,8 +248,8 @@ public final class VersionVector {
     long least = Version.count(own) - lead;
     int counted = 0;
     int far = 0;
-    for (int column = 0; column < versions.length; column++) {
-      long version = versions[column];
+    for (int column = 0; column < count; column++) {
+      long version = column(column);
       if (column != ownColumn
           && version != Version.NONE
           && Version.incarnation(version) == 0
@@ -277,21 +281,21 @@ public final class VersionVector {
   }
 
   public void save(StateWriter out) {
-    out.putInt(versions.length);
+    out.putInt(count);
     out.putLong(own);
     out.putLong(formerOwn);
     out.putLong(ownLost);
-    for (long version : versions) {
-      out.putLong(version);
+    for (int i = 0; i < count; i++) {
+      out.putLong(column(i));
     }
   }
 
   /** Restores all but the own version, if that is of a higher incarnation than the saved one. */
   public void restore(StateReader in) {
-    int count = in.getInt();
-    if (count != versions.length) {
+    int tracked = in.getInt();
+    if (tracked != count) {
       throw new IllegalArgumentException(
-          "the state tracks " + count + " origins, this run " + versions.length);
+          "the state tracks " + tracked + " origins, this run " + count);
     }
     long saved = in.getLong();
     long savedFormer = in.getLong();
@@ -306,11 +310,12 @@ public final class VersionVector {
     boolean isNewest = Version.incarnation(saved) == Version.incarnation(own);
     formerOwn = isNewest ? savedFormer : saved;
     isCatchingUp = !isNewest;
-    for (int i = 0; i < versions.length; i++) {
-      versions[i] = in.getLong();
+    widen(PackedCounts.WHOLE);
+    for (int i = 0; i < count; i++) {
+      words[i] = in.getLong();
     }
     setOwn(isNewest ? saved : own);
-    recount();
+    countUnheard();
   }
 
   public int ownColumn() {
@@ -321,15 +326,15 @@ public final class VersionVector {
   private int raiseWithinIncarnations(long[] received) {
     long sum = 0;
     int i = 0;
-    for (; i < versions.length; i++) {
-      long known = versions[i];
+    for (; i < count; i++) {
+      long known = words[i];
       if (!Version.areOfOneIncarnation(known, received[i])) {
         break;
       }
       long ahead = received[i] - known;
       // Without a branch, which would be mispredicted for every other origin.
       long advance = ahead & ~(ahead >> (Long.SIZE - 1));
-      versions[i] = known + advance;
+      words[i] = known + advance;
       sum += advance;
     }
     advances = sum;
@@ -337,30 +342,35 @@ public final class VersionVector {
   }
 
   private void raiseOneByOne(long[] received, int first) {
-    for (int i = first; i < versions.length; i++) {
-      long known = versions[i];
+    for (int i = first; i < count; i++) {
+      long known = words[i];
       if (i == ownColumn) {
         noteLost(received[i]);
       } else if (received[i] > known) {
         advances += known == Version.NONE ? 0 : Version.behind(known, received[i]);
         newlyHeard += known == Version.NONE ? 1 : 0;
-        total += received[i] - known;
-        bits |= received[i];
-        versions[i] = received[i];
+        words[i] = received[i];
       }
     }
     unheard -= newlyHeard;
   }
 
-  /** Makes anew all that is kept beside the columns. The owner is never news, so not unheard. */
-  private void recount() {
+  /** The owner is never news, so not unheard. */
+  private void countUnheard() {
     unheard = 0;
-    total = 0;
-    bits = 0;
-    for (int i = 0; i < versions.length; i++) {
-      total += versions[i];
-      bits |= versions[i];
-      unheard += versions[i] == Version.NONE && i != ownColumn ? 1 : 0;
+    for (int i = 0; i < count; i++) {
+      unheard += column(i) == Version.NONE && i != ownColumn ? 1 : 0;
+    }
+  }
+
+  private void widen(int least) {
+    if (width < least) {
+      long[] wider = PackedCounts.allocate(count, least);
+      for (int i = 0; i < count; i++) {
+        PackedCounts.put(wider, least, i, column(i));
+      }
+      words = wider;
+      width = least;
     }
   }
 
@@ -373,9 +383,8 @@ public final class VersionVector {
   private void setOwn(long version) {
     own = version;
     if (ownColumn >= 0) {
-      total += version - versions[ownColumn];
-      bits |= version;
-      versions[ownColumn] = version;
+      widen(PackedCounts.widthFor(version, count));
+      PackedCounts.put(words, width, ownColumn, version);
     }
   }
 }

@@ -9,6 +9,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Versions, the origins that have them, and vectors of them. */
 class VersionsTest {
@@ -124,46 +126,70 @@ class VersionsTest {
     assertThatThrownBy(() -> Origins.of(0, 1, 1, 0)).hasMessageContaining("learners");
   }
 
-  @Test
-  void shouldRaiseAlikeWithAndWithoutTheBitsOfTheSource() {
+  /** Counts begin just below what 15 and 31 bits hold, and outgrow that at different times. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, Short.MAX_VALUE - 30, Integer.MAX_VALUE - 30})
+  void shouldRaiseAlikeByAPackedVectorAndByItsColumns(long highestAtFirst) {
     for (int seed = 0; seed < 300; seed++) {
       RandomStream random = RandomStream.named(seed, "versions", 0);
-      int learners = 2 + random.nextInt(12);
-      Origins origins = Origins.of(learners, 8, 5, seed);
+      int learners = 2 + random.nextInt(16);
+      Origins origins = Origins.of(learners, 12, 5, seed);
       VersionVector[] plain = new VersionVector[learners];
-      VersionVector[] quick = new VersionVector[learners];
-      Arrays.setAll(plain, id -> new VersionVector(origins, id, 0));
-      Arrays.setAll(quick, id -> new VersionVector(origins, id, 0));
+      VersionVector[] packed = new VersionVector[learners];
+      Arrays.setAll(plain, id -> new VersionVector(origins, id, id % 3 * highestAtFirst / 2));
+      Arrays.setAll(packed, id -> new VersionVector(origins, id, plain[id].own()));
       for (int push = 1; push < 400; push++) {
         int from = random.nextInt(learners);
         int to = (from + 1 + random.nextInt(learners - 1)) % learners;
         if (random.nextInt(400) == 0) {
-          plain[from] = new VersionVector(origins, from, Version.of(push, 0));
-          quick[from] = new VersionVector(origins, from, Version.of(push, 0));
+          // As a later incarnation, or as one that knows less of itself than others do.
+          long own = Version.of(push * random.nextInt(2), 0);
+          plain[from] = new VersionVector(origins, from, own);
+          packed[from] = new VersionVector(origins, from, own);
         }
-        plain[from].advanceOwn();
-        quick[from].advanceOwn();
+        if (random.nextInt(3) > 0) {
+          plain[from].advanceOwn();
+          packed[from].advanceOwn();
+        }
         long[] sent = plain[from].lendColumns();
-        if (random.nextInt(50) == 0) {
+        if (random.nextInt(400) == 0) {
           plain[to].replace(sent);
-          quick[to].replace(sent);
+          packed[to].replace(sent);
         }
         plain[to].raise(sent);
-        quick[to].raise(sent, random.nextInt(5) == 0 ? Long.MAX_VALUE : quick[from].bits());
+        packed[to].raise(packed[from]);
 
-        assertThat(told(quick[to])).as("seed %d, push %d", seed, push).isEqualTo(told(plain[to]));
+        assertThat(List.of(told(packed[to]), told(packed[from])))
+            .as("seed %d, push %d", seed, push)
+            .isEqualTo(List.of(told(plain[to]), told(plain[from])));
       }
     }
   }
 
   @Test
-  void shouldShowANegativeVersionInItsBits() {
+  void shouldAddUpTheLargestAdvancesThatPackedCountsCanMake() {
+    int columns = 1 << 17;
+    long[] known = PackedCounts.allocate(columns, PackedCounts.NARROWEST);
+    long[] received = known.clone();
+    for (int column = 0; column < columns; column++) {
+      PackedCounts.put(received, PackedCounts.NARROWEST, column, Short.MAX_VALUE);
+    }
+
+    assertThat(PackedCounts.widthFor(Short.MAX_VALUE, columns)).isEqualTo(PackedCounts.NARROWEST);
+    assertThat(PackedCounts.widthFor(0, columns + 1)).isGreaterThan(PackedCounts.NARROWEST);
+    assertThat(PackedCounts.raise(known, received, PackedCounts.NARROWEST))
+        .isEqualTo((long) columns * Short.MAX_VALUE);
+    assertThat(known).isEqualTo(received);
+  }
+
+  @Test
+  void shouldTellOfANegativeVersion() {
     VersionVector vector = new VersionVector(Origins.of(3, 3, 1, 5), 0, 1);
-    assertThat(vector.bits()).isNotNegative();
+    assertThat(vector.hasNegative()).isFalse();
 
     vector.replace(new long[] {1, 2, -3});
 
-    assertThat(vector.bits()).isNegative();
+    assertThat(vector.hasNegative()).isTrue();
   }
 
   private static List<Object> told(VersionVector vector) {

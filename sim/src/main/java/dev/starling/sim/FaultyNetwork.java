@@ -4,6 +4,7 @@ import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.parcel.FrameView;
 import dev.starling.learning.parcel.Offer;
 import dev.starling.learning.parcel.Parcel;
 import dev.starling.params.Kernels;
@@ -33,6 +34,11 @@ final class FaultyNetwork implements AutoCloseable {
   private final Link[] links;
   private final DeadlineQueue linkTurns;
   private final boolean instant;
+
+  /** Whether every push arrives at once, and as one frame of versions and one of parameters. */
+  private final boolean lends;
+
+  private final LentPush lent = new LentPush();
   private final NetworkTally tally = new NetworkTally();
 
   /**
@@ -53,6 +59,7 @@ final class FaultyNetwork implements AutoCloseable {
       faults[i] =
           i > 0 && faults[0].isHarmless() ? faults[0] : new PushFaults(options, loss, seed, i);
     }
+    lends = instant && faults[0].isHarmless() && cut.isUncut();
     links = new Link[options.bytesPerSecond() > 0 ? seats.length : 0];
     for (int i = 0; i < links.length; i++) {
       links[i] = new Link();
@@ -81,8 +88,13 @@ final class FaultyNetwork implements AutoCloseable {
   /** Takes over the push that the learner in {@code source} has just asked for. */
   void push(Seat source, int target, long nowNs) {
     Learner learner = source.learner();
-    parcel.push(learner, target);
-    send(source, learner.versions(), null, learner.parameters(), nowNs);
+    Seat taker = seats[target];
+    if (lends && !taker.isAway() && !taker.isRecorded()) {
+      lend(source, taker, nowNs);
+    } else {
+      parcel.push(learner, target);
+      send(source, learner.versions(), null, learner.parameters(), nowNs);
+    }
   }
 
   /** Takes over the message that the learner in {@code source} has just asked for. */
@@ -111,6 +123,23 @@ final class FaultyNetwork implements AutoCloseable {
   @Override
   public void close() {
     flights.close();
+  }
+
+  /** As {@link #send} would, with the same trace and counts, but mostly in one input. */
+  private void lend(Seat source, Seat target, long nowNs) {
+    Learner learner = source.learner();
+    lent.aim(learner, target.id());
+    tally.sent++;
+    tally.bytes += cut.uncutPushBytes(learner.parameters().length());
+    noteFrame(lent, 0, nowNs);
+    if (target.onFrame(lent, nowNs)) {
+      noteFrame(lent, 1, nowNs);
+    } else {
+      frame.live(parcel.push(learner, target.id()), learner.versions(), learner.parameters());
+      hand(target, 1, nowNs);
+    }
+    tally.settle(true);
+    source.onSent(Offer.SENT, nowNs);
   }
 
   private void send(
@@ -214,12 +243,15 @@ final class FaultyNetwork implements AutoCloseable {
       tally.framesAbsent++;
       return false;
     }
-    tally.framesDelivered++;
-    frame.at(index);
-    trace.add(nowNs ^ (long) target.id() << Integer.SIZE);
-    trace.add(frame.pushSequence() ^ (long) frame.source() << Integer.SIZE ^ index);
+    noteFrame(frame.at(index), index, nowNs);
     target.onFrame(frame, nowNs);
     return true;
+  }
+
+  private void noteFrame(FrameView delivered, int index, long nowNs) {
+    tally.framesDelivered++;
+    trace.add(nowNs ^ (long) delivered.target() << Integer.SIZE);
+    trace.add(delivered.pushSequence() ^ (long) delivered.source() << Integer.SIZE ^ index);
   }
 
   private void account(ParcelInFlight flight, int frames) {

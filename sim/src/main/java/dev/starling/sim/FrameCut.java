@@ -36,6 +36,16 @@ final class FrameCut {
     return parameters;
   }
 
+  /** Whether all versions fit one frame, and all parameters another. */
+  boolean isUncut() {
+    return versionFrames == 1 && parametersPerFrame == parameters;
+  }
+
+  /** Bytes of the two frames of a push, where it {@link #isUncut()}. */
+  long uncutPushBytes(int pushed) {
+    return (long) FrameWriter.versionFrameBytes(versions) + FrameWriter.parameterFrameBytes(pushed);
+  }
+
   /** Frames of a parcel, at least 1. */
   int frames(SentParcel parcel) {
     int sent = parcel.endParameter - parcel.firstParameter;

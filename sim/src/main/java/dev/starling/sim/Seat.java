@@ -106,6 +106,10 @@ final class Seat implements LearnerEffects {
     effects = to.recording(this);
   }
 
+  boolean isRecorded() {
+    return log != null;
+  }
+
   void sitDown(Learner fresh) {
     learner = fresh;
     seatedNs = cluster.nowNs();
@@ -205,17 +209,20 @@ final class Seat implements LearnerEffects {
     noteState();
   }
 
-  void onFrame(FrameView frame, long nowNs) {
+  /** Returns whether the learner has mixed a whole push by it. */
+  boolean onFrame(FrameView frame, long nowNs) {
     if (log != null) {
       log.onFrame(frame, nowNs);
     }
     long mixed = learner.counters().pushesMixed();
     learner.onFrame(frame, nowNs, effects);
-    if (learner.counters().pushesMixed() > mixed) {
+    boolean isMixed = learner.counters().pushesMixed() > mixed;
+    if (isMixed) {
       lastMixedNs = nowNs;
       cluster.links().onMixed(frame.source(), id, nowNs);
     }
     noteState();
+    return isMixed;
   }
 
   void onSent(Offer outcome, long nowNs) {

@@ -13,7 +13,7 @@ import dev.starling.version.VersionVector;
  */
 final class VirtualFrame implements FrameView {
   /** One stream for all: sequences are unique per source, over its incarnations too. */
-  private static final int SESSION = 1;
+  static final int SESSION = 1;
 
   private final FrameCut cut;
   private final ParameterView parameters = new ParameterView();
@@ -117,16 +117,16 @@ final class VirtualFrame implements FrameView {
   }
 
   @Override
-  public long versionBits() {
-    return lentVersions() == null ? FrameView.super.versionBits() : liveVersions.bits();
+  public boolean hasNegativeVersion() {
+    return lentVersions() == null
+        ? FrameView.super.hasNegativeVersion()
+        : liveVersions.hasNegative();
   }
 
   /** A source has no input between the frames of a push that arrives at once. */
   @Override
-  public long[] lentVersions() {
-    return liveVersions != null && length == liveVersions.count()
-        ? liveVersions.lendColumns()
-        : null;
+  public VersionVector lentVersions() {
+    return liveVersions != null && length == liveVersions.count() ? liveVersions : null;
   }
 
   @Override

@@ -55,6 +55,6 @@ public final class FrameContentCheck {
   }
 
   private boolean hasVersions(FrameView frame) {
-    return frame.offset() <= known.count() - frame.length() && frame.versionBits() >= 0;
+    return frame.offset() <= known.count() - frame.length() && !frame.hasNegativeVersion();
   }
 }

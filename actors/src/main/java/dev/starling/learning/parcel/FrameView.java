@@ -1,6 +1,7 @@
 package dev.starling.learning.parcel;
 
 import dev.starling.params.ParameterView;
+import dev.starling.version.VersionVector;
 
 /**
  * One frame as it lies in the transport's memory: borrowed, and valid only inside the call that
@@ -45,20 +46,30 @@ public interface FrameView {
   /** Version of column {@code offset() + index}; only where {@link #carriesVersions()}. */
   long version(int index);
 
-  /** Of the versions of this frame, as {@link dev.starling.version.VersionVector#bits()}. */
-  default long versionBits() {
+  /** Whether some version of this frame is below 0; only where {@link #carriesVersions()}. */
+  default boolean hasNegativeVersion() {
     long bits = 0;
     for (int i = 0; i < length(); i++) {
       bits |= version(i);
     }
-    return bits;
+    return bits < 0;
   }
 
   /**
-   * All versions of the push, where this frame has them all and they stay as they are until its
-   * last frame has come; not to be written. Null where they have to be copied.
+   * The source's own vector, where this frame has all of it, the source is of the same thread, and
+   * it has no input until the last frame of this push has come. Null where versions have to be
+   * copied.
    */
-  default long[] lentVersions() {
+  default VersionVector lentVersions() {
+    return null;
+  }
+
+  /**
+   * All parameters of the push, where the frame that brings them would follow this one at once. A
+   * learner that counts the push as mixed has taken them, and is not to be given that frame. Null
+   * where they have to be waited for.
+   */
+  default ParameterView lentParameters() {
     return null;
   }
 

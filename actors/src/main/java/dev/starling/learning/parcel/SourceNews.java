@@ -14,10 +14,7 @@ public final class SourceNews {
   private long[] versions;
 
   /** In place of {@link #versions}; null where those were copied. */
-  private long[] lent;
-
-  /** Of the versions that are lent. */
-  private long lentBits;
+  private VersionVector lent;
 
   private long sourceVersion;
   private long staleness;
@@ -51,8 +48,6 @@ public final class SourceNews {
     lent = frame.lentVersions();
     if (lent == null) {
       frame.copyVersions(versions, next);
-    } else {
-      lentBits = frame.versionBits();
     }
     next += frame.length();
   }
@@ -75,7 +70,7 @@ public final class SourceNews {
 
   /** Versions by column; whole once {@link #isComplete()}. */
   public long[] versions() {
-    return lent == null ? versions : lent;
+    return lent == null ? versions : lent.lendColumns();
   }
 
   /** Raises {@code known} to its versions, once {@link #isComplete()}. */
@@ -83,7 +78,7 @@ public final class SourceNews {
     if (lent == null) {
       known.raise(versions);
     } else {
-      known.raise(lent, lentBits);
+      known.raise(lent);
     }
   }
 

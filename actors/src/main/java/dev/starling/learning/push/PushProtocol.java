@@ -9,6 +9,7 @@ import dev.starling.learning.parcel.LearnerCounters;
 import dev.starling.learning.parcel.LearnerEffects;
 import dev.starling.learning.parcel.Offer;
 import dev.starling.params.Kernels;
+import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
@@ -76,8 +77,17 @@ public final class PushProtocol implements GossipProtocol {
       if (push.news().isComplete()) {
         // A diverged model has nothing worth keeping: it is replaced.
         push.fixWeight(replacing ? 1 : model.weightOf(push.news()));
+        ParameterView lent = frame.lentParameters();
+        // What is not fit is left to its own frame, and counted there.
+        if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
+          mix(push, 0, lent, replacing);
+        }
       }
-    } else if (!mix(push, frame, replacing)) {
+    } else if (model.guard().isSane(frame.parameters())) {
+      mix(push, frame.offset(), frame.parameters(), replacing);
+    } else {
+      counters.framesInsane++;
+      incoming.abandon();
       return Mixed.NOTHING;
     }
     if (!push.isComplete()) {
@@ -128,18 +138,12 @@ public final class PushProtocol implements GossipProtocol {
     incoming.abandonAll();
   }
 
-  private boolean mix(IncomingPush push, FrameView frame, boolean replacing) {
-    if (!model.guard().isSane(frame.parameters())) {
-      counters.framesInsane++;
-      incoming.abandon();
-      return false;
-    }
+  private void mix(IncomingPush push, int offset, ParameterView received, boolean replacing) {
     if (replacing) {
-      Kernels.clear(model.theta(), frame.offset(), frame.length());
+      Kernels.clear(model.theta(), offset, received.length());
     }
-    Kernels.mix(model.theta(), frame.offset(), frame.parameters(), (float) push.weight());
-    push.advanceParameters(frame.length());
+    Kernels.mix(model.theta(), offset, received, (float) push.weight());
+    push.advanceParameters(received.length());
     counters.framesMixed++;
-    return true;
   }
 }

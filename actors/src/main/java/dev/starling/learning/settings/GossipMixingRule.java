@@ -19,6 +19,11 @@ public sealed interface GossipMixingRule {
    */
   double weight(VersionVector own, long sourceVersion, long[] received);
 
+  /** Whether {@link #weight} looks at {@code received}, which may be empty otherwise. */
+  default boolean readsVersions() {
+    return false;
+  }
+
   /** Uniform mixing with w = ½. */
   static GossipMixingRule half() {
     return new Uniform(0.5);
@@ -68,6 +73,11 @@ public sealed interface GossipMixingRule {
       double gain = own.lacks(received);
       double loss = own.exceeds(received);
       return 0.5 * (1 + gain) / (1 + gain + loss);
+    }
+
+    @Override
+    public boolean readsVersions() {
+      return true;
     }
   }
 }
