@@ -94,10 +94,13 @@ public final class LinkClamp {
     ticks++;
     busy += wasBusy ? 1 : 0;
     leastLateNs = Math.min(leastLateNs, lateNs);
-    double windowSeconds = (nowNs - windowStartNs) / NS_PER_SECOND;
-    // The ticks of a backlog come at once and say nothing about the time that they stand for.
     int enough = holding ? heldWindowTicks(asked) : WINDOW_TICKS;
-    if (ticks >= enough && windowSeconds * limit(asked) >= enough / 2.0) {
+    if (ticks < enough) {
+      return;
+    }
+    // The ticks of a backlog come at once and say nothing about the time that they stand for.
+    double windowSeconds = (nowNs - windowStartNs) / NS_PER_SECOND;
+    if (windowSeconds * limit(asked) >= enough / 2.0) {
       judge(asked, windowSeconds);
       begin(nowNs);
     }

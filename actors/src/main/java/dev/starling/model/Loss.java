@@ -88,6 +88,8 @@ enum Loss {
     }
   };
 
+  private static final int ONE_BITS = Float.floatToRawIntBits(1);
+
   private final Layer.End end;
 
   Loss(Layer.End end) {
@@ -112,7 +114,10 @@ enum Loss {
 
   /** 1/(1+e^−z), given e^−|z|, so that nothing overflows. */
   private static float probability(float z, float small) {
-    return z >= 0 ? 1 / (1 + small) : small / (1 + small);
+    // By a mask: a branch on the sign would be mispredicted for every other sample.
+    int isNegative = Float.floatToRawIntBits(z) >> (Integer.SIZE - 1);
+    int above = ONE_BITS ^ ((ONE_BITS ^ Float.floatToRawIntBits(small)) & isNegative);
+    return Float.intBitsToFloat(above) / (1 + small);
   }
 
   private static float highest(float[] values, int from, int count) {
@@ -142,7 +147,8 @@ enum Loss {
   }
 
   private static void requireBinary(float target) {
-    if (target != 0 && target != 1) {
+    // One question for both, whose answer is always the same.
+    if (target * (target - 1) != 0) {
       throw new IllegalArgumentException(
           "the model logistic needs targets 0 and 1, found " + target);
     }

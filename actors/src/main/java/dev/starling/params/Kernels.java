@@ -69,14 +69,16 @@ public final class Kernels {
    * below the bound, when their sum is not; choose the bound with the slice's length in mind.
    */
   public static boolean isSane(ParameterView values, float bound) {
-    float sum = openblas.cblas_sasum(values.length(), values.cursor(), 1);
-    return sum <= bound;
+    int length = values.length();
+    return ShortVectors.areFarBelow(values.address(), length, bound)
+        || openblas.cblas_sasum(length, values.cursor(), 1) <= bound;
   }
 
   /** As {@link #isSane(ParameterView, float)}, for a whole vector. */
   public static boolean isSane(ParameterVector values, float bound) {
-    float sum = openblas.cblas_sasum(values.length(), values.cursorAt(0, values.length()), 1);
-    return sum <= bound;
+    int length = values.length();
+    return ShortVectors.areFarBelow(values.address(), length, bound)
+        || openblas.cblas_sasum(length, values.cursorAt(0, length), 1) <= bound;
   }
 
   /** x ← 0 from {@code offset} on, where scaling would leave NaN as it is. */

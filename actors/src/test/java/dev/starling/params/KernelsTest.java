@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.random.RandomStream;
+import java.util.Arrays;
 import org.bytedeco.openblas.global.openblas;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +99,26 @@ final class KernelsTest {
   void shouldLeaveBlasOnOneThread() {
     assertSane(true, 1);
     assertThat(openblas.blas_get_num_threads()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldFindOneWrongValueAtEveryPlaceOfAShortVector() {
+    float[] wrong = {Float.NaN, -Float.NaN, Float.NEGATIVE_INFINITY, Float.MAX_VALUE, -101};
+    for (int length = 1; length <= 66; length++) {
+      float[] values = new float[length];
+      for (int place = 0; place < length; place++) {
+        Arrays.fill(values, -0.5f);
+        assertSane(true, values);
+        values[place] = 60;
+        assertSane(true, values);
+        for (float value : wrong) {
+          values[place] = value;
+          assertSane(false, values);
+        }
+      }
+      Arrays.fill(values, 101f / length);
+      assertSane(false, values);
+    }
   }
 
   private static void assertSane(boolean expected, float... values) {
