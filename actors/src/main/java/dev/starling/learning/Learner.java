@@ -11,7 +11,6 @@ import dev.starling.learning.parcel.LearnerCounters;
 import dev.starling.learning.parcel.LearnerEffects;
 import dev.starling.learning.parcel.Offer;
 import dev.starling.learning.parcel.Wake;
-import dev.starling.learning.push.PushBlocks;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.stage.StagePasses;
 import dev.starling.params.ParameterVector;
@@ -74,13 +73,13 @@ public final class Learner implements AutoCloseable {
       Topology topology,
       long seed,
       int incarnation) {
-    this(id, settings, task, topology, seed, incarnation, new PushBlocks());
+    this(id, settings, task, topology, seed, incarnation, new SharedParts());
   }
 
   /**
    * As above, for one of many learners of a thread.
    *
-   * @param blocks shared with the others of its thread
+   * @param shared with the others of its thread
    */
   public Learner(
       int id,
@@ -89,10 +88,10 @@ public final class Learner implements AutoCloseable {
       Topology topology,
       long seed,
       int incarnation,
-      PushBlocks blocks) {
+      SharedParts shared) {
     this.id = id;
-    this.settings = settings;
-    parts = LearnerParts.assemble(id, settings, task, topology, seed, incarnation, blocks);
+    this.settings = shared.like(settings);
+    parts = LearnerParts.assemble(id, this.settings, task, topology, seed, incarnation, shared);
     passes = task.passes();
     // Held here as well: what an input reads is one step nearer.
     theta = parts.theta();

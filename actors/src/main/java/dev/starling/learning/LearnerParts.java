@@ -20,7 +20,6 @@ import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.ModelCheck;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.parcel.LearnerCounters;
-import dev.starling.learning.push.PushBlocks;
 import dev.starling.learning.push.PushProtocol;
 import dev.starling.learning.round.RoundsProtocol;
 import dev.starling.learning.settings.GossipSettings;
@@ -65,7 +64,7 @@ record LearnerParts(
       Topology topology,
       long seed,
       int incarnation,
-      PushBlocks blocks) {
+      SharedParts shared) {
     if (id < 0 || id >= topology.size()) {
       throw new IllegalArgumentException(
           "learner " + id + " of a topology of " + topology.size() + " learners");
@@ -75,7 +74,7 @@ record LearnerParts(
     VersionVector versions = new VersionVector(origins, id, Version.of(incarnation, 0));
     LearnerCounters counters = new LearnerCounters();
     UpdateRateEstimator rates = new UpdateRateEstimator();
-    DivergenceGuard guard = new DivergenceGuard(settings.divergence());
+    DivergenceGuard guard = shared.guard(settings.divergence());
     Streams streams = new Streams(seed, (long) incarnation << Integer.SIZE | id);
     LivePeers peers =
         new LivePeers(
@@ -142,7 +141,7 @@ record LearnerParts(
     } else if (settings.gossip().protocol() == GossipSettings.Protocol.EXCHANGE) {
       protocol = new ExchangeProtocol(settings.gossip(), model, incarnation);
     } else {
-      protocol = new PushProtocol(settings.slotCount(), blocks, model, incarnation);
+      protocol = new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation);
     }
     GossipProtocol speech = protocol;
     return new LearnerParts(

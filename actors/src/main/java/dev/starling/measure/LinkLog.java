@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /**
  * What each link, an ordered pair of learners, has carried: kept by the host, for reports alone,
- * and never seen by a learner. Links from tracked origins count, at 16 bytes each, and none where
+ * and never seen by a learner. Links from tracked origins count, at 20 bytes each, and none where
  * that would be more than {@value PairTally#MOST_PAIRS} of them.
  *
  * <p>Threads: a learner's own thread notes what it sent and what it mixed, so each count has one
@@ -19,8 +19,9 @@ public final class LinkLog {
   private final Origins origins;
   private final int columns;
   private final int[] sent;
-  private final int[] mixed;
-  private final long[] heardNs;
+
+  /** For each link, side by side: pushes that were mixed, and when the last one was. */
+  private final long[] heard;
 
   /** By target, over the links to it. */
   private final AtomicLongArray sentTo;
@@ -37,8 +38,7 @@ public final class LinkLog {
     columns = origins.count();
     int links = keeps(origins) ? origins.learners() * columns : 0;
     sent = new int[links];
-    mixed = new int[links];
-    heardNs = new long[links];
+    heard = new long[2 * links];
     sentTo = new AtomicLongArray(links == 0 ? 0 : origins.learners());
     mixedBy = new AtomicLongArray(sentTo.length());
     sentElsewhere = new AtomicLongArray(sentTo.length());
@@ -67,9 +67,9 @@ public final class LinkLog {
     int column = columnOf(source);
     if (column >= 0) {
       int link = target * columns + column;
-      mixed[link]++;
+      heard[2 * link]++;
+      heard[2 * link + 1] = sinceStartNs;
       mixedBy.setRelease(target, mixedBy.getPlain(target) + 1);
-      heardNs[link] = sinceStartNs;
     }
   }
 
@@ -134,8 +134,8 @@ public final class LinkLog {
       int target = (int) ((from + i) % origins.learners());
       int link = target * columns + column;
       part.sent()[i] = sent[column * origins.learners() + target];
-      part.mixed()[i] = mixed[link];
-      part.heardNs()[i] = heardNs[link];
+      part.mixed()[i] = (int) heard[2 * link];
+      part.heardNs()[i] = heard[2 * link + 1];
       part.stalenessSums()[i] = pairs.sum(target, column);
       part.rows()[i] = pairs.rows(target, column);
     }

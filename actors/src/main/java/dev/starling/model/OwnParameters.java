@@ -7,23 +7,30 @@ import dev.starling.params.ParameterVector;
  * thread.
  */
 final class OwnParameters {
+  /** Of most models; it never changes, so any thread may have it. */
+  private static final OwnParameters NONE = new OwnParameters(new int[0]);
+
   private final int[] indices;
   private final float[] values;
   private boolean areKnown;
 
+  private OwnParameters(int[] indices) {
+    this.indices = indices;
+    values = new float[indices.length];
+  }
+
   /**
    * @param indices within θ; kept
    */
-  OwnParameters(int[] indices) {
-    this.indices = indices;
-    values = new float[indices.length];
+  static OwnParameters at(int[] indices) {
+    return indices.length == 0 ? NONE : new OwnParameters(indices);
   }
 
   void take(ParameterVector theta) {
     for (int i = 0; i < indices.length; i++) {
       values[i] = theta.get(indices[i]);
+      areKnown = true;
     }
-    areKnown = true;
   }
 
   /** Does nothing before the first {@link #take}. */

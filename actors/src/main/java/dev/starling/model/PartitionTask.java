@@ -74,7 +74,7 @@ public final class PartitionTask implements LocalTask {
           "batch size " + batchSize + " must lie between 1 and " + sharedBatch.capacity());
     }
     this.start = start;
-    own = new OwnParameters(model.ownParameters());
+    own = OwnParameters.at(model.ownParameters());
     next = rows.length;
   }
 

@@ -251,7 +251,7 @@ public final class RunAssembly {
         topology,
         description.seed(),
         incarnation,
-        workspace.pushBlocks());
+        workspace.sharedParts());
   }
 
   /** A learner alone with all the training data: what centralised SGD is. */

@@ -1,7 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.data.DataSet;
-import dev.starling.learning.push.PushBlocks;
+import dev.starling.learning.SharedParts;
 import dev.starling.model.Batch;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
@@ -12,8 +12,8 @@ import org.agrona.CloseHelper;
 
 /**
  * What the learners of one thread share, because only one of them steps at a time: the model's
- * temporaries, the gradient, the mini-batch, and where pushes on their way in are kept. Owned by
- * the thread that uses it.
+ * temporaries, the gradient, the mini-batch, and the parts that they have in common. Owned by the
+ * thread that uses it.
  */
 public final class Workspace implements AutoCloseable {
   private static final int EVALUATION_ROWS = 256;
@@ -25,7 +25,7 @@ public final class Workspace implements AutoCloseable {
   /** For learners that have all of a model; where they have stages it is made when one asks. */
   private ParameterVector gradient;
 
-  private final PushBlocks pushBlocks = new PushBlocks();
+  private final SharedParts sharedParts = new SharedParts();
 
   /**
    * @param classWeights as {@link Batch#weigh} takes them
@@ -73,8 +73,8 @@ public final class Workspace implements AutoCloseable {
     return gradient;
   }
 
-  PushBlocks pushBlocks() {
-    return pushBlocks;
+  SharedParts sharedParts() {
+    return sharedParts;
   }
 
   Batch batch() {

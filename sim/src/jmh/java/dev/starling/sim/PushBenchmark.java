@@ -3,7 +3,7 @@ package dev.starling.sim;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
-import dev.starling.learning.push.PushBlocks;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.params.ParameterVector;
@@ -66,7 +66,7 @@ public class PushBenchmark {
     Topology topology = Topologies.parse("complete", learners, SEED);
     NetworkOptions network = NetworkOptions.PERFECT.withLatency(Latency.fixed(latencySeconds));
     task = new ZeroTask();
-    PushBlocks blocks = new PushBlocks();
+    SharedParts shared = new SharedParts();
     cluster =
         new VirtualCluster(
             learners,
@@ -74,7 +74,7 @@ public class PushBenchmark {
             true,
             0,
             (id, incarnation) ->
-                new Learner(id, settings, task, topology, SEED, incarnation, blocks),
+                new Learner(id, settings, task, topology, SEED, incarnation, shared),
             VirtualOptions.DEFAULT.withNetwork(network));
     cluster.start();
   }

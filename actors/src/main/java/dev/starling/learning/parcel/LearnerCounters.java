@@ -9,20 +9,22 @@ import dev.starling.params.StateWriter;
  * learner's thread; others take a {@link #snapshot()} on that thread.
  */
 public final class LearnerCounters {
+  // First those that every step or push raises, so that they lie side by side.
   public long steps;
   public long updates;
   public long gossipTicks;
-  public long ticksBehind;
   public long pushesAsked;
   long pushesSent;
+  public long pushesMixed;
+  public long framesMixed;
+
+  public long ticksBehind;
   long pushesNotConnected;
   long pushesAbandoned;
   public long pushesBusy;
   public long pushesWithoutPeer;
-  public long pushesMixed;
   public long pushesPartial;
   public long slotsEvicted;
-  public long framesMixed;
   public long framesMisdirected;
   public long framesMalformed;
   public long framesOutOfOrder;

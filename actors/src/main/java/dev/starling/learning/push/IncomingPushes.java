@@ -143,7 +143,9 @@ final class IncomingPushes {
     } else {
       front = after(front);
       current = takeInterrupted(front);
-      counters.slotsEvicted += current == null ? 0 : 1;
+      if (current != null) {
+        counters.slotsEvicted++;
+      }
     }
     table[front] = key;
     return slot >= 0;

@@ -3,7 +3,7 @@ package dev.starling.ops.bench;
 import dev.starling.data.DataSet;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
-import dev.starling.learning.push.PushBlocks;
+import dev.starling.learning.SharedParts;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.model.Batch;
@@ -56,7 +56,7 @@ final class VirtualLearners implements Contender {
             .withPace(UpdatePace.poisson(crowd.updateRate()))
             .withCapacity(new CapacitySettings.Fixed(crowd.pushRate()));
     Topology topology = Topologies.parse("complete", learners, SEED);
-    PushBlocks blocks = new PushBlocks();
+    SharedParts shared = new SharedParts();
     cluster =
         new VirtualCluster(
             learners,
@@ -64,7 +64,7 @@ final class VirtualLearners implements Contender {
             true,
             0,
             (id, incarnation) ->
-                new Learner(id, settings, task(id), topology, SEED, incarnation, blocks),
+                new Learner(id, settings, task(id), topology, SEED, incarnation, shared),
             VirtualOptions.DEFAULT);
     cluster.start();
   }
