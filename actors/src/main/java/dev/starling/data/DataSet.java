@@ -9,6 +9,11 @@ package dev.starling.data;
  * read it.
  */
 public final class DataSet {
+  private static final int PER_CACHE_LINE = 16;
+
+  /** Features; the processor finds more by itself, once they are read in order. */
+  private static final int MOST_PEEKED = 4 * PER_CACHE_LINE;
+
   private final String name;
   private final int features;
   private final int classes;
@@ -67,6 +72,17 @@ public final class DataSet {
    */
   public float[] featureArray() {
     return featureArray;
+  }
+
+  /** Reads the beginning of a sample into the cache; what it returns means nothing. */
+  public long peek(int row) {
+    int first = row * features;
+    int last = first + Math.min(features, MOST_PEEKED) - 1;
+    float sum = targets[row] + featureArray[last];
+    for (int i = first; i < last; i += PER_CACHE_LINE) {
+      sum += featureArray[i];
+    }
+    return Float.floatToRawIntBits(sum);
   }
 
   /** A data set of its own that holds copies of {@code rows}, in their order. */

@@ -127,6 +127,11 @@ public final class LinkClamp {
     transitNs = laterNs;
   }
 
+  /** Reads what a tick needs into the cache; what it returns means nothing. */
+  public long peek() {
+    return ticks + transitNs;
+  }
+
   private void begin(long nowNs) {
     begun = true;
     windowStartNs = nowNs;

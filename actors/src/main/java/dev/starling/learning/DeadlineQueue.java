@@ -91,6 +91,29 @@ public final class DeadlineQueue {
     set(slot, NEVER);
   }
 
+  /**
+   * Looks ahead, and changes nothing: the slots that are due up to {@code untilNs}, in no order.
+   *
+   * @param into takes as many of them as it has room for, at least 1
+   * @return how many it took
+   */
+  public int dueUntil(long untilNs, int[] into) {
+    settle();
+    long limitNs = Math.min(untilNs, NEVER - 1);
+    into[0] = ROOT;
+    int found = deadlineNs[ROOT] <= limitNs ? 1 : 0;
+    // Each entry is a subtree first. Others that are due in it lost to its winner on the way up.
+    for (int i = 0; i < found; i++) {
+      int top = into[i];
+      into[i] = slotAt[top];
+      for (int node = firstLeaf + into[i]; node > top && found < into.length; node >>= 1) {
+        into[found] = node ^ 1;
+        found += (int) ((deadlineNs[node ^ 1] - limitNs - 1) >>> (Long.SIZE - 1));
+      }
+    }
+    return found;
+  }
+
   private void settle() {
     if (polled != NOBODY) {
       int slot = polled;

@@ -378,6 +378,22 @@ public final class Learner implements AutoCloseable {
     parts.close();
   }
 
+  UpdateProcess updates() {
+    return updates;
+  }
+
+  UpdateRateEstimator rates() {
+    return rates;
+  }
+
+  LivePeers peers() {
+    return peers;
+  }
+
+  GossipProtocol protocol() {
+    return protocol;
+  }
+
   private void requireCreated() {
     if (state != LearnerState.CREATED) {
       throw new IllegalStateException("learner " + id + " is " + state + ", not CREATED");

@@ -32,6 +32,11 @@ public interface LocalTask {
    */
   double nextBatch(ParameterVector theta, RandomStream order);
 
+  /** For {@link ReadAhead}: what the next batch begins with. Nothing, unless overridden. */
+  default long peekSamples() {
+    return 0;
+  }
+
   /** A hash of which samples the partition has; 0 unless overridden. */
   default long partitionHash() {
     return 0;

@@ -69,6 +69,11 @@ final class LocalTraining implements AutoCloseable {
     return loss;
   }
 
+  /** For {@link ReadAhead}. */
+  long peek() {
+    return task.samples() + scale.peek();
+  }
+
   LocalTask task() {
     return task;
   }

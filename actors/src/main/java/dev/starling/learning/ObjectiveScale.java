@@ -41,6 +41,11 @@ public final class ObjectiveScale {
     this.counters = counters;
   }
 
+  /** For {@link ReadAhead}. */
+  long peek() {
+    return pooled ? 1 : 0;
+  }
+
   /** The factor for the next update; counts when it is cut to the cap. */
   double next() {
     if (!pooled) {

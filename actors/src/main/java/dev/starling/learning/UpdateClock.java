@@ -53,6 +53,11 @@ final class UpdateClock {
     return nowNs - scheduledEndNs;
   }
 
+  /** For {@link ReadAhead}. */
+  long peek() {
+    return computeDelayNs + random.state();
+  }
+
   void save(StateWriter out, long nowNs) {
     out.putLong(random.state());
     out.putLong(scheduledEndNs - nowNs);

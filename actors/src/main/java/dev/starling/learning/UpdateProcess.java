@@ -239,6 +239,21 @@ final class UpdateProcess implements AutoCloseable {
     }
   }
 
+  /** For {@link ReadAhead}: what any input reads. */
+  long peek() {
+    return stepsDone + (held ? 1 : 0);
+  }
+
+  /** What a step reads beside that. */
+  long peekTraining() {
+    return clock.peek() + training.peek() + peers.count();
+  }
+
+  /** The samples of that step. */
+  long peekSamples() {
+    return training.task().peekSamples();
+  }
+
   long partitionHash() {
     return training.task().partitionHash();
   }

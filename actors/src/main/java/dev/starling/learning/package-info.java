@@ -12,7 +12,9 @@
  * a {@link dev.starling.learning.mixing.GossipProtocol}. There are four protocols, each in a
  * package of its own: {@code push}, {@code exchange}, {@code round} and {@code clock}. Below them
  * lie {@code mixing}, what they all work with; {@code settings}; and {@code parcel}, what learners
- * send. {@link dev.starling.learning.LearnerParts} puts a learner together.
+ * send. {@link dev.starling.learning.LearnerParts} puts a learner together, with the {@link
+ * dev.starling.learning.SharedParts} of its thread. A host of thousands has them fetched by {@link
+ * dev.starling.learning.ReadAhead}.
  *
  * <p>A learner's whole state goes out through a {@link dev.starling.params.StateWriter} and comes
  * back through a {@link dev.starling.params.StateReader}: learning knows no files.

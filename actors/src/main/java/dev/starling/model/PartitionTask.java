@@ -113,6 +113,13 @@ public final class PartitionTask implements LocalTask {
     return loss;
   }
 
+  /** Where an epoch ends it guesses; a partition of one sample it knows all the same. */
+  @Override
+  public long peekSamples() {
+    int row = order[next == order.length ? 0 : next];
+    return train.peek(row) + firstBatches.value();
+  }
+
   @Override
   public boolean hasOwnParameters() {
     return !own.isEmpty();

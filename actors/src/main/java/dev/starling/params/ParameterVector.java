@@ -2,6 +2,7 @@ package dev.starling.params;
 
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.UnsafeApi;
 import org.nd4j.linalg.api.ndarray.INDArray;
@@ -18,6 +19,9 @@ public final class ParameterVector implements AutoCloseable {
   private static final long BYTE_ARRAY_BASE = UnsafeApi.arrayBaseOffset(byte[].class);
   private static final long FLOAT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(float[].class);
   private static final long INT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(int[].class);
+
+  /** Values; the processor finds more by itself, once they are read in order. */
+  private static final int MOST_PEEKED = 64;
 
   static {
     // Loads BLAS with the first vector, and not in a learner's first step.
@@ -87,6 +91,18 @@ public final class ParameterVector implements AutoCloseable {
 
   public void set(int index, float value) {
     UnsafeApi.putFloat(addressOf(index), value);
+  }
+
+  /** Reads the first values into the cache; what it returns means nothing. */
+  public long peek() {
+    requireOpen();
+    long sum = 0;
+    for (int at = 0;
+        at < Math.min(length, MOST_PEEKED) * Float.BYTES;
+        at += BitUtil.CACHE_LINE_LENGTH) {
+      sum += UnsafeApi.getInt(address + at);
+    }
+    return sum;
   }
 
   public void fill(float value) {

@@ -67,6 +67,14 @@ public final class RandomStream {
   }
 
   /**
+   * What {@link #nextInt} would say, in all but {@code bound} of 2³² cases; the stream stays where
+   * it is.
+   */
+  public int likelyInt(int bound) {
+    return (int) (((scramble(after(state)) >>> 32) * bound) >>> 32);
+  }
+
+  /**
    * Uniform in [0, 1), a multiple of 2^-53. It is put together from its bits: older JDKs convert
    * integers with an instruction that waits for whatever was in the register before, such as the
    * logarithm of the last draw.

@@ -57,6 +57,19 @@ public final class PeerSelector {
   }
 
   /**
+   * Whom {@code select} would most likely find, if that neighbour is live; {@code peers} stays as
+   * it is.
+   *
+   * @return −1 when there is no neighbour, and on a weighted graph, where it takes long to tell
+   */
+  public int likely(int learner, RandomStream peers) {
+    int degree = topology.degree(learner);
+    return degree == 0 || topology.isWeighted()
+        ? -1
+        : topology.neighbour(learner, peers.likelyInt(degree));
+  }
+
+  /**
    * @param live null for all
    */
   private int weighted(int learner, BitSet live, RandomStream peers) {

@@ -14,6 +14,9 @@ final class PackedCounts {
   /** So many counts of 15 bits add up to less than 2³². */
   private static final int MOST_NARROWEST = 1 << 17;
 
+  private static final int PER_CACHE_LINE = 8;
+  private static final int MOST_PEEKED = 8 * PER_CACHE_LINE;
+
   private static final long ONES_OF_16 = 0x0001000100010001L;
   private static final long ONES_OF_32 = 0x0000000100000001L;
   private static final long LOW_16 = 0x0000FFFF0000FFFFL;
@@ -36,6 +39,16 @@ final class PackedCounts {
 
   static long get(long[] words, int width, int column) {
     return (words[column >> (WHOLE - width)] >>> (column << width)) & mask(width);
+  }
+
+  /** Reads the first words; the processor finds more by itself, once they are read in order. */
+  static long peek(long[] words) {
+    int last = Math.min(words.length, MOST_PEEKED) - 1;
+    long sum = words[last];
+    for (int i = 0; i < last; i += PER_CACHE_LINE) {
+      sum += words[i];
+    }
+    return sum;
   }
 
   /** {@code version} must fit. */

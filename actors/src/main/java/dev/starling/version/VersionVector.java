@@ -95,6 +95,11 @@ public final class VersionVector {
     return words;
   }
 
+  /** Reads the first columns into the cache; what it returns means nothing. */
+  public long peek() {
+    return PackedCounts.peek(words);
+  }
+
   /** Whether some column is below 0, which no version is. */
   public boolean hasNegative() {
     if (width < PackedCounts.WHOLE) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.random.RandomStream;
+import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DeadlineQueueTest {
@@ -43,6 +45,36 @@ class DeadlineQueueTest {
     queue.set(0, Long.MAX_VALUE);
     assertThat(queue.isEmpty()).isTrue();
     assertThatThrownBy(() -> queue.set(1, 7)).isInstanceOf(IndexOutOfBoundsException.class);
+  }
+
+  @Test
+  void shouldTellWhoIsDueUntilSomeTimeAsFarAsThereIsRoom() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      RandomStream random = RandomStream.named(seed, "deadlines", 0);
+      long[] deadline = new long[1 + random.nextInt(40)];
+      DeadlineQueue queue = new DeadlineQueue(deadline.length);
+      for (int slot = 0; slot < deadline.length; slot++) {
+        deadline[slot] = random.nextInt(4) == 0 ? Long.MAX_VALUE : random.nextInt(30) - 10;
+        queue.set(slot, deadline[slot]);
+      }
+      if (!queue.isEmpty()) {
+        deadline[queue.poll()] = Long.MAX_VALUE;
+      }
+      long untilNs = random.nextInt(10) == 0 ? Long.MAX_VALUE : random.nextInt(32) - 11;
+      int[] due =
+          IntStream.range(0, deadline.length)
+              .filter(slot -> deadline[slot] <= Math.min(untilNs, 30))
+              .toArray();
+      int[] into = new int[1 + random.nextInt(40)];
+
+      int found = queue.dueUntil(untilNs, into);
+
+      assertThat(Arrays.stream(into, 0, found).boxed().toList())
+          .as("seed %d", seed)
+          .hasSize(Math.min(due.length, into.length))
+          .doesNotHaveDuplicates()
+          .isSubsetOf(Arrays.stream(due).boxed().toList());
+    }
   }
 
   @Test

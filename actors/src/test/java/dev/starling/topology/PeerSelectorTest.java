@@ -20,6 +20,20 @@ class PeerSelectorTest {
 
   private final RandomStream peers = RandomStream.named(SEED, "peers", 3);
 
+  @ParameterizedTest
+  @CsvSource({"complete,2000", "random-regular:6,40", "complete,1"})
+  void shouldForetellTheNextPeerWithoutDrawing(String spec, int learners) {
+    PeerSelector selector = new PeerSelector(Topologies.parse(spec, learners, SEED));
+
+    for (int draw = 0; draw < 100; draw++) {
+      long state = peers.state();
+      int likely = selector.likely(0, peers);
+
+      assertThat(peers.state()).isEqualTo(state);
+      assertThat(selector.select(0, peers)).as("seed %d", SEED).isEqualTo(likely);
+    }
+  }
+
   /** The second case is so sparse that nearly every draw goes through the count. */
   @ParameterizedTest
   @CsvSource({"complete,10,3", "complete,2000,700", "random-regular:6,40,4", "ring,9,1"})

@@ -45,7 +45,10 @@ final class Seat implements LearnerEffects {
   private long newestVersion;
   private int pushTarget = NOBODY;
   private long seatedNs;
+
+  /** What it was restored with; null for a learner that began with nothing. */
   private LearnerCounters countedBefore;
+
   private long lastMixedNs;
   private long updatesMadeBefore;
 
@@ -106,6 +109,11 @@ final class Seat implements LearnerEffects {
     effects = to.recording(this);
   }
 
+  /** For {@link dev.starling.learning.ReadAhead}. */
+  long peek() {
+    return id + lastMixedNs + asked + pace.passesNs();
+  }
+
   boolean isRecorded() {
     return log != null;
   }
@@ -113,7 +121,7 @@ final class Seat implements LearnerEffects {
   void sitDown(Learner fresh) {
     learner = fresh;
     seatedNs = cluster.nowNs();
-    countedBefore = fresh.counters().snapshot();
+    countedBefore = null;
     incarnation++;
     state = fresh.state();
   }
@@ -122,7 +130,7 @@ final class Seat implements LearnerEffects {
   LearnerActivity activity(double updateRate) {
     return LearnerActivity.of(
         id,
-        learner.counters().minus(countedBefore),
+        countedBefore == null ? learner.counters() : learner.counters().minus(countedBefore),
         (cluster.nowNs() - seatedNs) / NS_PER_SECOND,
         paced ? updateRate : Double.NaN,
         Double.NaN,

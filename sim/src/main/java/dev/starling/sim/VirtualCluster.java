@@ -37,6 +37,7 @@ public final class VirtualCluster implements AutoCloseable {
   private final Seat[] seats;
   private final Seats all;
   private final DeadlineQueue wakes;
+  private final Lookout lookout;
   private final Attendance attendance;
   private final Checkpoints checkpoints;
   private final TraceHash trace = new TraceHash();
@@ -87,6 +88,7 @@ public final class VirtualCluster implements AutoCloseable {
               options.stepJitter(),
               RandomStream.named(seed, "step-time", id));
     }
+    lookout = new Lookout(seats, wakes, options.network().isInstant());
     Churn churn = new Churn(options.churn(), learners, seed);
     checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
     attendance = new Attendance(this, seats, source, churn, checkpoints, roster);
@@ -141,8 +143,8 @@ public final class VirtualCluster implements AutoCloseable {
    * @return whether it halted
    */
   public boolean runUntil(long untilNs) {
+    long churnNs = attendance.nextNs();
     while (!isHalted()) {
-      long churnNs = attendance.nextNs();
       long networkNs = network.nextNs();
       long wakeNs = wakes.nextDeadlineNs();
       long nextNs = Math.min(churnNs, Math.min(networkNs, wakeNs));
@@ -158,9 +160,11 @@ public final class VirtualCluster implements AutoCloseable {
       inputs++;
       if (churnNs == nextNs) {
         attendance.advance(nowNs);
+        churnNs = attendance.nextNs();
       } else if (networkNs == nextNs) {
         network.advance(nowNs);
       } else {
+        lookout.beforeWake(nowNs);
         wake(wakes.poll());
       }
       sendMessages();
@@ -359,7 +363,7 @@ public final class VirtualCluster implements AutoCloseable {
   }
 
   private void wake(int slot) {
-    Seat seat = seats[slot / CLOCKS];
+    Seat seat = seats[learnerOf(slot)];
     trace.add(nowNs ^ (long) slot << Integer.SIZE);
     if (slot % CLOCKS == Wake.STEP.ordinal()) {
       seat.onStep(nowNs);
@@ -385,7 +389,11 @@ public final class VirtualCluster implements AutoCloseable {
     }
   }
 
-  private static int slot(int id, Wake kind) {
+  static int learnerOf(int slot) {
+    return slot / CLOCKS;
+  }
+
+  static int slot(int id, Wake kind) {
     return CLOCKS * id + kind.ordinal();
   }
 }

@@ -31,8 +31,7 @@
  * any machine; the parameter hash of a {@link dev.starling.sim.VirtualOutcome} also in every bit of
  * every model, for one BLAS kernel.
  *
- * <p><b>Speed.</b> One thread runs one run. The host's own share of a push is less than a fifth;
- * most is the learner's version vector and its models in memory: run few learners and they fit the
- * cache.
+ * <p><b>Speed.</b> One thread runs one run. A few hundred learners fit the cache. Of thousands,
+ * {@link dev.starling.sim.Lookout} has those read ahead that are woken next.
  */
 package dev.starling.sim;

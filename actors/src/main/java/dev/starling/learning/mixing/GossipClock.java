@@ -75,6 +75,11 @@ public final class GossipClock {
     armed = false;
   }
 
+  /** For {@code ReadAhead}. */
+  long peek() {
+    return random.state();
+  }
+
   void save(StateWriter out, long nowNs) {
     out.putLong(random.state());
     out.putInt(armed ? 1 : 0);

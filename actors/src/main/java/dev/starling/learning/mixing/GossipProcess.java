@@ -170,6 +170,19 @@ public final class GossipProcess {
     return updateRate;
   }
 
+  /** For {@code ReadAhead}: what any input reads. */
+  public long peek() {
+    return windowEndNs
+        + clock.deadlineNs()
+        + (clamp.isHolding() ? 1 : 0)
+        + (capacity.isWindowed() ? 1 : 0);
+  }
+
+  /** What a tick reads beside that. */
+  public long peekClock() {
+    return clock.peek() + clamp.peek();
+  }
+
   /** Saves the clock and the trim; a restarted learner finds out anew what its link carries. */
   public void save(StateWriter out, long nowNs) {
     clock.save(out, nowNs);

@@ -104,6 +104,21 @@ public interface GossipProtocol extends AutoCloseable {
   /** Who can be reached has changed. */
   void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects);
 
+  /** For {@code ReadAhead}: what any input reads. */
+  default long peek() {
+    return 0;
+  }
+
+  /** What a frame reads beside that. */
+  default long peekIncoming() {
+    return 0;
+  }
+
+  /** What it finds through that: who has sent lately. */
+  default long peekSources() {
+    return 0;
+  }
+
   /** Gives up all that is under way, because θ is gone or changes no more. */
   void abandonAll();
 

@@ -93,6 +93,16 @@ public final class LivePeers {
     return peer;
   }
 
+  /** Whom the next {@link #draw} most likely names; −1 where that is not known. Draws nothing. */
+  public int likelyDraw() {
+    return selector.likely(self, random);
+  }
+
+  /** For {@code ReadAhead}. */
+  public long peek() {
+    return self + random.state() + first.value();
+  }
+
   /** Whom the first draws named. */
   public FirstDraws first() {
     return first;

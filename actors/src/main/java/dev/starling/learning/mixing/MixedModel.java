@@ -78,6 +78,11 @@ public final class MixedModel {
     return rates.perSecond(nowNs);
   }
 
+  /** For {@code ReadAhead}. */
+  public long peek() {
+    return firstModels.isGathering() ? 1 : 0;
+  }
+
   /** w of a model of which {@code news} tells. */
   public double weightOf(SourceNews news) {
     if (firstModels.isGathering()) {

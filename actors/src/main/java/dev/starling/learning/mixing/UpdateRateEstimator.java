@@ -113,6 +113,11 @@ public final class UpdateRateEstimator {
     return (EVEN_UPDATES + Math.max(0, progress)) / (EVEN_UPDATES + own);
   }
 
+  /** For {@code ReadAhead}. */
+  public long peek() {
+    return heard + newerOwn;
+  }
+
   public void save(StateWriter out, long nowNs) {
     out.putDouble(progress);
     out.putLong(own);

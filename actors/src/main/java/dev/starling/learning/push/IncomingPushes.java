@@ -121,6 +121,16 @@ final class IncomingPushes {
     }
   }
 
+  /** For {@code ReadAhead}: where the table begins. */
+  long peek() {
+    return parameters + table.length;
+  }
+
+  /** The rest of it, as far as a new source reads it. */
+  long peekTable() {
+    return table[slots / 2] + table[slots - 1] + table[slots + after(front)];
+  }
+
   /** The push of {@code frame}, in front from now on; null when it has ended. */
   private IncomingPush pushOf(FrameView frame) {
     long key = (long) frame.session() << Integer.SIZE | frame.source();

@@ -117,6 +117,21 @@ public final class PushProtocol implements GossipProtocol {
   }
 
   @Override
+  public long peek() {
+    return sequence + model.parameters();
+  }
+
+  @Override
+  public long peekIncoming() {
+    return incoming.peek() + model.peek();
+  }
+
+  @Override
+  public long peekSources() {
+    return incoming.peekTable();
+  }
+
+  @Override
   public void abandonAll() {
     incoming.abandonAll();
   }
