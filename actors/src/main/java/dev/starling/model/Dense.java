@@ -173,6 +173,14 @@ final class Dense implements AutoCloseable {
   }
 
   private void addBias(int rows) {
+    if (outputs == 1) {
+      // A loop over one output for each row takes longer to begin than the product took.
+      float only = bias[0];
+      for (int row = 0; row < rows; row++) {
+        values[row] += only;
+      }
+      return;
+    }
     for (int row = 0; row < rows; row++) {
       int from = row * outputs;
       for (int i = 0; i < outputs; i++) {
