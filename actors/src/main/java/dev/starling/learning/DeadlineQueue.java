@@ -14,6 +14,10 @@ import java.util.Arrays;
  * that is known beforehand and without a branch on who wins: clocks are random, and in a heap half
  * of such branches are mispredicted. A slot that was polled leaves only when something else is
  * asked of the queue, because a clock that ticks is mostly set again at once.
+ *
+ * <p>For as long as all deadlines leave room for it, a node is one word, with the slot below the
+ * deadline, and a round is one comparison. With 200 slots that is so for 104 days on either side of
+ * 0, with 8,000 for three; the first deadline beyond moves the slots to an array of their own.
  */
 public final class DeadlineQueue {
   private static final int ROOT = 1;
@@ -28,9 +32,13 @@ public final class DeadlineQueue {
   private final int firstLeaf;
 
   /** By node, of which the children of {@code i} are {@code 2i} and {@code 2i + 1}. */
-  private final long[] deadlineNs;
+  private final long[] keys;
 
-  private final int[] slotAt;
+  /** Of a key, below its deadline; 0 once there is {@link #slotAt}. */
+  private int slotBits;
+
+  /** Null while the keys have the slots. */
+  private int[] slotAt;
 
   /** The slot that was polled last, until it has left or has been set again. */
   private int polled = NOBODY;
@@ -39,35 +47,27 @@ public final class DeadlineQueue {
   public DeadlineQueue(int slots) {
     this.slots = slots;
     firstLeaf = slots <= 1 ? 1 : Integer.highestOneBit(slots - 1) << 1;
-    deadlineNs = new long[2 * firstLeaf];
-    slotAt = new int[2 * firstLeaf];
-    Arrays.fill(deadlineNs, NEVER);
-    for (int leaf = 0; leaf < firstLeaf; leaf++) {
-      slotAt[firstLeaf + leaf] = leaf;
-    }
-    for (int node = firstLeaf - 1; node >= ROOT; node--) {
-      slotAt[node] = slotAt[2 * node];
-    }
+    slotBits = Integer.numberOfTrailingZeros(firstLeaf);
+    keys = new long[2 * firstLeaf];
+    Arrays.fill(keys, NEVER);
   }
 
   public boolean isEmpty() {
     settle();
-    return deadlineNs[ROOT] == NEVER;
+    return keys[ROOT] == NEVER;
   }
 
   /** Deadline of the slot that is due next; {@link Long#MAX_VALUE} when none is set. */
   public long nextDeadlineNs() {
-    settle();
-    return deadlineNs[ROOT] == NEVER ? Long.MAX_VALUE : deadlineNs[ROOT];
+    return isEmpty() ? Long.MAX_VALUE : keys[ROOT] >> slotBits;
   }
 
   /** Takes the slot that is due next out of the queue, which must not be empty. */
   public int poll() {
-    settle();
-    if (deadlineNs[ROOT] == NEVER) {
+    if (isEmpty()) {
       throw new IllegalStateException("no deadline is set");
     }
-    polled = slotAt[ROOT];
+    polled = winnerOf(ROOT);
     return polled;
   }
 
@@ -83,7 +83,10 @@ public final class DeadlineQueue {
       polled = NOBODY;
     }
     settle();
-    playOff(slot, Math.min(deadlineNs, NEVER));
+    if (slotAt == null && deadlineNs < NEVER && !leavesRoom(deadlineNs)) {
+      moveSlotsOut();
+    }
+    playOff(slot, keyOf(deadlineNs, slot));
   }
 
   /** Forgets the deadline of {@code slot}, if it has one. */
@@ -98,20 +101,46 @@ public final class DeadlineQueue {
    * @return how many it took
    */
   public int dueUntil(long untilNs, int[] into) {
-    settle();
-    long limitNs = Math.min(untilNs, NEVER - 1);
+    long limitNs = Math.min(untilNs, (NEVER >> slotBits) - 1);
     into[0] = ROOT;
-    int found = deadlineNs[ROOT] <= limitNs ? 1 : 0;
+    int found = nextDeadlineNs() <= limitNs ? 1 : 0;
     // Each entry is a subtree first. Others that are due in it lost to its winner on the way up.
     for (int i = 0; i < found; i++) {
       int top = into[i];
-      into[i] = slotAt[top];
+      into[i] = winnerOf(top);
       for (int node = firstLeaf + into[i]; node > top && found < into.length; node >>= 1) {
         into[found] = node ^ 1;
-        found += (int) ((deadlineNs[node ^ 1] - limitNs - 1) >>> (Long.SIZE - 1));
+        found += (int) (((keys[node ^ 1] >> slotBits) - limitNs - 1) >>> (Long.SIZE - 1));
       }
     }
     return found;
+  }
+
+  private boolean leavesRoom(long deadlineNs) {
+    long roomNs = (NEVER / 2) >> slotBits;
+    return deadlineNs >= -roomNs && deadlineNs <= roomNs;
+  }
+
+  private long keyOf(long deadlineNs, int slot) {
+    if (deadlineNs >= NEVER) {
+      return NEVER;
+    }
+    return slotAt == null ? deadlineNs << slotBits | slot : deadlineNs;
+  }
+
+  private int winnerOf(int node) {
+    return slotAt == null ? (int) keys[node] & (firstLeaf - 1) : slotAt[node];
+  }
+
+  private void moveSlotsOut() {
+    int[] winners = new int[keys.length];
+    for (int node = ROOT; node < keys.length; node++) {
+      // Of a node without a deadline nobody asks, but a leaf keeps its slot for good.
+      winners[node] = node < firstLeaf ? winnerOf(node) : node - firstLeaf;
+      keys[node] = keys[node] == NEVER ? NEVER : keys[node] >> slotBits;
+    }
+    slotAt = winners;
+    slotBits = 0;
   }
 
   private void settle() {
@@ -122,22 +151,32 @@ public final class DeadlineQueue {
     }
   }
 
-  private void playOff(int slot, long deadline) {
-    int node = firstLeaf + slot;
+  private void playOff(int slot, long key) {
+    keys[firstLeaf + slot] = key;
+    if (slotAt != null) {
+      playOffWithSlots(slot, key);
+      return;
+    }
+    long least = key;
+    for (int node = firstLeaf + slot; node > ROOT; node >>= 1) {
+      long above = keys[node ^ 1] - least;
+      least += above & (above >> (Long.SIZE - 1));
+      keys[node >> 1] = least;
+    }
+  }
+
+  private void playOffWithSlots(int slot, long deadlineNs) {
     int winner = slot;
-    long earliest = deadline;
-    deadlineNs[node] = deadline;
-    while (node > ROOT) {
-      int sibling = node ^ 1;
-      long other = deadlineNs[sibling];
+    long earliest = deadlineNs;
+    for (int node = firstLeaf + slot; node > ROOT; node >>= 1) {
+      long other = keys[node ^ 1];
       // All ones where the sibling is earlier. Of equal ones the left is, whose slots are the
       // smaller.
       long lost = (other - earliest - (node & 1)) >> (Long.SIZE - 1);
       earliest ^= (earliest ^ other) & lost;
-      winner ^= (winner ^ slotAt[sibling]) & (int) lost;
-      node >>= 1;
-      deadlineNs[node] = earliest;
-      slotAt[node] = winner;
+      winner ^= (winner ^ slotAt[node ^ 1]) & (int) lost;
+      keys[node >> 1] = earliest;
+      slotAt[node >> 1] = winner;
     }
   }
 }

@@ -47,6 +47,35 @@ class DeadlineQueueTest {
     assertThatThrownBy(() -> queue.set(1, 7)).isInstanceOf(IndexOutOfBoundsException.class);
   }
 
+  /** Some are around the largest that leaves room for its slot, and many are equal. */
+  @Test
+  void shouldKeepTheOrderAcrossTheFirstDeadlineThatIsFarAway() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      RandomStream random = RandomStream.named(seed, "deadlines", 0);
+      long[] deadline = new long[1 + random.nextInt(40)];
+      Arrays.fill(deadline, Long.MAX_VALUE);
+      DeadlineQueue queue = new DeadlineQueue(deadline.length);
+      for (int round = 0; round < 100; round++) {
+        int slot = random.nextInt(deadline.length);
+        long far = (random.nextInt(3) - 1L) << (53 + random.nextInt(9));
+        deadline[slot] = (random.nextInt(20) == 0 ? far : 0) + random.nextInt(7) - 3;
+        queue.set(slot, deadline[slot]);
+        long earliest = Arrays.stream(deadline).min().orElseThrow();
+        int[] due =
+            IntStream.range(0, deadline.length)
+                .filter(each -> deadline[each] == earliest)
+                .toArray();
+
+        assertThat(queue.nextDeadlineNs()).as("seed %d", seed).isEqualTo(earliest);
+        assertThat(queue.dueUntil(earliest, new int[40])).as("seed %d", seed).isEqualTo(due.length);
+        if (random.nextInt(2) == 0) {
+          assertThat(queue.poll()).as("seed %d", seed).isEqualTo(due[0]);
+          deadline[due[0]] = Long.MAX_VALUE;
+        }
+      }
+    }
+  }
+
   @Test
   void shouldTellWhoIsDueUntilSomeTimeAsFarAsThereIsRoom() {
     for (int seed = 0; seed < 2_000; seed++) {
