@@ -216,7 +216,9 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   private boolean leadsBy(long lead) {
-    return versions.isAheadOfMany(lead, peers::contains);
+    return peers.areAll()
+        ? versions.isAheadOfMany(lead)
+        : versions.isAheadOfMany(lead, peers::contains);
   }
 
   private long waitNs() {

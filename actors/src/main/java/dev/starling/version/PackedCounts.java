@@ -5,11 +5,13 @@ package dev.starling.version;
  * or one as it is. Below 64 bits a version is a count of incarnation 0 that leaves its top bit
  * clear, so that one subtraction compares all of a word, and none borrows from its neighbour.
  *
- * <p>A width is told by its logarithm: {@link #NARROWEST} is 4, and {@link #WHOLE} 6. Stateless.
+ * <p>A width is told by its logarithm: {@link #NARROWEST} is 4, and {@link #WHOLE} 6. What takes
+ * whole arrays and a width is for packed ones alone. Stateless.
  */
 final class PackedCounts {
   static final int NARROWEST = 4;
   static final int WHOLE = 6;
+  private static final int MIDDLE = 5;
 
   /** So many counts of 15 bits add up to less than 2³². */
   private static final int MOST_NARROWEST = 1 << 17;
@@ -29,7 +31,7 @@ final class PackedCounts {
     if (version >>> (Short.SIZE - 1) == 0 && columns <= MOST_NARROWEST) {
       return NARROWEST;
     }
-    return version >>> (Integer.SIZE - 1) == 0 ? NARROWEST + 1 : WHOLE;
+    return version >>> (Integer.SIZE - 1) == 0 ? MIDDLE : WHOLE;
   }
 
   /** Zeros. */
@@ -59,52 +61,100 @@ final class PackedCounts {
   }
 
   /**
-   * Raises each of {@code known} to its like in {@code received}; below {@link #WHOLE} only.
+   * Raises each of {@code known} to its like in {@code received}.
    *
    * @return by how much, over all
    */
   static long raise(long[] known, long[] received, int width) {
-    if (width == NARROWEST) {
-      long sums = raise(known, received, ONES_OF_16, Short.SIZE, LOW_16);
-      return (sums & LOW_32) + (sums >>> Integer.SIZE);
+    // Each width by itself, so that the compiler knows its masks.
+    return width == NARROWEST
+        ? addHalves(raiseInPairs(known, received, NARROWEST))
+        : raiseInPairs(known, received, MIDDLE);
+  }
+
+  /** What {@link #raise} would return. */
+  static long lacks(long[] known, long[] received, int width) {
+    long sums = 0;
+    for (int i = 0; i < known.length; i++) {
+      sums += inPairs(advances(known[i], received[i], width), width);
     }
-    return raise(known, received, ONES_OF_32, Integer.SIZE, LOW_32);
+    return width == NARROWEST ? addHalves(sums) : sums;
   }
 
   /**
-   * Gives each of {@code known} that is 0 the value of its like in {@code received}; below {@link
-   * #WHOLE} only.
+   * Gives each of {@code known} that is 0 the value of its like in {@code received}.
    *
    * @return how many of those are not 0 any more
    */
   static int fillIn(long[] known, long[] received, int width) {
-    int top = (1 << width) - 1;
-    long ones = width == NARROWEST ? ONES_OF_16 : ONES_OF_32;
-    long tops = ones << top;
     int filled = 0;
     for (int i = 0; i < known.length; i++) {
-      long news = ~((known[i] | tops) - ones) & ((received[i] | tops) - ones) & tops;
-      known[i] |= received[i] & (news - (news >>> top));
+      long news = ~reach(known[i], 1, width) & reach(received[i], 1, width);
+      known[i] |= received[i] & belowTops(news, width);
       filled += Long.bitCount(news);
     }
     return filled;
   }
 
-  /** Without a branch, which would be mispredicted for every other origin. */
-  private static long raise(long[] known, long[] received, long ones, int bits, long lows) {
-    long tops = ones << (bits - 1);
+  /** How many are above 0 and below {@code least}, which may be any number. */
+  static int countBelow(long[] words, int width, long least) {
+    long within = Math.max(0, Math.min(least, 1L << top(width)));
+    int below = 0;
+    for (long word : words) {
+      below += Long.bitCount(reach(word, 1, width) & ~reach(word, within, width));
+    }
+    return below;
+  }
+
+  private static long raiseInPairs(long[] known, long[] received, int width) {
     long sums = 0;
     for (int i = 0; i < known.length; i++) {
-      long ahead = (received[i] | tops) - known[i];
-      long unborrowed = ahead & tops;
-      long advances = ahead & (unborrowed - (unborrowed >>> (bits - 1)));
+      long advances = advances(known[i], received[i], width);
       known[i] += advances;
-      sums += (advances & lows) + ((advances >>> bits) & lows);
+      sums += inPairs(advances, width);
     }
     return sums;
   }
 
+  /** max(0, received − known) of each; a branch would be mispredicted for every other origin. */
+  private static long advances(long known, long received, int width) {
+    long ahead = (received | tops(width)) - known;
+    return ahead & belowTops(ahead & tops(width), width);
+  }
+
+  /** The top bit of each that is at least {@code least}. */
+  private static long reach(long word, long least, int width) {
+    return ((word | tops(width)) - least * ones(width)) & tops(width);
+  }
+
+  /** All other bits of those whose top bit is set. */
+  private static long belowTops(long tops, int width) {
+    return tops - (tops >>> top(width));
+  }
+
+  /** Sums of two neighbours, each in the room of both. */
+  private static long inPairs(long word, int width) {
+    long lower = width == NARROWEST ? LOW_16 : LOW_32;
+    return (word & lower) + ((word >>> (1 << width)) & lower);
+  }
+
+  private static long addHalves(long word) {
+    return inPairs(word, MIDDLE);
+  }
+
+  private static int top(int width) {
+    return (1 << width) - 1;
+  }
+
+  private static long tops(int width) {
+    return ones(width) << top(width);
+  }
+
+  private static long ones(int width) {
+    return width == NARROWEST ? ONES_OF_16 : ONES_OF_32;
+  }
+
   private static long mask(int width) {
-    return -1L >>> -(1 << width);
+    return -1L >>> (Long.SIZE - (1 << width));
   }
 }

@@ -35,6 +35,8 @@ public final class VersionVector {
 
   private long ownLost;
 
+  private boolean hasNegative;
+
   /** Origins never heard of. */
   private int unheard;
 
@@ -53,7 +55,7 @@ public final class VersionVector {
     width = PackedCounts.widthFor(own, count);
     words = PackedCounts.allocate(count, width);
     setOwn(own);
-    countUnheard();
+    recount();
   }
 
   public Origins origins() {
@@ -100,16 +102,9 @@ public final class VersionVector {
     return PackedCounts.peek(words);
   }
 
-  /** Whether some column is below 0, which no version is. */
+  /** Whether it was given a column below 0, which no version is. */
   public boolean hasNegative() {
-    if (width < PackedCounts.WHOLE) {
-      return false;
-    }
-    long bits = 0;
-    for (long version : words) {
-      bits |= version;
-    }
-    return bits < 0;
+    return hasNegative;
   }
 
   /** Copies all columns to the front of {@code target}. */
@@ -130,20 +125,19 @@ public final class VersionVector {
 
   /** Sum over the columns of the updates that {@code received} has and this vector lacks. */
   public long lacks(long[] received) {
-    long sum = 0;
-    for (int i = 0; i < count; i++) {
-      sum += Version.behind(column(i), received[i]);
-    }
-    return sum;
+    return behind(lendColumns(), received);
+  }
+
+  /** The same of a vector such as {@link #raise(VersionVector)} takes. */
+  public long lacks(VersionVector received) {
+    return packAlike(received)
+        ? PackedCounts.lacks(words, received.words, width)
+        : lacks(received.words);
   }
 
   /** Sum over the columns of the updates that this vector has and {@code received} lacks. */
   public long exceeds(long[] received) {
-    long sum = 0;
-    for (int i = 0; i < count; i++) {
-      sum += Version.behind(received[i], column(i));
-    }
-    return sum;
+    return behind(received, lendColumns());
   }
 
   @Override
@@ -181,9 +175,7 @@ public final class VersionVector {
    * @param received of the same origins and the same thread; it may be packed less closely after
    */
   public void raise(VersionVector received) {
-    received.widen(width);
-    widen(received.width);
-    if (width == PackedCounts.WHOLE || (ownColumn >= 0 && received.column(ownColumn) > own)) {
+    if (!packAlike(received) || (ownColumn >= 0 && received.column(ownColumn) > own)) {
       raise(received.lendColumns());
       return;
     }
@@ -204,7 +196,7 @@ public final class VersionVector {
         words[i] = received[i];
       }
     }
-    countUnheard();
+    recount();
   }
 
   /** By how many updates the last {@link #raise} advanced the origins heard of before. */
@@ -267,6 +259,15 @@ public final class VersionVector {
     return far > 0 && MANY_OF * far >= counted;
   }
 
+  /** The same where every origin counts; {@code lead} is 0 or more. */
+  public boolean isAheadOfMany(long lead) {
+    if (width == PackedCounts.WHOLE) {
+      return isAheadOfMany(lead, learner -> true);
+    }
+    int far = PackedCounts.countBelow(words, width, Version.count(own) - lead);
+    return far > 0 && MANY_OF * far >= count - unheard - (ownColumn < 0 ? 0 : 1);
+  }
+
   /** The owner comes back with no model. */
   public void beginCatchingUp() {
     isCatchingUp = true;
@@ -320,11 +321,19 @@ public final class VersionVector {
       words[i] = in.getLong();
     }
     setOwn(isNewest ? saved : own);
-    countUnheard();
+    recount();
   }
 
   public int ownColumn() {
     return ownColumn;
+  }
+
+  private long behind(long[] known, long[] newer) {
+    long sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += Version.behind(known[i], newer[i]);
+    }
+    return sum;
   }
 
   /** Up to the first column whose incarnations differ, which it returns. */
@@ -360,12 +369,21 @@ public final class VersionVector {
     unheard -= newlyHeard;
   }
 
-  /** The owner is never news, so not unheard. */
-  private void countUnheard() {
+  /** Makes anew what is kept beside the columns. The owner is never news, so not unheard. */
+  private void recount() {
     unheard = 0;
+    hasNegative = false;
     for (int i = 0; i < count; i++) {
+      hasNegative |= column(i) < 0;
       unheard += column(i) == Version.NONE && i != ownColumn ? 1 : 0;
     }
+  }
+
+  /** Returns whether the two are packed at all. */
+  private boolean packAlike(VersionVector other) {
+    other.widen(width);
+    widen(other.width);
+    return width < PackedCounts.WHOLE;
   }
 
   private void widen(int least) {

@@ -13,6 +13,7 @@ import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.version.Origins;
+import dev.starling.version.ReceivedVersions;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import org.junit.jupiter.api.Test;
@@ -60,19 +61,19 @@ class LearningRulesTest {
   @Test
   void shouldWeighModelsByAge() {
     GossipMixingRule rule = new GossipMixingRule.AgeWeighted();
-    assertThat(rule.weight(vector(10, 0), Version.of(0, 30), new long[] {0, 30})).isEqualTo(0.75);
-    assertThat(rule.weight(vector(0, 0), Version.NONE, new long[2])).isEqualTo(0.5);
+    assertThat(rule.weight(vector(10, 0), Version.of(0, 30), received(0, 30))).isEqualTo(0.75);
+    assertThat(rule.weight(vector(0, 0), Version.NONE, received(0, 0))).isEqualTo(0.5);
   }
 
   @Test
   void shouldMixLessWhenThePushIsStale() {
     GossipMixingRule rule = new GossipMixingRule.StalenessWeighted();
     // Brings nothing and lacks 9 updates.
-    assertThat(rule.weight(vector(9, 3), 3, new long[] {0, 3})).isCloseTo(0.05, within(1e-12));
+    assertThat(rule.weight(vector(9, 3), 3, received(0, 3))).isCloseTo(0.05, within(1e-12));
     // Brings 5 and lacks nothing.
-    assertThat(rule.weight(vector(9, 3), 8, new long[] {9, 8})).isEqualTo(0.5);
+    assertThat(rule.weight(vector(9, 3), 8, received(9, 8))).isEqualTo(0.5);
     // Brings 2 and lacks 3.
-    assertThat(rule.weight(vector(9, 3), 5, new long[] {6, 5})).isEqualTo(0.25);
+    assertThat(rule.weight(vector(9, 3), 5, received(6, 5))).isEqualTo(0.25);
   }
 
   @Test
@@ -84,6 +85,20 @@ class LearningRulesTest {
         .hasMessageContaining("momentum");
     assertThatThrownBy(() -> new UpdateSettings(0, 0, false, UpdatePace.NATURAL))
         .hasMessageContaining("steps per update");
+  }
+
+  private static ReceivedVersions received(long... columns) {
+    return new ReceivedVersions() {
+      @Override
+      public long gainFor(VersionVector own) {
+        return own.lacks(columns);
+      }
+
+      @Override
+      public long lossFor(VersionVector own) {
+        return own.exceeds(columns);
+      }
+    };
   }
 
   private static VersionVector vector(long own, long other) {

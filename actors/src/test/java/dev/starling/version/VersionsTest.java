@@ -156,6 +156,18 @@ class VersionsTest {
           plain[to].replace(sent);
           packed[to].replace(sent);
         }
+        long lead = random.nextInt(2) == 0 ? random.nextInt(6) : highestAtFirst / 2;
+        assertThat(
+                List.of(
+                    packed[to].isAheadOfMany(lead),
+                    packed[to].lacks(packed[from]),
+                    packed[from].lacks(packed[to])))
+            .as("seed %d, before push %d", seed, push)
+            .isEqualTo(
+                List.of(
+                    plain[to].isAheadOfMany(lead, learner -> true),
+                    plain[to].lacks(sent),
+                    plain[to].exceeds(sent)));
         plain[to].raise(sent);
         packed[to].raise(packed[from]);
 

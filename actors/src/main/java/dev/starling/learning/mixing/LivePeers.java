@@ -76,6 +76,11 @@ public final class LivePeers {
     return live == null ? IntStream.range(0, size).toArray() : live.stream().toArray();
   }
 
+  /** Whether every learner of the run is live. */
+  public boolean areAll() {
+    return live == null;
+  }
+
   /** Whether {@code learner} is live. */
   public boolean contains(int learner) {
     return live == null || live.get(learner);

@@ -12,8 +12,6 @@ import dev.starling.version.VersionVector;
  * GossipProtocol} works on. Owns nothing; used by one thread.
  */
 public final class MixedModel {
-  private static final long[] UNREAD = {};
-
   private final ParameterVector theta;
   private final VersionVector versions;
   private final GossipMixingRule mixing;
@@ -85,12 +83,9 @@ public final class MixedModel {
 
   /** w of a model of which {@code news} tells. */
   public double weightOf(SourceNews news) {
-    if (firstModels.isGathering()) {
-      return firstModels.nextWeight();
-    }
-    // To ask for versions that are lent unpacks them for good.
-    return mixing.weight(
-        versions, news.sourceVersion(), mixing.readsVersions() ? news.versions() : UNREAD);
+    return firstModels.isGathering()
+        ? firstModels.nextWeight()
+        : mixing.weight(versions, news.sourceVersion(), news);
   }
 
   /**

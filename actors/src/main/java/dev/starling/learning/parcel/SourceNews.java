@@ -2,6 +2,7 @@ package dev.starling.learning.parcel;
 
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.version.ReceivedVersions;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
@@ -9,7 +10,7 @@ import dev.starling.version.VersionVector;
  * What a model on its way in says of its source: the versions, which come in frames and in order,
  * and the header. Reused; used by one thread.
  */
-public final class SourceNews {
+public final class SourceNews implements ReceivedVersions {
   private int source;
   private long[] versions;
 
@@ -68,9 +69,19 @@ public final class SourceNews {
     return source;
   }
 
-  /** Versions by column; whole once {@link #isComplete()}. */
+  /** Versions by column; whole once {@link #isComplete()}. Lent ones are unpacked for good. */
   public long[] versions() {
     return lent == null ? versions : lent.lendColumns();
+  }
+
+  @Override
+  public long gainFor(VersionVector own) {
+    return lent == null ? own.lacks(versions) : own.lacks(lent);
+  }
+
+  @Override
+  public long lossFor(VersionVector own) {
+    return lent == null ? own.exceeds(versions) : lent.lacks(own);
   }
 
   /** Raises {@code known} to its versions, once {@link #isComplete()}. */

@@ -1,5 +1,6 @@
 package dev.starling.learning.settings;
 
+import dev.starling.version.ReceivedVersions;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
@@ -14,15 +15,10 @@ public sealed interface GossipMixingRule {
    *
    * @param own what the receiving model contains
    * @param sourceVersion the source's own version
-   * @param received what the received model contains, by column; longer arrays are fine
+   * @param received what the received model contains
    * @return in [0, 1]
    */
-  double weight(VersionVector own, long sourceVersion, long[] received);
-
-  /** Whether {@link #weight} looks at {@code received}, which may be empty otherwise. */
-  default boolean readsVersions() {
-    return false;
-  }
+  double weight(VersionVector own, long sourceVersion, ReceivedVersions received);
 
   /** Uniform mixing with w = ½. */
   static GossipMixingRule half() {
@@ -42,7 +38,7 @@ public sealed interface GossipMixingRule {
     }
 
     @Override
-    public double weight(VersionVector own, long sourceVersion, long[] received) {
+    public double weight(VersionVector own, long sourceVersion, ReceivedVersions received) {
       return weight;
     }
   }
@@ -54,7 +50,7 @@ public sealed interface GossipMixingRule {
    */
   record AgeWeighted() implements GossipMixingRule {
     @Override
-    public double weight(VersionVector own, long sourceVersion, long[] received) {
+    public double weight(VersionVector own, long sourceVersion, ReceivedVersions received) {
       double ownAge = Version.count(own.own());
       double sourceAge = Version.count(sourceVersion);
       return ownAge + sourceAge == 0 ? 0.5 : sourceAge / (ownAge + sourceAge);
@@ -69,15 +65,10 @@ public sealed interface GossipMixingRule {
    */
   record StalenessWeighted() implements GossipMixingRule {
     @Override
-    public double weight(VersionVector own, long sourceVersion, long[] received) {
-      double gain = own.lacks(received);
-      double loss = own.exceeds(received);
+    public double weight(VersionVector own, long sourceVersion, ReceivedVersions received) {
+      double gain = received.gainFor(own);
+      double loss = received.lossFor(own);
       return 0.5 * (1 + gain) / (1 + gain + loss);
-    }
-
-    @Override
-    public boolean readsVersions() {
-      return true;
     }
   }
 }
