@@ -97,7 +97,7 @@ public final class DeadlineQueue {
   /**
    * Looks ahead, and changes nothing: the slots that are due up to {@code untilNs}, in no order.
    *
-   * @param into takes as many of them as it has room for, at least 1
+   * @param into not empty; takes as many of them as it has room for, and is overwritten beyond
    * @return how many it took
    */
   public int dueUntil(long untilNs, int[] into) {

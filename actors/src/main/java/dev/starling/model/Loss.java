@@ -147,7 +147,7 @@ enum Loss {
   }
 
   private static void requireBinary(float target) {
-    // One question for both, whose answer is always the same.
+    // Not "neither 0 nor 1", whose first half is a branch on a random label.
     if (target * (target - 1) != 0) {
       throw new IllegalArgumentException(
           "the model logistic needs targets 0 and 1, found " + target);

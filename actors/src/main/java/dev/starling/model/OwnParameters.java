@@ -7,7 +7,7 @@ import dev.starling.params.ParameterVector;
  * thread.
  */
 final class OwnParameters {
-  /** Of most models; it never changes, so any thread may have it. */
+  /** Of most models, and shared by all threads: nothing is written to it. */
   private static final OwnParameters NONE = new OwnParameters(new int[0]);
 
   private final int[] indices;
@@ -27,10 +27,13 @@ final class OwnParameters {
   }
 
   void take(ParameterVector theta) {
+    if (isEmpty()) {
+      return;
+    }
     for (int i = 0; i < indices.length; i++) {
       values[i] = theta.get(indices[i]);
-      areKnown = true;
     }
+    areKnown = true;
   }
 
   /** Does nothing before the first {@link #take}. */
@@ -41,7 +44,9 @@ final class OwnParameters {
   }
 
   void forget() {
-    areKnown = false;
+    if (!isEmpty()) {
+      areKnown = false;
+    }
   }
 
   boolean isEmpty() {

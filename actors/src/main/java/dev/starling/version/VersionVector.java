@@ -12,8 +12,11 @@ import java.util.stream.IntStream;
  * and the owner's own version, tracked or not. Versions only ever rise, unless the model is
  * replaced by another.
  *
- * <p>For as long as it is raised only by other vectors, as in virtual time without delays, its
- * columns take as few bits as they need: see {@link PackedCounts}. Used by one thread.
+ * <p>Its columns begin packed, see {@link PackedCounts}, and are moved to a wider array when one
+ * outgrows that, or to meet a wider vector. They are unpacked for good by every method that takes
+ * or lends an array of them, and by an incarnation above 0: so they stay packed in virtual time,
+ * for as long as pushes arrive at once and no learner has come back. Used by one thread, also to
+ * read.
  */
 public final class VersionVector {
   /** One in so many of the others are many: of three machines, the learners of one. */
@@ -91,7 +94,7 @@ public final class VersionVector {
     return column < 0 ? Version.NONE : column(column);
   }
 
-  /** The columns themselves: not to be written, and changed by the owner's next input. */
+  /** The columns, unpacked: not to be written, and changed by the owner's next input. */
   public long[] lendColumns() {
     widen(PackedCounts.WHOLE);
     return words;

@@ -89,7 +89,7 @@ final class FaultyNetwork implements AutoCloseable {
   void push(Seat source, int target, long nowNs) {
     Learner learner = source.learner();
     Seat taker = seats[target];
-    if (lends && !taker.isAway() && !taker.isRecorded()) {
+    if (lends && !taker.isAway() && !taker.isRecorded() && learner.parameters().length() > 0) {
       lend(source, taker, nowNs);
     } else {
       parcel.push(learner, target);

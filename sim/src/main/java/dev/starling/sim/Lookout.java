@@ -34,6 +34,7 @@ final class Lookout {
   private long seenUntilNs;
   private long spanNs;
 
+  /** Only keeps the compiler from dropping the reads. */
   @SuppressWarnings("UnusedVariable")
   private long sum;
 
@@ -61,7 +62,7 @@ final class Lookout {
       // Written to both and counted for one: a branch would be mispredicted for every other wake.
       stepping[steps] = VirtualCluster.learnerOf(slots[i]);
       ticking[ticks] = stepping[steps];
-      ticks += slots[i] - VirtualCluster.slot(stepping[steps], Wake.STEP);
+      ticks += Integer.signum(slots[i] ^ VirtualCluster.slot(stepping[steps], Wake.STEP));
       steps = i + 1 - ticks;
     }
     read.ofSteps(learners, gather(stepping, steps));

@@ -8,8 +8,8 @@ import dev.starling.version.VersionVector;
 
 /**
  * One frame in virtual time, read either straight from the learner that sends it or from the copy
- * that was in the air. One class for both, so that the learner's calls stay monomorphic. Aimed anew
- * for each frame; used by one thread.
+ * that was in the air. One class for both, so that the learner's calls see no other in a run but
+ * {@link LentPush}. Aimed anew for each frame; used by one thread.
  */
 final class VirtualFrame implements FrameView {
   /** One stream for all: sequences are unique per source, over its incarnations too. */

@@ -43,6 +43,25 @@ class LentPushTest {
     assertThat(List.of(insane, inQuarantine, restarts)).allMatch(count -> count > 100);
   }
 
+  @Test
+  void shouldBeMixedWholeInOneInput() {
+    LearnerSettings silent = BowlCluster.paced(1).withCapacity(new CapacitySettings.Fixed(0));
+    try (BowlCluster bowls =
+        new BowlCluster(2, 1, id -> silent, id -> id, 3, VirtualOptions.DEFAULT)) {
+      bowls.start().runUntil(10);
+      Learner source = bowls.cluster.learner(1);
+      Learner target = bowls.cluster.learner(0);
+      LentPush push = new LentPush();
+      push.aim(source, 0);
+
+      target.onFrame(push, bowls.cluster.nowNs(), new Seat(0, bowls.cluster, true, 0, 0, null));
+
+      assertThat(target.counters().pushesMixed()).isEqualTo(1);
+      assertThat(target.versions().of(1)).isEqualTo(source.versions().own()).isPositive();
+      assertThat(target.parameters().get(2)).isEqualTo(source.parameters().get(2) / 2).isPositive();
+    }
+  }
+
   /** Every third learner has a bound that some bowls lie beyond. */
   private static BowlCluster run(long seed, NetworkOptions network) {
     RandomStream random = RandomStream.named(seed, "plan", 0);
@@ -62,7 +81,7 @@ class LentPushTest {
             seed,
             id -> id % 3 == 0 ? strict : lenient,
             id -> id % 2 == 0 ? 8 : -4,
-            1 + random.nextInt(70),
+            random.nextInt(70),
             VirtualOptions.DEFAULT.withNetwork(network));
     bowls.start().runUntil(40);
     return bowls;

@@ -1,12 +1,16 @@
 package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.sun.management.ThreadMXBean;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.run.Latency;
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,5 +50,49 @@ class LookoutTest {
           .isEqualTo(traceHash);
     }
     assertThat(LEARNERS).isGreaterThanOrEqualTo(Lookout.LEAST_LEARNERS);
+  }
+
+  /**
+   * The figures are of that host too. Partitions have a few samples, so that epochs end all the
+   * time, and mixing by staleness lets the models depend on the versions.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "1, 44764, 0.51253715",
+    "16, 44764, 0.49367089",
+    "17, 44764, 0.46075428",
+    "65, 44764, 0.50617895"
+  })
+  void shouldLearnTheSameFromTheSameSamples(int features, long mixed, double meanLoss) {
+    VirtualOutcome outcome =
+        Configured.run(
+            "run.learners=%d data.source=synthetic:linear?features=%d&samples=6000"
+                    .formatted(LEARNERS, features)
+                + " data.split=iid run.model=linear steps.batch=1 steps.size=0.01 run.updates=5"
+                + " gossip.mixing=staleness");
+
+    assertThat(outcome.counters().pushesMixed()).isEqualTo(mixed);
+    assertThat(outcome.learners().stream().mapToDouble(each -> each.test().loss()).sum() / LEARNERS)
+        .isCloseTo(meanLoss, withinPercentage(1e-4));
+  }
+
+  @Test
+  void shouldAllocateNothingPerEvent() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    try (BowlCluster bowls =
+        BowlCluster.of(LEARNERS, SEED, new CapacitySettings.Fixed(2), NetworkOptions.PERFECT)) {
+      VirtualCluster cluster = bowls.start().cluster;
+      double least = Double.POSITIVE_INFINITY;
+      // What the compiler has not come to yet allocates: the steady state is the best window.
+      for (int window = 1; window <= 200 && least >= 1; window++) {
+        long eventsBefore = cluster.inputs();
+        long bytesBefore = threads.getCurrentThreadAllocatedBytes();
+        bowls.runUntil(5 * window);
+        long bytes = threads.getCurrentThreadAllocatedBytes() - bytesBefore;
+        least = Math.min(least, (double) bytes / (cluster.inputs() - eventsBefore));
+      }
+
+      assertThat(least).as("bytes per event").isLessThan(1);
+    }
   }
 }
