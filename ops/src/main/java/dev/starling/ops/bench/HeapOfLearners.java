@@ -13,7 +13,9 @@ import org.agrona.CloseHelper;
  */
 final class HeapOfLearners implements Contender {
   private static final double MEGABYTE = 1e6;
-  private static final double MOMENT = 0.01;
+
+  /** Enough for every learner to have stepped, pushed and mixed. */
+  private static final double VIRTUAL_SECONDS = 10;
 
   private final String name;
   private final int learnersInAll;
@@ -40,7 +42,7 @@ final class HeapOfLearners implements Contender {
     try {
       while (clusters.size() * crowd.learners() < learnersInAll) {
         clusters.add(new VirtualLearners(crowd, data));
-        clusters.get(clusters.size() - 1).measure(MOMENT);
+        clusters.get(clusters.size() - 1).runFor(VIRTUAL_SECONDS);
       }
       double learners = (double) clusters.size() * crowd.learners();
       return learners * MEGABYTE / Math.max(1, used() - before);

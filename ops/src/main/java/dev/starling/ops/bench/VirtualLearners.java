@@ -89,6 +89,11 @@ final class VirtualLearners implements Contender {
     return callsPerSecond * (cluster.counters().pushesMixed() - before) / calls;
   }
 
+  /** Lets so much virtual time pass, and measures nothing. */
+  void runFor(double seconds) {
+    cluster.runUntil(cluster.nowNs() + (long) (seconds * SECOND));
+  }
+
   private double advance() {
     cluster.runUntil(cluster.nowNs() + nsPerCall);
     calls++;
