@@ -243,7 +243,7 @@ final class UpdateProcess implements AutoCloseable {
 
   /** For {@link ReadAhead}: what any input reads. */
   long peek() {
-    return stepsDone + (held ? 1 : 0);
+    return stepsDone + (held ? 1L : 0L);
   }
 
   /** What a step reads beside that. */

@@ -123,7 +123,7 @@ final class IncomingPushes {
 
   /** For {@code ReadAhead}: where the table begins. */
   long peek() {
-    return parameters + table.length;
+    return (long) parameters + table.length;
   }
 
   /** The rest of it, as far as a new source reads it. */
