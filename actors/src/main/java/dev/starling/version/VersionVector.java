@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
  * replaced by another.
  *
  * <p>Its columns begin packed, see {@link PackedCounts}, and are moved to a wider array when one
- * outgrows that, or to meet a wider vector. They are unpacked for good by every method that takes
- * or lends an array of them, and by an incarnation above 0: so they stay packed in virtual time,
- * for as long as pushes arrive at once and no learner has come back. Used by one thread, also to
- * read.
+ * outgrows that, or to meet a wider vector. They are unpacked for good by every method that is
+ * given versions as an array or lends them as one, and by an incarnation above 0: so they stay
+ * packed in virtual time, for as long as pushes arrive at once and no learner has come back. Used
+ * by one thread, also to read.
  */
 public final class VersionVector {
   /** One in so many of the others are many: of three machines, the learners of one. */
