@@ -93,7 +93,10 @@ public final class ParameterVector implements AutoCloseable {
     UnsafeApi.putFloat(addressOf(index), value);
   }
 
-  /** Reads the first values into the cache; what it returns means nothing. */
+  /**
+   * Reads the first values into the cache; what it returns means nothing. For Starling itself: not
+   * promised to stay.
+   */
   public long peek() {
     requireOpen();
     long sum = 0;

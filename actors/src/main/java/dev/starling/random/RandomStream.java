@@ -68,7 +68,7 @@ public final class RandomStream {
 
   /**
    * What {@link #nextInt} would say, in all but {@code bound} of 2³² cases; the stream stays where
-   * it is.
+   * it is. For Starling itself: not promised to stay.
    */
   public int likelyInt(int bound) {
     return (int) (((scramble(after(state)) >>> 32) * bound) >>> 32);
