@@ -17,6 +17,9 @@
   </modules>
 
   <properties>
+    <!-- The tier of tests to run, as a JUnit tag expression, and when; see the profiles. -->
+    <test.tags>!system</test.tags>
+    <test.phase>test</test.phase>
     <!-- Tests of clusters wait more than they work: two classes at a time, in two processes. -->
     <test.processes>2</test.processes>
     <!-- Half of the CPU time where nodes start often and compute little; processes that such tests start take them
@@ -314,6 +317,12 @@
           <configuration>
             <argLine>${starling.jvm.flags} ${test.jvm.flags} -Xmx3g -Dorg.bytedeco.javacpp.maxbytes=4g</argLine>
             <forkCount>${test.processes}</forkCount>
+            <!-- The tag alone decides the tier, so that no class falls between the two. -->
+            <includes>
+              <include>**/*Test.java</include>
+              <include>**/*IT.java</include>
+            </includes>
+            <groups>${test.tags}</groups>
             <!-- Packages are few and their names fixed: the longest classes happen to come first so. -->
             <runOrder>reversealphabetical</runOrder>
             <environmentVariables>
@@ -324,14 +333,12 @@
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
-          <configuration>
-            <trimStackTrace>false</trimStackTrace>
-          </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${test.phase}</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -495,6 +502,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn verify -Dtest=NAME: runs the named tests, whatever their module and tier. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -P system: runs the tests with @Tag("system"), and no others. -->
+      <id>system</id>
+      <properties>
+        <test.tags>system</test.tags>
+        <!-- After packaging, because some of them unpack the archive. -->
+        <test.phase>integration-test</test.phase>
+        <!-- Nodes in network namespaces need both cores to meet their timeouts. -->
+        <test.processes>1</test.processes>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -P bench verify -Dbench=NAME: compiles and runs benchmarks, without the tests; see ops/pom.xml. -->
       <id>bench</id>

@@ -60,9 +60,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludes>
-                <exclude>**/ZeroCopyTest.java</exclude>
-              </excludes>
+              <excludedGroups>allocation</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -72,9 +70,8 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/ZeroCopyTest.java</include>
-              </includes>
+              <groups>allocation &amp; (${test.tags})</groups>
+              <forkCount>1</forkCount>
               <argLine>${starling.jvm.flags} -Xmx3g</argLine>
             </configuration>
           </execution>

@@ -11,8 +11,6 @@
   <description>The command line, the local launcher, and packaging: the one composition root.</description>
 
   <properties>
-    <!-- Nodes of a LAN need both cores to keep their times. -->
-    <test.processes>1</test.processes>
     <test.jvm.flags>${short.lived.jvm.flags}</test.jvm.flags>
   </properties>
 
@@ -161,19 +159,6 @@
               <tarLongFileMode>posix</tarLongFileMode>
               <attach>false</attach>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>archive</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>

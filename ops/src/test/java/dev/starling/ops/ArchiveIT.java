@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the archive where its path has a space, and uses nothing but it and Java. */
+@Tag("system")
 class ArchiveIT {
   @TempDir private static Path folder;
   private static Installation installation;

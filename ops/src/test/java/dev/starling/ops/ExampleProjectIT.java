@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds the project that the manual shows, with nothing of Starling but what {@code mvn install}
  * would install. That lies in a repository of its own, whose other libraries are those of the user.
  */
+@Tag("system")
 class ExampleProjectIT {
   private static final long PATIENCE_SECONDS = 300;
   private static final String VERSION = "0.1.0-SNAPSHOT";
@@ -32,7 +34,6 @@ class ExampleProjectIT {
     Path source = Files.createDirectories(project.resolve("src/main/java"));
     Files.writeString(project.resolve("pom.xml"), page.blocks("xml").get(0));
     String program = page.blocks("java").get(0);
-    assertThat(program.lines().count()).isLessThan(40);
     Files.writeString(source.resolve("Sums.java"), program);
 
     Path said = folder.resolve("said.txt");

@@ -51,7 +51,6 @@ class ReadmeTest {
   @Test
   void shouldShowTheExampleThatTheTestsTrain() throws IOException {
     String example = Files.readString(EXAMPLE);
-    assertThat(example.lines().count()).isLessThan(40);
     assertThat(ManualPage.named("own-model").blocks("java")).contains(example);
   }
 

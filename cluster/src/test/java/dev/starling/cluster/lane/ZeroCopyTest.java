@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.bytedeco.javacpp.Pointer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.condition.OS;
  * mixed from Aeron's logs, as the kernel's own list of what is mapped where shows, and a push
  * allocates nothing.
  */
+@Tag("allocation")
 class ZeroCopyTest {
   private static final int PUSHES = 100_000;
   private static final int MAX_ROUNDS = 12;

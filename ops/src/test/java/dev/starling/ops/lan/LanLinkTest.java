@@ -7,10 +7,12 @@ import dev.starling.sim.summary.RunSummary;
 import dev.starling.sim.summary.SummaryJson;
 import java.nio.file.Path;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three machines whose links carry half of the gossip that the law asks for. */
+@Tag("system")
 class LanLinkTest {
   private static final int NODES = 3;
   private static final int LEARNERS = 12;

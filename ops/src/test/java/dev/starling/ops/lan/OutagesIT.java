@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five machines that lose each other, once each way; the script does it as often as one asks. */
+@Tag("system")
 class OutagesIT {
   private static final Path SCRIPT = Path.of("src/test/bash/outages").toAbsolutePath();
   private static final long PATIENCE_SECONDS = 400;

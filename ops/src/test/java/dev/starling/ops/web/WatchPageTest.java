@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page as people have it: in a real browser, which is skipped where there is none. */
+@Tag("system")
 class WatchPageTest {
   private static final String MARKUP = "<img src=x onerror=\"document.title='mark'\">";
   private static final String TITLE = "document.querySelector('#title').textContent";

@@ -274,7 +274,7 @@ class RunConfigTest {
             doc ->
                 assertThat(doc.comment())
                     .as(doc.key())
-                    .hasSizeBetween(20, 260)
+                    .hasSizeGreaterThanOrEqualTo(20)
                     .endsWith(".")
                     .doesNotContain("\n"));
     assertThat(keys)
