@@ -1,6 +1,5 @@
 package dev.starling.measure;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -85,39 +84,6 @@ public record LearnerDiagnosis(
     double expected = own > median ? own : median;
     LearnerDiagnosis why = of(found, expected, median, byHolder);
     return isLow(found, expected) ? why : why.byChance();
-  }
-
-  /**
-   * The slowest of those that several nodes have found, each among its own learners. Where all
-   * learners of a node are slow nobody stands out there; beside the median of the other nodes its
-   * slowest does. Of two medians the higher one counts.
-   */
-  public static LearnerDiagnosis slowestOf(List<LearnerDiagnosis> found) {
-    double longest = found.stream().mapToDouble(LearnerDiagnosis::seconds).max().orElse(0);
-    List<LearnerDiagnosis> known =
-        found.stream()
-            .filter(each -> each.isKnown() && each.seconds >= SHARE_OF_TIME * longest)
-            .toList();
-    if (known.isEmpty()) {
-      return NONE;
-    }
-    LearnerDiagnosis slowest =
-        Collections.min(known, Comparator.comparingDouble(each -> each.updates / each.seconds));
-    double[] medianRates =
-        known.stream().mapToDouble(each -> each.medianUpdates / each.seconds).sorted().toArray();
-    double median = medianRates[medianRates.length / 2] * slowest.seconds;
-    double share = 1 - slowest.updates / median;
-    boolean isLow = share >= threshold(Symptom.FEW_UPDATES, median);
-    return isLow && slowest.symptom == Symptom.NONE
-        ? new LearnerDiagnosis(
-            slowest.learner,
-            slowest.seconds,
-            slowest.staleness,
-            slowest.updates,
-            median,
-            Symptom.FEW_UPDATES,
-            share)
-        : slowest;
   }
 
   private static LearnerDiagnosis of(

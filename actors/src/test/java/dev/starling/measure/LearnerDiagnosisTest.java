@@ -119,28 +119,6 @@ class LearnerDiagnosisTest {
     return new LearnerActivity(learner, seconds, updates, UNKNOWN, 0, 0, 0, 0, 0);
   }
 
-  @Test
-  void shouldNameTheSlowestOfASlowNodeAmongWhoseLearnersNobodyStandsOut() {
-    LearnerDiagnosis fast = new LearnerDiagnosis(4, 100, 1, 980, 1000, Symptom.NONE, 0);
-    LearnerDiagnosis other = new LearnerDiagnosis(7, 100, 1, 990, 1010, Symptom.NONE, 0);
-    LearnerDiagnosis slow = new LearnerDiagnosis(2, 100, 3, 240, 250, Symptom.NONE, 0);
-
-    LearnerDiagnosis found =
-        LearnerDiagnosis.slowestOf(List.of(fast, slow, LearnerDiagnosis.NONE, other));
-
-    assertThat(found.learner()).isEqualTo(2);
-    assertThat(found.symptom()).isEqualTo(Symptom.FEW_UPDATES);
-    assertThat(found.share()).isEqualTo(0.76);
-    assertThat(found.medianUpdates()).isEqualTo(1000);
-    assertThat(LearnerDiagnosis.slowestOf(List.of(fast, other))).isEqualTo(fast);
-    LearnerDiagnosis moved = new LearnerDiagnosis(5, 2, 1, 39, 40, Symptom.NONE, 0);
-    assertThat(LearnerDiagnosis.slowestOf(List.of(fast, moved)).learner())
-        .as("one that has just moved has few updates by that alone")
-        .isEqualTo(4);
-    assertThat(LearnerDiagnosis.slowestOf(List.of(LearnerDiagnosis.NONE)))
-        .isEqualTo(LearnerDiagnosis.NONE);
-  }
-
   private static Symptom symptomOfStalest(LearnerActivity second) {
     return LearnerDiagnosis.stalest(four(second), HOLDERS).symptom();
   }

@@ -38,7 +38,7 @@ final class NodeResults {
         .map(
             end ->
                 new KeeperMessage.Scored(
-                    runId, end.report().node(), end.validation(), 0, end.consensusRms()));
+                    runId, end.report().node(), end.validation(), 0, end.consensus()));
   }
 
   private List<LearnerScore> byLearner(Function<KeeperMessage.NodeEnded, List<LearnerScore>> part) {

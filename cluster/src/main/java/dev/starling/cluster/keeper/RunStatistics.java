@@ -1,6 +1,7 @@
 package dev.starling.cluster.keeper;
 
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.messages.KeeperMessage;
@@ -11,6 +12,7 @@ import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.StalenessPart;
@@ -18,7 +20,6 @@ import dev.starling.measure.StalenessSum;
 import dev.starling.run.EarlyEnd;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,8 @@ final class RunStatistics {
   private Point windowStart;
   private Point windowEnd;
   private CarriedGossip carriedInWindow = CarriedGossip.NONE;
+  private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
+  private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
   private int stalledReports;
   private int samples;
 
@@ -109,8 +112,8 @@ final class RunStatistics {
     if (last != null) {
       goneTotals.addAll(last.totals().withoutDraws());
       goneStaleness = goneStaleness.plus(last.staleness().withoutLatest());
-      goneUpdateLateness = goneUpdateLateness.worse(last.updateLateness());
-      goneTickLateness = goneTickLateness.worse(last.tickLateness());
+      goneUpdateLateness = goneUpdateLateness.plus(last.updateLateness());
+      goneTickLateness = goneTickLateness.plus(last.tickLateness());
       goneSeconds = Math.max(goneSeconds, last.elapsedSeconds());
     }
   }
@@ -192,6 +195,7 @@ final class RunStatistics {
     StalenessPart staleness = staleness();
     boolean burnInOver = isBurnInOver(staleness);
     noteWindow(now, carried, burnInOver);
+    diagnose(staleness);
     double stalenessRecent = staleness.sum().meanSince(previousSum);
     previousSum = staleness.sum();
     double asked = sum(NodeReport::gossipRateSum) / learners;
@@ -222,27 +226,40 @@ final class RunStatistics {
             median(losses),
             most(losses),
             scores.values().stream()
-                .mapToDouble(KeeperMessage.Scored::consensusRms)
-                .max()
-                .orElse(Double.NaN),
+                .map(KeeperMessage.Scored::consensus)
+                .reduce(ModelMoments.NONE, ModelMoments::plus)
+                .rms(),
             new StalenessReport(burnInOver, staleness.summary()),
             law.among(learners).staleness(updateRate, gossipRate),
             now.sampleMeanSince(before),
             stalenessRecent,
             now.totals(),
-            worst(goneUpdateLateness, NodeReport::updateLateness),
-            worst(goneTickLateness, NodeReport::tickLateness),
+            lateness(goneUpdateLateness, NodeReport::updateLateness),
+            lateness(goneTickLateness, NodeReport::tickLateness),
             reports.values().stream()
                 .map(NodeReport::memory)
                 .reduce(NodeMemory.NONE, NodeMemory::plus),
+            stalest,
+            slowest,
+            ranking.worst(samples),
             reports.values().stream()
-                .map(NodeReport::stalest)
-                .filter(LearnerDiagnosis::isKnown)
-                .max(Comparator.comparingDouble(LearnerDiagnosis::staleness))
-                .orElse(LearnerDiagnosis.NONE),
-            LearnerDiagnosis.slowestOf(reports.values().stream().map(NodeReport::slowest).toList()),
-            ranking.worst(samples));
+                .map(NodeReport::laneBusy)
+                .flatMapToDouble(DoubleStream::of)
+                .toArray());
     return latestProgress;
+  }
+
+  /** Finds the stalest and the slowest learner, against the median over all nodes. */
+  private void diagnose(StalenessPart staleness) {
+    if (slowest.isKnown() && sum(NodeReport::running) < sum(NodeReport::learners)) {
+      // A learner that has finished is neither slow nor stale.
+      return;
+    }
+    List<LearnerActivity> all =
+        reports.values().stream().flatMap(report -> report.activities().stream()).toList();
+    double[] byHolder = staleness.byHolder();
+    stalest = LearnerDiagnosis.stalest(all, byHolder);
+    slowest = LearnerDiagnosis.slowest(all, byHolder);
   }
 
   /** Whether the run is over by what was just reported. */
@@ -308,8 +325,8 @@ final class RunStatistics {
             .allMatch(NodeReport::burnInOver);
   }
 
-  private Lateness worst(Lateness ofGone, Function<NodeReport, Lateness> figure) {
-    return reports.values().stream().map(figure).reduce(ofGone, Lateness::worse);
+  private Lateness lateness(Lateness ofGone, Function<NodeReport, Lateness> figure) {
+    return reports.values().stream().map(figure).reduce(ofGone, Lateness::plus);
   }
 
   private double sum(ToDoubleFunction<NodeReport> figure) {

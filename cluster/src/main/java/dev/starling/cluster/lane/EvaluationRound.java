@@ -52,7 +52,7 @@ final class EvaluationRound implements Runnable {
   public void run() {
     LaneSeat next = waiting.poll();
     if (next == null) {
-      answer.complete(new LaneScores(scores, consensus));
+      answer.complete(new LaneScores(scores, consensus.moments()));
       return;
     }
     try {

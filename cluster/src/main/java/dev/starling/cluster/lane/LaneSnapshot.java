@@ -42,6 +42,13 @@ public record LaneSnapshot(
     Histogram tickLateness,
     List<LearnerActivity> activities) {
 
+  /** Returns the share of its time that the lane has worked; NaN before its clocks start. */
+  public double busyShare() {
+    long laneNs = totals.get(Tally.LANE_NS);
+    // The last checkpoints and evaluations count as work although the clocks have stopped.
+    return laneNs == 0 ? Double.NaN : Math.min(1, (double) totals.busyNs() / laneNs);
+  }
+
   /** Of a lane that runs nothing. */
   static LaneSnapshot empty(LaneLog log) {
     return new LaneSnapshot(

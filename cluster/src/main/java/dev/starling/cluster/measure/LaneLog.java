@@ -132,13 +132,7 @@ public final class LaneLog {
 
   /** Time in which the lane worked. */
   public long busyNs() {
-    return totals.get(Tally.STEP_NS)
-        + totals.get(Tally.POLL_NS)
-        + totals.get(Tally.SEND_NS)
-        + totals.get(Tally.EVALUATION_NS)
-        + totals.get(Tally.CHECKPOINT_NS)
-        + totals.get(Tally.DRIVER_NS)
-        + totals.get(Tally.CHORES_NS);
+    return totals.busyNs();
   }
 
   public Totals copyTotals() {

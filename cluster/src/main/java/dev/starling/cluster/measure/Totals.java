@@ -25,6 +25,17 @@ public record Totals(long[] counts) implements ControlMessage {
     return counts[tally.ordinal()];
   }
 
+  /** Returns the time in which lanes worked, as opposed to idling or waiting for the transport. */
+  public long busyNs() {
+    return get(Tally.STEP_NS)
+        + get(Tally.POLL_NS)
+        + get(Tally.SEND_NS)
+        + get(Tally.EVALUATION_NS)
+        + get(Tally.CHECKPOINT_NS)
+        + get(Tally.DRIVER_NS)
+        + get(Tally.CHORES_NS);
+  }
+
   /** Adds to one count. */
   public Totals add(Tally tally, long amount) {
     counts[tally.ordinal()] += amount;

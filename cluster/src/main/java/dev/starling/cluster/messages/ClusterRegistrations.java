@@ -15,6 +15,7 @@ import dev.starling.cluster.attendance.UnlistedLosses;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.measure.Totals;
@@ -27,6 +28,7 @@ import dev.starling.measure.AgeSummary;
 import dev.starling.measure.BatchSums;
 import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LatestRow;
+import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerSums;
 import dev.starling.measure.LinkPart;
@@ -128,6 +130,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(149, NodeReport.class)
         .record(150, StalenessReport.class)
         .record(151, LearnerScore.class)
+        .record(270, ModelMoments.class)
+        .record(271, LearnerActivity.class)
         .record(152, Route.class)
         .record(153, Totals.class)
         .record(154, AgeSummary.class)

@@ -5,6 +5,7 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.run.RunDescription;
@@ -119,10 +120,10 @@ public interface KeeperMessage extends ControlMessage {
    * A node's learners on the validation part.
    *
    * @param samples by which they were judged; 0 when not known
-   * @param consensusRms over the learners of the node
+   * @param consensus moments of the node's models, which the coordinator merges over nodes
    */
   record Scored(
-      String runId, String node, List<LearnerScore> scores, int samples, double consensusRms)
+      String runId, String node, List<LearnerScore> scores, int samples, ModelMoments consensus)
       implements KeeperMessage {
     public Scored {
       scores = List.copyOf(scores);
@@ -134,7 +135,7 @@ public interface KeeperMessage extends ControlMessage {
       NodeReport report,
       List<LearnerScore> validation,
       List<LearnerScore> test,
-      double consensusRms)
+      ModelMoments consensus)
       implements KeeperMessage {
     public NodeEnded {
       validation = List.copyOf(validation);

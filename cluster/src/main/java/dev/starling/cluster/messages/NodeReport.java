@@ -4,8 +4,10 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.attendance.NodeOutages;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
+import java.util.List;
 
 /**
  * What one node's learners have done by one moment. Totals are since the clocks started and add
@@ -29,8 +31,12 @@ import dev.starling.measure.StalenessPart;
  * @param burnInOver whether the staleness is of after the burn-in, so that it counts
  * @param staleness exact, of the pairs whose holders live on this node
  * @param stalest of its learners as a holder, while all trained
- * @param slowest of its learners, while all trained
+ * @param slowest of its learners, while all trained; compared within this node only
+ * @param activities of each learner, so that the coordinator can compare learners across nodes
+ * @param laneBusy for each lane, the share of its time that it has worked, 0 to 1; NaN for a lane
+ *     whose clocks have not started
  */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record NodeReport(
     String runId,
     String node,
@@ -52,10 +58,16 @@ public record NodeReport(
     boolean burnInOver,
     StalenessPart staleness,
     LearnerDiagnosis stalest,
-    LearnerDiagnosis slowest)
+    LearnerDiagnosis slowest,
+    List<LearnerActivity> activities,
+    double[] laneBusy)
     implements ControlMessage {
 
-  /** The same without what grows with the learners. */
+  public NodeReport {
+    activities = List.copyOf(activities);
+  }
+
+  /** Returns a small copy for status answers, without histograms and per-learner figures. */
   public NodeReport withoutStaleness() {
     return new NodeReport(
         runId,
@@ -71,13 +83,15 @@ public record NodeReport(
         networkRateSum,
         carried,
         totals,
-        updateLateness,
-        tickLateness,
+        Lateness.NONE,
+        Lateness.NONE,
         memory,
         outages,
         burnInOver,
         StalenessPart.NONE,
         stalest,
-        slowest);
+        slowest,
+        List.of(),
+        laneBusy);
   }
 }

@@ -20,6 +20,7 @@ import dev.starling.measure.WorstModel;
  * @param gossipRateRequired λ that the law asks for at the achieved r and the target; NaN where
  *     there is no target
  * @param carried what links and lanes carry of it now
+ * @param consensusRms {@link dev.starling.cluster.measure.ModelMoments#rms} over all nodes
  * @param staleness exact, so far; NaN figures before the first full row
  * @param stalenessLaw what the law gives for the rates of the last interval; NaN off the complete
  *     graph
@@ -32,7 +33,9 @@ import dev.starling.measure.WorstModel;
  * @param stalest learner as a holder, while all trained
  * @param slowest learner, while all trained
  * @param worst model, over the last evaluations
+ * @param laneBusy {@link NodeReport#laneBusy} of the lanes of all nodes, in no particular order
  */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RunProgress(
     double elapsedSeconds,
     int nodes,
@@ -65,5 +68,6 @@ public record RunProgress(
     NodeMemory memory,
     LearnerDiagnosis stalest,
     LearnerDiagnosis slowest,
-    WorstModel worst)
+    WorstModel worst,
+    double[] laneBusy)
     implements ControlMessage {}

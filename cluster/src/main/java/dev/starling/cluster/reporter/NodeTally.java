@@ -123,7 +123,9 @@ final class NodeTally {
         burnInOver,
         staleness,
         stalest,
-        slowest);
+        slowest,
+        activities,
+        lanes.stream().mapToDouble(LaneSnapshot::busyShare).toArray());
   }
 
   /** Once every node that has something to measure is through with its burn-in. */

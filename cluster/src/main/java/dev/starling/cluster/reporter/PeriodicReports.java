@@ -62,7 +62,7 @@ final class PeriodicReports {
               node.name(),
               scores.learners(),
               run.assembly().curvePart().size(),
-              scores.consensusRms()));
+              scores.consensus()));
       report();
     }
   }

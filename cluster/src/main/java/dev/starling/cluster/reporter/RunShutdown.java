@@ -115,7 +115,7 @@ final class RunShutdown {
         validation.thenCombine(
             test,
             (v, t) ->
-                new KeeperMessage.NodeEnded(report, v.learners(), t.learners(), v.consensusRms())),
+                new KeeperMessage.NodeEnded(report, v.learners(), t.learners(), v.consensus())),
         ended -> {
           tasks.cancelTimed();
           next.accept(ended);

@@ -26,6 +26,7 @@ import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -207,7 +208,9 @@ class RunStateTest {
         true,
         StalenessPart.NONE,
         LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE);
+        LearnerDiagnosis.NONE,
+        List.of(),
+        new double[0]);
   }
 
   private static BitSet learners(int... ids) {

@@ -1,10 +1,12 @@
 package dev.starling.cluster.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.attendance.NodeOutages;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.messages.KeeperMessage;
@@ -15,11 +17,13 @@ import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.OwnVersions;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.measure.Symptom;
 import dev.starling.run.RunDescription;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
@@ -188,6 +192,107 @@ class RunStatisticsTest {
     assertThat(ledger.progress().staleness().burnInOver()).isTrue();
   }
 
+  @Test
+  void shouldMeasureConsensusBetweenNodesWithOneLearnerEach() {
+    ledger.add(scoredModel("a", 1, 5));
+    assertThat(ledger.progress().consensusRms()).as("of a single model").isZero();
+    ledger.add(scoredModel("b", 7, -3));
+    ledger.add(new KeeperMessage.Scored("ledger", "empty", List.of(), 0, ModelMoments.NONE));
+    // Both models are (3, 4) away from their mean.
+    assertThat(ledger.progress().consensusRms()).isCloseTo(Math.sqrt(12.5), within(1e-12));
+    ledger.forget("b");
+    assertThat(ledger.progress().consensusRms()).as("without the lost node").isZero();
+    ledger.forget("a");
+    assertThat(ledger.progress().consensusRms()).as("without any model").isNaN();
+  }
+
+  @Test
+  void shouldTakePercentilesOfLatenessOverTheEventsOfAllNodes() {
+    Lateness punctual = new Lateness(new long[] {1_000, 2_000}, new long[] {900, 95});
+    Lateness late = new Lateness(new long[] {9_000_000}, new long[] {5});
+    ledger.add(measured("a", punctual, List.of()));
+    ledger.add(measured("b", late, List.of()));
+    RunProgress both = ledger.progress();
+    ledger.forget("b");
+    assertThat(
+            List.of(both.updateLateness(), both.tickLateness(), ledger.progress().tickLateness()))
+        .extracting(Lateness::p50Ns, Lateness::p99Ns, Lateness::maxNs)
+        .containsOnly(tuple(1_000L, 2_000L, 9_000_000L));
+  }
+
+  @Test
+  void shouldCompareTheSlowestLearnerWithTheMedianOfAllNodes() {
+    ledger.add(measured("a", Lateness.NONE, List.of(made(0, 1000), made(1, 1020), made(3, 1040))));
+    ledger.add(measured("b", Lateness.NONE, List.of(made(2, 202))));
+    LearnerDiagnosis slowest = ledger.progress().slowest();
+    assertThat(slowest.learner()).isEqualTo(2);
+    assertThat(slowest.medianUpdates()).isEqualTo(1010);
+    assertThat(slowest.symptom()).isEqualTo(Symptom.FEW_UPDATES);
+    assertThat(slowest.share()).isCloseTo(0.8, within(1e-12));
+  }
+
+  @Test
+  void shouldNotCallALearnerSlowBecauseItHasFinished() {
+    ledger.add(measured("a", Lateness.NONE, List.of(made(0, 1000))));
+    ledger.add(measured("b", Lateness.NONE, List.of(made(1, 500))));
+    assertThat(ledger.progress().slowest().learner()).isEqualTo(1);
+    LearnerActivity finished = new LearnerActivity(0, 3, 1000, Double.NaN, 0, 0, 0, 0, 0);
+    ledger.add(measured("a", 0, Lateness.NONE, List.of(finished)));
+    assertThat(ledger.progress().slowest().learner()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldListTheBusySharesOfTheLanesOfAllNodes() {
+    ledger.add(measured("a", Lateness.NONE, List.of(), 0.1, 0.9));
+    ledger.add(measured("b", Lateness.NONE, List.of(), 0.3));
+    assertThat(ledger.progress().laneBusy()).containsExactlyInAnyOrder(0.1, 0.3, 0.9);
+  }
+
+  private static LearnerActivity made(int learner, long updates) {
+    return new LearnerActivity(learner, 1, updates, Double.NaN, 0, 0, 0, 0, 0);
+  }
+
+  private static KeeperMessage.Scored scoredModel(String node, double... model) {
+    return new KeeperMessage.Scored("ledger", node, List.of(), 0, new ModelMoments(1, model, 0));
+  }
+
+  private static NodeReport measured(
+      String node, Lateness lateness, List<LearnerActivity> learners, double... laneBusy) {
+    return measured(node, learners.size(), lateness, learners, laneBusy);
+  }
+
+  private static NodeReport measured(
+      String node,
+      int running,
+      Lateness lateness,
+      List<LearnerActivity> learners,
+      double... laneBusy) {
+    return new NodeReport(
+        "ledger",
+        node,
+        1,
+        laneBusy.length,
+        learners.size(),
+        running,
+        0,
+        0,
+        0,
+        0,
+        0,
+        CarriedGossip.NONE,
+        Totals.none(),
+        lateness,
+        lateness,
+        NodeMemory.NONE,
+        new NodeOutages(node, 0, 0),
+        true,
+        StalenessPart.NONE,
+        LearnerDiagnosis.NONE,
+        LearnerDiagnosis.NONE,
+        learners,
+        laneBusy);
+  }
+
   private static NodeReport report(
       String node, double elapsed, int learners, double learnerSeconds) {
     return report(node, elapsed, learners, learnerSeconds, StalenessPart.NONE);
@@ -222,7 +327,9 @@ class RunStatisticsTest {
         true,
         staleness,
         LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE);
+        LearnerDiagnosis.NONE,
+        List.of(),
+        new double[0]);
   }
 
   private static NodeReport inBurnIn(NodeReport of) {
@@ -247,12 +354,18 @@ class RunStatisticsTest {
         false,
         of.staleness(),
         of.stalest(),
-        of.slowest());
+        of.slowest(),
+        of.activities(),
+        of.laneBusy());
   }
 
   private static KeeperMessage.Scored scored(String node, int learner, double accuracy) {
     return new KeeperMessage.Scored(
-        "ledger", node, List.of(new LearnerScore(learner, 10, 0.5, accuracy, false)), 1000, 0);
+        "ledger",
+        node,
+        List.of(new LearnerScore(learner, 10, 0.5, accuracy, false)),
+        1000,
+        ModelMoments.NONE);
   }
 
   /** The grids of both nodes. */

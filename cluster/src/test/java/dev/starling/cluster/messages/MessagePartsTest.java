@@ -9,6 +9,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.attendance.NodeOutages;
 import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.membership.MemberRig;
 import dev.starling.measure.CarriedGossip;
@@ -102,7 +103,9 @@ class MessagePartsTest {
             true,
             StalenessPart.NONE,
             LearnerDiagnosis.NONE,
-            LearnerDiagnosis.NONE);
-    return new KeeperMessage.NodeEnded(report, scores, scores, 0);
+            LearnerDiagnosis.NONE,
+            List.of(),
+            new double[0]);
+    return new KeeperMessage.NodeEnded(report, scores, scores, ModelMoments.NONE);
   }
 }

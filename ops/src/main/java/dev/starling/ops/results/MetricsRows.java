@@ -37,8 +37,7 @@ public final class MetricsRows {
         progress.consensusRms(),
         learners == 1 ? null : staleness(progress),
         gossips ? gossip(progress) : null,
-        // Lanes report their work together, so its spread over lanes is not known.
-        null,
+        Spread.of(progress.laneBusy()),
         memory);
   }
 

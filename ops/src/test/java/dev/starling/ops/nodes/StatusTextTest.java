@@ -101,6 +101,8 @@ class StatusTextTest {
         true,
         StalenessPart.NONE,
         LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE);
+        LearnerDiagnosis.NONE,
+        List.of(),
+        new double[0]);
   }
 }

@@ -144,7 +144,8 @@ public class LiveLineTest {
         NodeMemory.NONE,
         new LearnerDiagnosis(12, 100, 1.93, 1000, 1001, Symptom.UNSENT_PUSHES, 0.31),
         new LearnerDiagnosis(3, 100, 1.0, 990, 1001, Symptom.NONE, 0),
-        new WorstModel(7, false, true, 0.03, 0.01, 1000, 990, 1001));
+        new WorstModel(7, false, true, 0.03, 0.01, 1000, 990, 1001),
+        new double[0]);
   }
 
   private static StalenessReport staleness() {

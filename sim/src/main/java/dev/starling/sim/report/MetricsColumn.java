@@ -172,17 +172,17 @@ enum MetricsColumn {
   LANE_BUSY_MIN(
       "laneBusyMin",
       "share",
-      "share of its time that the idlest lane works",
+      "share of its time that the idlest lane of any node has worked so far",
       spread(MetricsRow::laneBusy, Spread::min)),
   LANE_BUSY_MEDIAN(
       "laneBusyMedian",
       "share",
-      "share of its time that a lane works, median over lanes",
+      "share of its time that a lane has worked so far, median over the lanes of all nodes",
       spread(MetricsRow::laneBusy, Spread::median)),
   LANE_BUSY_MAX(
       "laneBusyMax",
       "share",
-      "share of its time that the busiest lane works",
+      "share of its time that the busiest lane of any node has worked so far",
       spread(MetricsRow::laneBusy, Spread::max)),
   HEAP_MEGABYTES(
       "heapMegabytes",

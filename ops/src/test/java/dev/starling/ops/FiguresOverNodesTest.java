@@ -1,0 +1,65 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.starling.ops.process.ExitCode;
+import dev.starling.saved.NpyFile;
+import dev.starling.sim.report.MetricsRow;
+import dev.starling.sim.report.RunDirectory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that a run reports the same figures on one node and on two. */
+class FiguresOverNodesTest {
+  /** Without gossip the models depend on the seed alone; their 650 parameters are all compared. */
+  private static final String OPTIONS =
+      "--learners 2 --gossip-rate 0 --data digits --model softmax --updates 100 --seed 7"
+          + " --no-bounds --quiet --set output.report=false";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldReportConsensusAndBusyLanesOnOneNodeAndOnTwo() {
+    RunDirectory one = run("train");
+    RunDirectory two = run("local", "--jvms", "2");
+    assertThat(two.readSummary().run().nodes()).isEqualTo(2);
+
+    for (RunDirectory run : List.of(one, two)) {
+      double expected = rmsOfTwoSavedModels(run);
+      List<MetricsRow> rows = run.readMetrics();
+      MetricsRow last = rows.get(rows.size() - 1);
+      assertThat(expected).isPositive();
+      assertThat(run.readSummary().consensus().rms()).isCloseTo(expected, withinPercentage(1e-3));
+      assertThat(last.consensusRms()).isCloseTo(expected, withinPercentage(1e-2));
+      assertThat(last.laneBusy()).isNotNull();
+      assertThat(last.laneBusy().max()).isPositive().isLessThanOrEqualTo(1);
+    }
+    assertThat(two.readSummary().consensus().rms())
+        .isCloseTo(one.readSummary().consensus().rms(), withinPercentage(1e-3));
+  }
+
+  private RunDirectory run(String... command) {
+    Path out = folder.resolve(command[0]);
+    List<String> words = new ArrayList<>(List.of(command));
+    words.addAll(List.of(OPTIONS.split(" ")));
+    words.addAll(List.of("--out", out.toString()));
+    Capture run = Capture.of(words.toArray(String[]::new));
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return RunDirectory.open(out);
+  }
+
+  /** Each of two models is half their difference away from their mean. */
+  private static double rmsOfTwoSavedModels(RunDirectory run) {
+    float[] first = NpyFile.read(run.root().resolve("models/0.npy"));
+    float[] second = NpyFile.read(run.root().resolve("models/1.npy"));
+    double sum = 0;
+    for (int i = 0; i < first.length; i++) {
+      sum += Math.pow(((double) first[i] - second[i]) / 2, 2);
+    }
+    return Math.sqrt(sum / first.length);
+  }
+}
