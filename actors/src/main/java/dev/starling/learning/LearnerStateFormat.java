@@ -4,7 +4,7 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /** The first values of a learner's saved state, by which it is known. */
-final class LearnerStateFormat {
+public final class LearnerStateFormat {
   /**
    * "SLRN" and the version of the format. Change the version with every change of what is saved.
    */
@@ -18,12 +18,26 @@ final class LearnerStateFormat {
     out.putInt(parameters);
   }
 
-  static void requireHeader(StateReader in, int learner, int parameters) {
+  /**
+   * Reads the first value of a saved state and checks its format version.
+   *
+   * @throws IllegalArgumentException when this Starling cannot read the state
+   */
+  public static void requireKnown(StateReader in) {
     long format = in.getLong();
-    if (format != FORMAT) {
+    if (format >>> Integer.SIZE != FORMAT >>> Integer.SIZE) {
       throw new IllegalArgumentException(
           String.format("not a learner's state of format %x but %x", FORMAT, format));
     }
+    if (format != FORMAT) {
+      throw new IllegalArgumentException(
+          "the learner state has format %d, and this Starling reads format %d: use the version that wrote it"
+              .formatted((int) format, (int) FORMAT));
+    }
+  }
+
+  static void requireHeader(StateReader in, int learner, int parameters) {
+    requireKnown(in);
     int savedLearner = in.getInt();
     if (savedLearner != learner) {
       throw new IllegalArgumentException(

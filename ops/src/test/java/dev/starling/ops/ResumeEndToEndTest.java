@@ -44,6 +44,11 @@ class ResumeEndToEndTest {
     assertThat(Capture.of("train", "--resume", out.toString(), "--learners", "3").err())
         .contains("--learners cannot go with --resume");
 
+    String note = Files.readString(directory.resume());
+    String ofAnotherVersion = note.replaceFirst("(?m)^version = .*$", "version = \"0.0.1-other\"");
+    assertThat(ofAnotherVersion).isNotEqualTo(note);
+    Files.writeString(directory.resume(), ofAnotherVersion);
+
     Capture resumed = Capture.of("train", "--resume", out.toString());
     assertThat(resumed.exit()).as(resumed.err()).isEqualTo(ExitCode.OK);
     assertThat(resumed.err()).contains("4 of 4 learners from their checkpoints");

@@ -9,6 +9,8 @@ public final class Checkpoint {
   /** The most that an image may take. */
   public static final int MAX_BYTES = 1 << 30;
 
+  private static final int VERSION_SHIFT = Long.SIZE - Byte.SIZE;
+
   private final ByteBuffer image;
 
   private Checkpoint(ByteBuffer image) {
@@ -72,10 +74,17 @@ public final class Checkpoint {
               + MAX_BYTES
               + " can be");
     }
-    if (image.getLong(0) != CheckpointLayout.FORMAT) {
+    long format = image.getLong(0);
+    // The last of the eight bytes is the version.
+    if (format != CheckpointLayout.FORMAT
+        && format << Byte.SIZE == CheckpointLayout.FORMAT << Byte.SIZE) {
       throw new DamagedCheckpointException(
-          "not a checkpoint of format %x but %x"
-              .formatted(CheckpointLayout.FORMAT, image.getLong(0)));
+          "the checkpoint has format %d, and this Starling reads format %d: use the version that wrote it"
+              .formatted(format >>> VERSION_SHIFT, CheckpointLayout.FORMAT >>> VERSION_SHIFT));
+    }
+    if (format != CheckpointLayout.FORMAT) {
+      throw new DamagedCheckpointException(
+          "not a checkpoint of format %x but %x".formatted(CheckpointLayout.FORMAT, format));
     }
     requireChecksum(image, 0, CheckpointLayout.HEADER_CHECKSUM, "the header");
     if (image.getLong(CheckpointLayout.BYTES) != bytes) {

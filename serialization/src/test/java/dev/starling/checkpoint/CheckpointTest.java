@@ -104,7 +104,7 @@ class CheckpointTest {
     byte[] later = bytes(5);
     later[7] = 3;
     assertThatThrownBy(() -> Checkpoint.of(ByteBuffer.wrap(later)))
-        .hasMessage("not a checkpoint of format 2504b434c525453 but 3504b434c525453");
+        .hasMessageContaining("has format 3, and this Starling reads format 2");
   }
 
   @Test

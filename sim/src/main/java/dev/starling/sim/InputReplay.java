@@ -59,9 +59,7 @@ public final class InputReplay {
   public static Result run(InputStream recording, LearnerSource source) {
     DataInputStream in = new DataInputStream(new BufferedInputStream(recording));
     try {
-      if (in.readInt() != InputLogFormat.MAGIC) {
-        throw new IllegalArgumentException("not a recording of a learner's inputs of this version");
-      }
+      requireKnownFormat(in.readInt());
       int id = in.readInt();
       int incarnation = in.readInt();
       try (Learner fresh = source.newLearner(id, incarnation)) {
@@ -72,6 +70,17 @@ public final class InputReplay {
       }
     } catch (IOException fault) {
       throw new UncheckedIOException("the recording of a learner cannot be read", fault);
+    }
+  }
+
+  private static void requireKnownFormat(int magic) {
+    if (magic >>> Byte.SIZE != InputLogFormat.MAGIC >>> Byte.SIZE) {
+      throw new IllegalArgumentException("not a recording of a learner's inputs");
+    }
+    if (magic != InputLogFormat.MAGIC) {
+      throw new IllegalArgumentException(
+          "the recording has format %d, and this Starling reads format %d: use the version that wrote it"
+              .formatted(magic & 0xff, InputLogFormat.MAGIC & 0xff));
     }
   }
 

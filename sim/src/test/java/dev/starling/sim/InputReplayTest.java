@@ -71,6 +71,10 @@ class InputReplayTest {
     assertThatThrownBy(() -> replay(RUN, new byte[64]))
         .hasMessageContaining("not a recording of a learner's inputs");
     byte[] recording = record(RUN, NETWORK, 1);
+    byte[] later = recording.clone();
+    later[3] = 4;
+    assertThatThrownBy(() -> replay(RUN, later))
+        .hasMessageContaining("has format 4, and this Starling reads format 3");
     assertThatThrownBy(() -> replay(SmallRuns.paced(11, 6, 100), recording))
         .hasMessage(
             "the recording of learner 2 has 5 versions and 650 parameters, the run 6 and 650");

@@ -32,7 +32,6 @@ public final class DetachedRun {
     if (hasResults(directory, note.part())) {
       return Optional.empty();
     }
-    note.requireThisVersion(directory);
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
     RunDescription first = config.describe(note.id()).with(note.data());
     Checkpoints checkpoints = StoppedRun.inside(directory, first.checkpoints());

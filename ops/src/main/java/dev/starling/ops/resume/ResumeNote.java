@@ -15,13 +15,15 @@ import java.util.Optional;
  * written before a part of the run starts, so that no two parts have one number.
  *
  * @param id of the run
- * @param version of Starling that ran it
+ * @param version of Starling that started the last part; only shown in errors
  * @param part that was started last, from 0
  * @param data the print of what it trains on; "" where the note has none
  * @param resumed how that part went on; empty for the first
  */
 public record ResumeNote(
     String id, String version, int part, String data, Optional<ResumeSummary> resumed) {
+  /** Version of the file's format; raise it only together with a migration. */
+  private static final int FORMAT = 1;
 
   /** Of a part that is about to start. */
   public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
@@ -32,11 +34,12 @@ public record ResumeNote(
   /**
    * Reads the note of a stopped run.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException when the file is not a note, or has an unknown format
    */
   static ResumeNote read(RunDirectory directory) {
     try {
       Config note = ConfigFactory.parseFile(directory.resume().toFile());
+      requireKnownFormat(note, directory);
       int part = note.getInt("part");
       return new ResumeNote(
           note.getString("id"),
@@ -60,6 +63,7 @@ public record ResumeNote(
 
   public void write(RunDirectory directory) {
     StringBuilder text = new StringBuilder("# For starling train --resume.\n");
+    line(text, "format", FORMAT);
     line(text, "id", ConfigUtil.quoteString(id));
     line(text, "version", ConfigUtil.quoteString(version));
     line(text, "part", part);
@@ -80,16 +84,13 @@ public record ResumeNote(
     text.append(key).append(" = ").append(value).append('\n');
   }
 
-  /**
-   * Requires that this Starling ran it.
-   *
-   * @throws IllegalArgumentException when another did
-   */
-  void requireThisVersion(RunDirectory directory) {
-    if (!version.equals(Versions.starling())) {
+  private static void requireKnownFormat(Config note, RunDirectory directory) {
+    // Notes of format 1 did not always state their format.
+    int format = note.hasPath("format") ? note.getInt("format") : 1;
+    if (format != FORMAT) {
       throw new IllegalArgumentException(
-          "%s was saved by Starling %s, and this is %s: resume it with that one"
-              .formatted(directory.root(), version, Versions.starling()));
+          "%s has format %d, and this Starling reads format %d: resume the run with Starling %s, which wrote it"
+              .formatted(directory.resume(), format, FORMAT, note.getString("version")));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.ops.resume;
 
 import dev.starling.checkpoint.Checkpoint;
 import dev.starling.checkpoint.CheckpointFiles;
+import dev.starling.learning.LearnerStateFormat;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.configuration.RunConfig;
@@ -36,7 +37,6 @@ public final class StoppedRun {
     RunDirectory directory = RunDirectory.ofStopped(folder);
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
-    note.requireThisVersion(directory);
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
     RunDescription first = config.describe(note.id()).with(note.data());
     requireCheckpoints(directory, first);
@@ -127,6 +127,7 @@ public final class StoppedRun {
       try {
         CheckpointFiles.Found of = store.newest(learner);
         damaged.addAll(of.damaged());
+        of.checkpoint().ifPresent(whole -> requireKnownState(whole, of.file().orElseThrow()));
         of.checkpoint().map(Saved::of).ifPresent(found::add);
       } catch (IOException fault) {
         throw new UncheckedIOException(
@@ -134,6 +135,15 @@ public final class StoppedRun {
       }
     }
     return found;
+  }
+
+  /** Refuses before a node starts, and so before any file of the run is changed. */
+  private static void requireKnownState(Checkpoint checkpoint, Path file) {
+    try {
+      LearnerStateFormat.requireKnown(checkpoint.state());
+    } catch (IllegalArgumentException unknown) {
+      throw new IllegalArgumentException(file + ": " + unknown.getMessage(), unknown);
+    }
   }
 
   private static void requireUnfinished(RunDirectory directory) {

@@ -78,11 +78,18 @@ class DetachedRunTest {
   }
 
   @Test
-  void shouldTellNothingOfARunOfAnotherVersion() {
-    new ResumeNote("a-run", "0.0.1-other", 0, "", Optional.empty()).write(directory);
+  void shouldFindARunThatAnotherVersionSubmitted() {
+    // As the first releases wrote it, without a format.
+    directory.write(directory.resume(), "id = a-run\nversion = \"0.0.1-other\"\npart = 0\n");
+    assertThat(DetachedRun.find(directory.root()).orElseThrow().run().id()).isEqualTo("a-run");
+  }
+
+  @Test
+  void shouldRefuseANoteOfALaterFormat() {
+    directory.write(directory.resume(), "format = 2\nversion = \"9.0\"\n");
     assertThatThrownBy(() -> DetachedRun.find(directory.root()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("was saved by Starling 0.0.1-other");
+        .hasMessageContainingAll("resume.conf has format 2", "reads format 1", "Starling 9.0");
   }
 
   private void note(Optional<ResumeSummary> resumed) {
