@@ -58,7 +58,7 @@ class FiguresOverNodesTest {
     float[] second = NpyFile.read(run.root().resolve("models/1.npy"));
     double sum = 0;
     for (int i = 0; i < first.length; i++) {
-      sum += Math.pow(((double) first[i] - second[i]) / 2, 2);
+      sum += StrictMath.pow(((double) first[i] - second[i]) / 2, 2);
     }
     return Math.sqrt(sum / first.length);
   }

@@ -15,7 +15,7 @@ class ModelMomentsTest {
     for (int seed = 0; seed < 200; seed++) {
       Random random = new Random(seed);
       // Down to a spread at which sums of squares would cancel.
-      double spread = Math.pow(10, -random.nextInt(9));
+      double spread = StrictMath.pow(10, -random.nextInt(9));
       double[][] models = new double[2 + random.nextInt(20)][PARAMETERS];
       ModelMoments[] nodes = new ModelMoments[1 + random.nextInt(6)];
       Arrays.fill(nodes, ModelMoments.NONE);
