@@ -1,5 +1,6 @@
 package dev.starling.api;
 
+import dev.starling.cluster.node.NodeSettings;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,7 +29,7 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
   /** A node on the loopback at free ports, with a lane for each core but one. */
   public static NodeOptions alone() {
     int spared = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
-    return new NodeOptions("starling", "127.0.0.1", 0, spared, List.of());
+    return new NodeOptions(NodeSettings.DEFAULT_CLUSTER, "127.0.0.1", 0, spared, List.of());
   }
 
   /**

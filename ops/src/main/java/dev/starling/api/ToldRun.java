@@ -2,7 +2,7 @@ package dev.starling.api;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunProgress;
-import dev.starling.ops.web.RunWatch;
+import dev.starling.ops.training.RunWatch;
 import dev.starling.sim.report.MetricsRow;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -5,6 +5,7 @@ import dev.starling.ops.options.TrainRequest;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.training.RemoteTrainer;
+import dev.starling.ops.training.RunDisplay;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.run.RunDescription;
@@ -127,7 +128,8 @@ public final class Training {
             remote.train(assembly, directory, new ToldRun(rows, this::tell), finished);
     try (folder) {
       before.get();
-      new TrainingRun(request, told, Silence.CONSOLE, interruption).execute();
+      new TrainingRun(request, told, () -> RunDisplay.NONE, Silence.CONSOLE, interruption)
+          .execute();
       result.complete(readResult(request.directory()));
     } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {
       result.completeExceptionally(

@@ -69,7 +69,7 @@ public final class Starling implements Runnable {
     FullHeap heap = FullHeap.watched();
     try {
       Signals.bringTo(interruption);
-      code = run(args, Console.of(out, err), interruption);
+      code = run(args, Console.of(out, err, CommandLine.Help.Ansi.AUTO::enabled), interruption);
     } catch (Throwable fault) {
       code = OneLineErrors.report(fault, new PrintWriter(err, true, StandardCharsets.UTF_8), false);
     } finally {

@@ -106,6 +106,6 @@ class ManualCommandsTest {
 
   private static CommandLine commandLine(List<String> words) {
     return Starling.commandLine(
-        Console.of(System.out, System.err), Interruption.none(), new HashSet<>(words));
+        new Console(System.out, System.err, 0), Interruption.none(), new HashSet<>(words));
   }
 }

@@ -155,7 +155,7 @@ class ManualWordsTest {
   }
 
   private static CommandLine commandLine(Set<String> words) {
-    Console nobody = Console.of(System.out, System.err);
+    Console nobody = new Console(System.out, System.err, 0);
     return Starling.commandLine(nobody, Interruption.none(), words);
   }
 

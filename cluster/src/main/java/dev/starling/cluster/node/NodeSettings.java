@@ -47,6 +47,9 @@ public record NodeSettings(
     OnSplit onSplit,
     Optional<TlsSettings> tls,
     Config overrides) {
+  /** The name of a cluster whose nodes were given none. */
+  public static final String DEFAULT_CLUSTER = "starling";
+
   private static final int MAX_PORT = 65_535;
   private static final int MAX_LANES = 256;
   private static final String NAME = "[a-zA-Z][a-zA-Z0-9_-]*";

@@ -4,12 +4,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.concurrent.NanoClock;
@@ -109,9 +109,9 @@ final class ChildStart implements Contender {
   /** The start script, if this runs from a jar that one belongs to; else as this was started. */
   private static List<String> starling(List<String> arguments) {
     List<String> command = new ArrayList<>();
-    Path script = script();
-    if (Files.isExecutable(script)) {
-      command.add(script.toString());
+    Optional<Path> script = ProductJar.sibling("../bin/starling").filter(Files::isExecutable);
+    if (script.isPresent()) {
+      command.add(script.get().toString());
     } else {
       command.add(java());
       command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -120,17 +120,6 @@ final class ChildStart implements Contender {
     }
     command.addAll(arguments);
     return command;
-  }
-
-  /** In a source tree and in the archive alike it lies beside the folder of the jar. */
-  private static Path script() {
-    try {
-      Path jar =
-          Path.of(ChildStart.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return jar.resolveSibling("../bin/starling").normalize();
-    } catch (URISyntaxException noFile) {
-      throw new IllegalStateException(noFile);
-    }
   }
 
   private static String java() {

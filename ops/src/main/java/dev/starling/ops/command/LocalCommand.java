@@ -10,6 +10,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
+import dev.starling.ops.web.RunPage;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,6 +75,13 @@ public final class LocalCommand implements Callable<Integer> {
                 .train(assembly, directory, rows, finished);
           }
         };
-    return new TrainingRun(request, trainer, console, interruption).execute().number();
+    return new TrainingRun(
+            request,
+            trainer,
+            () -> RunPage.open(request, console, interruption),
+            console,
+            interruption)
+        .execute()
+        .number();
   }
 }

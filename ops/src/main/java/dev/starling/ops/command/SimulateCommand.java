@@ -8,6 +8,7 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.ops.training.VirtualTrainer;
+import dev.starling.ops.web.RunPage;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOptionsReader;
 import java.util.concurrent.Callable;
@@ -73,6 +74,13 @@ public final class SimulateCommand implements Callable<Integer> {
           .println("starling: record.learner has no effect: a simulated run is replayed whole");
     }
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
-    return new TrainingRun(request, trainer, console, interruption).execute().number();
+    return new TrainingRun(
+            request,
+            trainer,
+            () -> RunPage.open(request, console, interruption),
+            console,
+            interruption)
+        .execute()
+        .number();
   }
 }

@@ -19,6 +19,7 @@ import dev.starling.ops.training.FollowingTrainer;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
+import dev.starling.ops.web.RunPage;
 import dev.starling.run.Checkpoints;
 import dev.starling.sim.configuration.RunConfig;
 import java.nio.file.Path;
@@ -211,7 +212,14 @@ public final class TrainCommand implements Callable<Integer> {
         .config()
         .warningsInRealTime()
         .forEach(line -> console.people().println("starling: " + line));
-    return new TrainingRun(request, trainer, console, interruption).execute().number();
+    return new TrainingRun(
+            request,
+            trainer,
+            () -> RunPage.open(request, console, interruption),
+            console,
+            interruption)
+        .execute()
+        .number();
   }
 
   private static void requireFitForNodes(TrainRequest request) {

@@ -7,7 +7,6 @@ import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.tls.TlsSettings;
-import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.RunFailedException;
@@ -166,7 +165,7 @@ public final class StandingNode {
   }
 
   private String nameOption() {
-    return settings.cluster().equals(ClusterOption.DEFAULT_NAME)
+    return settings.cluster().equals(NodeSettings.DEFAULT_CLUSTER)
         ? ""
         : " --cluster-name " + settings.cluster();
   }

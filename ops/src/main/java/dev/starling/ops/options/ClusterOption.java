@@ -4,13 +4,14 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.node.NodeSettings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** By which node, and under which name, a command reaches a standing cluster. */
 public final class ClusterOption {
   /** The name of a cluster that was given none. */
-  public static final String DEFAULT_NAME = "starling";
+  public static final String DEFAULT_NAME = NodeSettings.DEFAULT_CLUSTER;
 
   /** What a command says meanwhile. */
   public static final String WAITING =

@@ -6,8 +6,8 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.sim.bounds.Bounds;
 import dev.starling.sim.report.MetricsSeries;
 import dev.starling.sim.report.ReportInput;
+import dev.starling.sim.report.ReportWriter;
 import dev.starling.sim.report.RunDirectory;
-import dev.starling.sim.report.RunReport;
 import dev.starling.sim.report.SettlingJudge;
 import dev.starling.sim.report.StalenessDetail;
 import dev.starling.sim.summary.RunSummary;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.ServiceLoader;
 
 /**
  * Writes the files of a run and prints its summary. Numbers come first, as soon as they are known,
@@ -104,12 +105,15 @@ public final class ResultFiles {
   }
 
   /**
-   * Draws the plots and the page. A Java without fonts cannot; that is said and no failure, for the
-   * run's numbers and models are there.
+   * Draws the plots and the report, if a {@link ReportWriter} is on the class path. A JVM without
+   * fonts cannot draw; that is reported but is no failure, because the run's numbers and models
+   * have been written.
    */
   public void draw(PrintStream people) {
     try {
-      RunReport.write(directory, reportInput());
+      ServiceLoader.load(ReportWriter.class, ReportWriter.class.getClassLoader())
+          .findFirst()
+          .ifPresent(writer -> writer.write(directory, reportInput()));
     } catch (UncheckedIOException cannotWrite) {
       throw cannotWrite;
     } catch (RuntimeException | LinkageError | InternalError cannotDraw) {

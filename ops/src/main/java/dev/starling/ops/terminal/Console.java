@@ -1,8 +1,7 @@
 package dev.starling.ops.terminal;
 
 import java.io.PrintStream;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Help.Ansi.Style;
+import java.util.function.BooleanSupplier;
 
 /**
  * Where output goes. Used by the main thread, and by the thread that reports of the bounds while
@@ -11,22 +10,30 @@ import picocli.CommandLine.Help.Ansi.Style;
  * @param result the outcome, which other programs may read
  * @param people everything else
  * @param width columns of the terminal that {@code people} is; 0 when it is none
+ * @param hasColours whether {@code result} takes ANSI colours
  */
-public record Console(PrintStream result, PrintStream people, int width) {
+public record Console(PrintStream result, PrintStream people, int width, boolean hasColours) {
   private static final String WIDTH_PROPERTY = "starling.terminal.width";
+  private static final String RED = "\u001b[31m";
+  private static final String DEFAULT_COLOUR = "\u001b[39m";
 
-  /** As the start script describes the terminal; without it there is none. */
-  public static Console of(PrintStream out, PrintStream err) {
-    return new Console(out, err, Math.max(0, Integer.getInteger(WIDTH_PROPERTY, 0)));
+  /** Creates a console without colours. */
+  public Console(PrintStream result, PrintStream people, int width) {
+    this(result, people, width, false);
+  }
+
+  /**
+   * Creates the console of the terminal whose width the start script passes, if there is one.
+   *
+   * @param allowsColours false for a file, a pipe, or a user who turned colours off
+   */
+  public static Console of(PrintStream out, PrintStream err, BooleanSupplier allowsColours) {
+    int width = Math.max(0, Integer.getInteger(WIDTH_PROPERTY, 0));
+    return new Console(out, err, width, width > 0 && allowsColours.getAsBoolean());
   }
 
   public boolean isTerminal() {
     return width > 0;
-  }
-
-  /** Whether the result is in colours: not in a file, in a pipe, or where the user wants none. */
-  public boolean hasColours() {
-    return isTerminal() && Ansi.AUTO.enabled();
   }
 
   /** Lines that say what is wrong, in red where there are colours. */
@@ -34,8 +41,7 @@ public record Console(PrintStream result, PrintStream people, int width) {
     return hasColours() && !lines.isEmpty() ? red(lines) : lines;
   }
 
-  /** By hand: picocli would take what looks like its markup in a name for some. */
   static String red(String lines) {
-    return Style.on(Style.fg_red) + lines.stripTrailing() + Style.off(Style.fg_red) + "\n";
+    return RED + lines.stripTrailing() + DEFAULT_COLOUR + "\n";
   }
 }

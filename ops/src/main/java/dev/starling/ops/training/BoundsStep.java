@@ -5,7 +5,6 @@ import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
-import dev.starling.ops.web.RunPage;
 import dev.starling.run.RunAssembly;
 import dev.starling.sim.bounds.Bounds;
 import dev.starling.sim.bounds.BoundsCache;
@@ -29,10 +28,10 @@ final class BoundsStep {
 
   private final TrainRequest request;
   private final Console console;
-  private final RunPage page;
+  private final RunDisplay page;
   private long lastLineNs;
 
-  BoundsStep(TrainRequest request, Console console, RunPage page) {
+  BoundsStep(TrainRequest request, Console console, RunDisplay page) {
     this.request = request;
     this.console = console;
     this.page = page;

@@ -9,7 +9,6 @@ import dev.starling.ops.results.ClusterOutcome;
 import dev.starling.ops.results.MetricsRows;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
-import dev.starling.ops.web.RunWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.report.RunDirectory;

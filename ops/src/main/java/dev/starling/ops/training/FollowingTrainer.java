@@ -6,7 +6,6 @@ import dev.starling.ops.options.TrainRequest;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
-import dev.starling.ops.web.RunWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.sim.report.RunDirectory;
 import java.util.function.Consumer;

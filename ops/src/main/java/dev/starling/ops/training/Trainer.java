@@ -2,7 +2,6 @@ package dev.starling.ops.training;
 
 import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.results.Outcome;
-import dev.starling.ops.web.RunWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.sim.report.RunDirectory;
 import java.util.function.Consumer;

@@ -13,9 +13,6 @@ import dev.starling.ops.results.Split;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
 import dev.starling.ops.terminal.Console;
-import dev.starling.ops.web.PageAddress;
-import dev.starling.ops.web.RunFacts;
-import dev.starling.ops.web.RunPage;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
@@ -31,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 
 /**
  * One training run from its description to its directory: data and split are checked before
@@ -44,6 +42,7 @@ public final class TrainingRun {
   private final TrainRequest request;
   private final RunDescription run;
   private final Trainer trainer;
+  private final Supplier<RunDisplay> display;
   private final Console console;
   private final PrintStream text;
   private final Interruption interruption;
@@ -53,8 +52,16 @@ public final class TrainingRun {
   private Outcome outcome;
   private ModelFiles model;
 
+  /**
+   * @param display opened once the data have been read, and closed when the run is over
+   */
   public TrainingRun(
-      TrainRequest request, Trainer trainer, Console console, Interruption interruption) {
+      TrainRequest request,
+      Trainer trainer,
+      Supplier<RunDisplay> display,
+      Console console,
+      Interruption interruption) {
+    this.display = display;
     this.request = request;
     this.trainer = trainer;
     this.run = request.run();
@@ -75,23 +82,21 @@ public final class TrainingRun {
     RunAssembly assembly = RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
     judge = new RunJudge(run, assembly.data());
-    try (RunPage page =
-        RunPage.open(request.web(), RunFacts.of(run, null), interruption::request)) {
-      page.url().ifPresent(url -> PageAddress.tell(console, request.json(), url));
+    try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
       stayOpen(page);
       return code;
     }
   }
 
-  private ExitCode execute(RunAssembly assembly, RunPage page) throws InterruptedException {
+  private ExitCode execute(RunAssembly assembly, RunDisplay page) throws InterruptedException {
     RunDirectory directory = openDirectory();
     try (RunLock held = RunLock.take(directory)) {
       return execute(assembly, page, directory);
     }
   }
 
-  private ExitCode execute(RunAssembly assembly, RunPage page, RunDirectory directory)
+  private ExitCode execute(RunAssembly assembly, RunDisplay page, RunDirectory directory)
       throws InterruptedException {
     model =
         new ModelFiles(
@@ -106,7 +111,7 @@ public final class TrainingRun {
                     (console.isTerminal() ? "\n" : "")
                         + "starling: stopping: writing the results; press again to end now"));
     Split split = tellSplit(assembly);
-    page.know(RunFacts.of(run, split.table()));
+    page.showPartitions(split.table());
     try {
       train(assembly, directory, split, page);
     } catch (RuntimeException fault) {
@@ -145,7 +150,7 @@ public final class TrainingRun {
   }
 
   /** Who has the page open reads the results and takes the model there. */
-  private void stayOpen(RunPage page) throws InterruptedException {
+  private void stayOpen(RunDisplay page) throws InterruptedException {
     boolean isToEnd = interruption.isRequested() && !page.hasStopped();
     if (isToEnd || !page.isWatched()) {
       return;
@@ -266,7 +271,7 @@ public final class TrainingRun {
             + " more in split.txt";
   }
 
-  private void train(RunAssembly assembly, RunDirectory directory, Split split, RunPage page)
+  private void train(RunAssembly assembly, RunDirectory directory, Split split, RunDisplay page)
       throws InterruptedException {
     prepareToGoOn(assembly.description(), directory);
     EarlierRun begun = request.begun();

@@ -8,7 +8,6 @@ import dev.starling.ops.results.Outcome;
 import dev.starling.ops.results.SimulatedOutcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
-import dev.starling.ops.web.RunWatch;
 import dev.starling.run.RunAssembly;
 import dev.starling.sim.LearnerTimeline;
 import dev.starling.sim.VirtualCluster;

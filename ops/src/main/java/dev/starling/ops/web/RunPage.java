@@ -3,9 +3,15 @@ package dev.starling.ops.web;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.LastLearners;
+import dev.starling.ops.options.TrainRequest;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.training.RunDisplay;
+import dev.starling.ops.training.RunWatch;
+import dev.starling.run.RunDescription;
 import dev.starling.sim.report.MetricsRow;
 import dev.starling.sim.report.RunDirectory;
-import java.net.InetSocketAddress;
+import dev.starling.sim.report.SplitTable;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -15,83 +21,74 @@ import java.util.function.Supplier;
  * The page of a run that this process makes, or none where nobody has asked for one. Used by one
  * thread.
  */
-public final class RunPage implements AutoCloseable {
+public final class RunPage implements RunDisplay {
+  private final RunDescription run;
   private final RunBoard board;
   private final Optional<WatchServer> server;
   private Optional<ClusterPoll> poll = Optional.empty();
 
-  private RunPage(RunBoard board, Optional<WatchServer> server) {
+  private RunPage(RunDescription run, RunBoard board, Optional<WatchServer> server) {
+    this.run = run;
     this.board = board;
     this.server = server;
   }
 
   /**
-   * Opens it.
+   * Starts the server, if {@code request} asks for a page, and prints its address.
    *
-   * @param address empty for none
-   * @param stop ends the run early, with a result; called by any thread
+   * @param interruption requested when a viewer presses Stop
    */
-  public static RunPage open(Optional<InetSocketAddress> address, RunFacts facts, Runnable stop) {
-    RunBoard board = new RunBoard(facts);
-    return new RunPage(board, address.map(where -> WatchServer.start(where, board, stop)));
+  public static RunPage open(TrainRequest request, Console console, Interruption interruption) {
+    RunBoard board = new RunBoard(RunFacts.of(request.run(), null));
+    Optional<WatchServer> server =
+        request.web().map(address -> WatchServer.start(address, board, interruption::request));
+    server.ifPresent(page -> PageAddress.tell(console, request.json(), page.url()));
+    return new RunPage(request.run(), board, server);
   }
 
-  /** What to open in a browser. */
-  public Optional<String> url() {
-    return server.map(WatchServer::url);
+  @Override
+  public void showPartitions(SplitTable table) {
+    board.know(RunFacts.of(run, table));
   }
 
-  /** More is known of the run than before. */
-  public void know(RunFacts facts) {
-    board.know(facts);
-  }
-
-  /** Passes rows on to {@code rows}, and shows them. */
+  @Override
   public RunWatch showing(Consumer<MetricsRow> rows) {
     return server.isEmpty() ? rows::accept : new Shown(rows);
   }
 
-  /**
-   * The clocks stand.
-   *
-   * @param next what is done now
-   */
+  @Override
   public void enter(String next) {
     poll.ifPresent(ClusterPoll::close);
     board.onSilence();
     board.enter(next, false);
   }
 
-  /**
-   * As {@link #enter(String)}, of what can be ended early.
-   *
-   * @param stop what that is called
-   */
+  @Override
   public void enter(String next, String stop) {
     board.enter(next, stop);
   }
 
-  /** So much is done of what goes on since the clocks stand, from 0 to 1. Called by any thread. */
+  @Override
   public void advance(double share) {
     board.advance(share);
   }
 
-  /** The files of the run are there, or more of them than before. */
+  @Override
   public void offer(RunDirectory directory) {
     server.ifPresent(page -> board.finish(directory));
   }
 
-  /** Whether the run was stopped here. */
+  @Override
   public boolean hasStopped() {
     return server.map(WatchServer::hasStopped).orElse(false);
   }
 
-  /** Whether a browser shows the page. */
+  @Override
   public boolean isWatched() {
     return server.map(WatchServer::isWatched).orElse(false);
   }
 
-  /** Returns when no browser shows the page any more, or when {@code enough} is counted down. */
+  @Override
   public void awaitLastViewer(CountDownLatch enough) throws InterruptedException {
     if (server.isPresent()) {
       server.get().awaitLastViewer(enough);

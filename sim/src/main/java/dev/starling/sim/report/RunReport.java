@@ -3,12 +3,10 @@ package dev.starling.sim.report;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What people look at when a run is over. Stateless. */
-public final class RunReport {
-  private RunReport() {}
-
-  /** Draws the plots as SVG and PNG, and writes the page. */
-  public static void write(RunDirectory directory, ReportInput input) {
+/** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
+public final class RunReport implements ReportWriter {
+  @Override
+  public void write(RunDirectory directory, ReportInput input) {
     List<Plot> plots = Plots.all(input);
     for (Plot plot : plots) {
       directory.write(

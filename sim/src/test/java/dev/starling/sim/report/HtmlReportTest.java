@@ -28,7 +28,7 @@ class HtmlReportTest {
   void shouldLeavePicturesAndPageInTheDirectory() throws Exception {
     RunDirectory run = RunDirectory.create(directory);
 
-    RunReport.write(run, SampleRun.input());
+    new RunReport().write(run, SampleRun.input());
 
     assertThat(run.plot("accuracy-seconds", "png")).isNotEmptyFile();
     assertThat(run.plot("split", "svg")).isNotEmptyFile();

@@ -1,4 +1,4 @@
-package dev.starling.ops.web;
+package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunProgress;
