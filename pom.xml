@@ -48,9 +48,14 @@
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <onnxruntime.version>1.20.0</onnxruntime.version>
-    <jackson.version>2.20.0</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <prometheus.version>1.3.10</prometheus.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
+    <commons-codec.version>1.19.0</commons-codec.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-net.version>3.13.0</commons-net.version>
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
@@ -134,6 +139,32 @@
         <version>${nd4j.version}</version>
         <classifier>${nd4j.platform.cpu}</classifier>
       </dependency>
+      <!-- ND4J asks for versions of these five that have known vulnerabilities or do not fit the fixed ones. -->
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-net</groupId>
+        <artifactId>commons-net</artifactId>
+        <version>${commons-net.version}</version>
+      </dependency>
       <dependency>
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
@@ -179,6 +210,17 @@
         <groupId>org.knowm.xchart</groupId>
         <artifactId>xchart</artifactId>
         <version>${xchart.version}</version>
+        <!-- Only XChart's PDF and GIF encoders load these, and Starling writes PNG and SVG. -->
+        <exclusions>
+          <exclusion>
+            <groupId>de.rototor.pdfbox</groupId>
+            <artifactId>graphics2d</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.madgag</groupId>
+            <artifactId>animated-gif-lib</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>

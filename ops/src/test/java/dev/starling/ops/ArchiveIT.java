@@ -3,6 +3,7 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Unpacks the archive where its path has a space, and uses nothing but it and Java. */
 @Tag("system")
 class ArchiveIT {
+  private static final String JARS = "  Jars: ";
+
   @TempDir private static Path folder;
   private static Installation installation;
 
@@ -48,6 +51,39 @@ class ArchiveIT {
           .anyMatch(jar -> jar.startsWith("starling-cluster-"))
           .noneMatch(jar -> jar.matches("(junit|assertj|archunit|jmh).*"));
     }
+  }
+
+  @Test
+  void shouldNameEveryLibraryInTheNoticeAndNoOther() throws IOException {
+    List<String> globs =
+        Files.readAllLines(installation.home().resolve("NOTICE")).stream()
+            .filter(line -> line.startsWith(JARS))
+            .flatMap(line -> Stream.of(line.substring(JARS.length()).split(", ")))
+            .toList();
+    List<String> libraries;
+    try (Stream<Path> files = Files.list(installation.home().resolve("lib"))) {
+      libraries =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.endsWith(".jar") && !name.startsWith("starling-"))
+              .map(name -> name.replaceFirst("[-_]\\d.*", ""))
+              .toList();
+    }
+
+    assertThat(
+            libraries.stream()
+                .filter(name -> globs.stream().noneMatch(glob -> matches(glob, name))))
+        .as("libraries of the archive that NOTICE does not name")
+        .isEmpty();
+    assertThat(
+            globs.stream()
+                .filter(glob -> libraries.stream().noneMatch(name -> matches(glob, name))))
+        .as("libraries in NOTICE that the archive does not hold")
+        .isEmpty();
+  }
+
+  private static boolean matches(String glob, String name) {
+    return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(Path.of(name));
   }
 
   @Test
