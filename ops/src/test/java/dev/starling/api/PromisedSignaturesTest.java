@@ -2,6 +2,11 @@ package dev.starling.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.model.Batch;
+import dev.starling.model.Model;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
@@ -31,7 +36,15 @@ class PromisedSignaturesTest {
           TrainingData.class,
           TrainingPlan.class,
           TrainingProgress.class,
-          TrainingResult.class);
+          TrainingResult.class,
+          Model.class,
+          Batch.class,
+          ParameterVector.class,
+          ParameterView.class,
+          RandomStream.class);
+
+  /** Prefetch helpers of the simulator, which docs/own-model.md excludes from the promise. */
+  private static final Set<String> NOT_PROMISED = Set.of("peek", "likelyInt");
 
   @Test
   void shouldKeepWhatIsPromised() throws IOException {
@@ -54,6 +67,7 @@ class PromisedSignaturesTest {
         .filter(member -> Modifier.isPublic(((Member) member).getModifiers()))
         .filter(member -> !((Member) member).isSynthetic())
         .filter(member -> !OF_EVERY_OBJECT.contains(((Member) member).getName()))
+        .filter(member -> !NOT_PROMISED.contains(((Member) member).getName()))
         .map(PromisedSignaturesTest::line)
         .sorted();
   }
