@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -83,9 +84,19 @@ class MessageFuzzTest {
 
   @Test
   void shouldReadAMessageOrRefuseItWhateverTheBytesAre() {
+    assertReadOrRefused(MESSAGES / 10);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldReadAMessageOrRefuseItInALongRun() {
+    assertReadOrRefused(MESSAGES);
+  }
+
+  private void assertReadOrRefused(int messages) {
     List<byte[]> samples = samples();
     int refused = 0;
-    for (int input = 0; input < MESSAGES; input++) {
+    for (int input = 0; input < messages; input++) {
       byte[] bytes = mutated(samples);
       try {
         refused += readWithinBounds(bytes) ? 0 : 1;
@@ -96,7 +107,7 @@ class MessageFuzzTest {
             fault);
       }
     }
-    assertThat(refused).as("seed %d", SEED).isBetween(MESSAGES / 3, MESSAGES - 1);
+    assertThat(refused).as("seed %d", SEED).isBetween(messages / 3, messages - 1);
   }
 
   private boolean readWithinBounds(byte[] bytes) {

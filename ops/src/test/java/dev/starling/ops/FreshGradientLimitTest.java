@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Five learners on a ring with optima 0 to 4, of which one is five times as fast, while half of all
@@ -25,10 +25,18 @@ public class FreshGradientLimitTest {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @CsvSource({"simulate, network.latency, 0.004", "train, faults.delay, 1"})
-  void shouldSettleWhereNoDelayMovesIt(String command, String delay, double percent)
-      throws IOException {
+  @Test
+  void shouldSettleWhereNoDelayMovesItInVirtualTime() throws IOException {
+    assertSettles("simulate", "network.latency", 0.004);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldSettleWhereNoDelayMovesItInRealTime() throws IOException {
+    assertSettles("train", "faults.delay", 1);
+  }
+
+  private void assertSettles(String command, String delay, double percent) throws IOException {
     Path table =
         Files.writeString(
             folder.resolve("five.csv"), "x,y\n" + "0,a\n1,b\n2,c\n3,d\n4,e\n".repeat(4));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,17 +37,30 @@ class RoundsOnNodesTest {
   /** Sums of float32 depend on the order in which models come. */
   private static final float ROUNDING = 1e-4f;
 
+  /** One algorithm that averages with neighbours, and one that averages over all learners. */
+  private static final List<String> SAMPLE = List.of("dsgd", "diloco");
+
   @TempDir private Path folder;
 
   private final String cluster = "rounds-" + ProcessHandle.current().pid();
 
   @Test
   void shouldGiveTheModelsOfVirtualTime() throws Exception {
+    assertSameModelsAsSimulated(SAMPLE);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldGiveTheModelsOfVirtualTimeWithEveryAlgorithm() throws Exception {
+    assertSameModelsAsSimulated(Algorithms.names());
+  }
+
+  private void assertSameModelsAsSimulated(List<String> algorithms) throws Exception {
     try (ClusterNode node = startHere()) {
       Process other = startElsewhere(node.address());
       try {
         awaitJoin(node, other);
-        for (String algorithm : Algorithms.names()) {
+        for (String algorithm : algorithms) {
           Path real =
               train(
                   algorithm,

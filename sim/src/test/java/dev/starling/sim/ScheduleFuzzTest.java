@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,11 +20,21 @@ class ScheduleFuzzTest {
 
   @Test
   void shouldHoldItsInvariantsUnderAnySchedule() {
+    checkSchedules(SCHEDULES / 10);
+  }
+
+  @Test
+  @Tag("system")
+  void shouldHoldItsInvariantsInALongRun() {
+    checkSchedules(SCHEDULES);
+  }
+
+  private static void checkSchedules(int schedules) {
     if (ONLY != null) {
       check(ONLY);
       return;
     }
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SCHEDULES; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + schedules; seed++) {
       long hash = check(seed);
       if (seed % REPEATED == 0) {
         assertThat(check(seed)).as(failure(seed, "it does not repeat itself")).isEqualTo(hash);

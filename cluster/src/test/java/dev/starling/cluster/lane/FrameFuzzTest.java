@@ -6,15 +6,16 @@ import dev.starling.cluster.measure.Tally;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A million frames that were changed, cut, grown, doubled or are of another run, between frames as
- * learners send them. {@code -Dstarling.fuzz.seed=SEED} draws others, {@code
- * -Dstarling.fuzz.frames=NUMBER} more.
+ * learners send them; a tenth of that in the default tier. {@code -Dstarling.fuzz.seed=SEED} draws
+ * others, {@code -Dstarling.fuzz.frames=NUMBER} more.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class FrameFuzzTest {
@@ -37,18 +38,28 @@ class FrameFuzzTest {
   /** Heap bytes per frame: slots of exchanges are made when they are first used. */
   private static final double MEAN_HEAP_BYTES = 16;
 
+  static List<String> ways() {
+    return List.of(
+        "push fixed uniform", "push law age", "push law staleness", "exchange law uniform");
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "push fixed uniform",
-        "push law age",
-        "push law staleness",
-        "exchange law uniform"
-      })
+  @MethodSource("ways")
   void shouldKeepThetaWholeWhateverFramesComeIn(String way) {
-    try (FrameFuzz fuzz = new FrameFuzz(describe(way), SEED, FRAMES / WAYS).run()) {
+    assertThetaStaysWhole(way, FRAMES / 10);
+  }
+
+  @ParameterizedTest
+  @MethodSource("ways")
+  @Tag("system")
+  void shouldKeepThetaWholeInALongRun(String way) {
+    assertThetaStaysWhole(way, FRAMES);
+  }
+
+  private static void assertThetaStaysWhole(String way, int frames) {
+    try (FrameFuzz fuzz = new FrameFuzz(describe(way), SEED, frames / WAYS).run()) {
       assertThat(fuzz.heapBytesPerFrame()).isLessThan(MEAN_HEAP_BYTES);
-      assertThat(fuzz.mixed()).as("frames mixed, seed %d", SEED).isGreaterThan(FRAMES / WAYS / 50);
+      assertThat(fuzz.mixed()).as("frames mixed, seed %d", SEED).isGreaterThan(frames / WAYS / 50);
       for (Tally reason : REASONS) {
         assertThat(fuzz.dropped(reason)).as("%s, seed %d", reason, SEED).isPositive();
       }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,6 +69,7 @@ class RunOverNodesTest {
   }
 
   @Test
+  @Tag("system")
   void shouldGoOnWhenTheNodeOfItsKeeperLeaves() throws Exception {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterNode second = TestRun.startStanding(cluster, "second", first);

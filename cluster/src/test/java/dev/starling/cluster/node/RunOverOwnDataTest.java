@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class RunOverOwnDataTest {
   }
 
   @Test
+  @Tag("system")
   void shouldGoOnWithoutTheLearnersOfANodeThatHasGoneWithItsData() throws Exception {
     try (ClusterNode first = node("a");
         ClusterNode second = node("b", first);
@@ -103,6 +105,7 @@ class RunOverOwnDataTest {
   }
 
   @Test
+  @Tag("system")
   void shouldTakeBackTheLearnersOfANodeThatReturnsWithItsData() throws Exception {
     Path itsData = cutOf("c");
     try (ClusterNode first = node("a");

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,9 +23,19 @@ class BenchRunTest {
     return BenchCatalogue.all().stream().map(Benchmark::name).toList();
   }
 
+  @Test
+  void shouldMeasureEveryContenderOfABenchmark() throws IOException {
+    assertMeasuresEveryContender("version-engine");
+  }
+
   @ParameterizedTest
   @MethodSource("names")
+  @Tag("system")
   void shouldMeasureEveryContenderOfEachBenchmark(String name) throws IOException {
+    assertMeasuresEveryContender(name);
+  }
+
+  private void assertMeasuresEveryContender(String name) throws IOException {
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
 
     List<ContestResult> results =
