@@ -33,6 +33,8 @@
 
   <logger name="dev.starling" level="${starling.log.level:-WARN}"/>
   <logger name="dev.starling.cluster" level="${starling.log.cluster:-ERROR}"/>
+  <!-- No summary mentions a certificate that expires soon. -->
+  <logger name="dev.starling.cluster.tls" level="${starling.log.level:-WARN}"/>
   <logger name="akka" level="${starling.log.level:-WARN}"/>
   <!-- A port that is taken becomes one line of the command line's own. -->
   <logger name="akka.io.TcpListener" level="OFF"/>

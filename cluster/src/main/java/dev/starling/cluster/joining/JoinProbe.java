@@ -141,15 +141,15 @@ public final class JoinProbe {
     if (!shown.isTrusted()) {
       return "the certificate of the node at "
           + node
-          + " is not of the authority in cluster.tls.authority, or not valid today: all nodes need"
-          + " one authority";
+          + " is not of the authority in cluster.tls.authority, or not valid today: add its authority"
+          + " to that file, or renew it";
     }
     identity.requireNameInCommon(shown.certificate().get(), node);
     return "the node at "
         + node
         + " does not take this node's certificate ("
         + fault.getMessage()
-        + "): all nodes need one authority";
+        + "): its cluster.tls.authority must hold the authority of this certificate";
   }
 
   private static void requirePlain(Socket socket, String node) throws IOException {

@@ -1,10 +1,7 @@
 package dev.starling.cluster.tls;
 
 import dev.starling.cluster.NodeException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,13 +9,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -33,25 +32,25 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * What the files of {@link TlsSettings} hold, read and held against each other: Akka would only
- * find out at the first connection, and try again for ever.
+ * The key, certificate chain and trusted authorities in the files of {@link TlsSettings}, checked
+ * against each other. Without these checks a mistake would show only at the first connection, which
+ * Akka retries for ever. Immutable.
  */
 public final class TlsIdentity {
   private static final String KEY = "cluster.tls.key";
-  private static final String CERTIFICATE = "cluster.tls.certificate";
-  private static final String AUTHORITY = "cluster.tls.authority";
+  private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
   private static final String PROTOCOL = "TLSv1.2";
   private static final Integer DNS_NAME = 2;
   private static final char[] NO_PASSWORD = {};
 
+  private final TlsSettings files;
   private final RSAPrivateKey key;
-  private final X509Certificate certificate;
-  private final X509Certificate authority;
+  private final CertificateChain chain;
 
-  private TlsIdentity(RSAPrivateKey key, X509Certificate certificate, X509Certificate authority) {
+  private TlsIdentity(TlsSettings files, RSAPrivateKey key, CertificateChain chain) {
+    this.files = files;
     this.key = key;
-    this.certificate = certificate;
-    this.authority = authority;
+    this.chain = chain;
   }
 
   /**
@@ -60,36 +59,74 @@ public final class TlsIdentity {
    * @throws NodeException with one line that names the setting, the file and what is wrong with it
    */
   public static TlsIdentity read(TlsSettings settings) {
+    return read(settings, Instant.now());
+  }
+
+  static TlsIdentity read(TlsSettings settings, Instant now) {
     RSAPrivateKey key = PrivateKeyFile.read(KEY, settings.key());
-    X509Certificate certificate = certificate(CERTIFICATE, settings.certificate());
-    X509Certificate authority = certificate(AUTHORITY, settings.authority());
-    if (!(certificate.getPublicKey() instanceof RSAPublicKey open)) {
-      throw refused(CERTIFICATE, settings.certificate(), "is not of an RSA key", null);
+    TlsIdentity identity = new TlsIdentity(settings, key, CertificateChain.read(settings, now));
+    identity.requireMatchingKey();
+    identity.requireAcceptedInHandshakes();
+    return identity;
+  }
+
+  private void requireMatchingKey() {
+    if (!(chain.own().getPublicKey() instanceof RSAPublicKey open)) {
+      throw certificateRefused("is not of an RSA key", null);
     }
-    BigInteger modulus = key.getModulus();
-    if (!open.getModulus().equals(modulus)) {
-      throw refused(
-          CERTIFICATE, settings.certificate(), "is not of the key in " + settings.key(), null);
+    if (!open.getModulus().equals(key.getModulus())) {
+      String hint =
+          chain.own().getBasicConstraints() >= 0
+              ? ": it begins with an authority's certificate, and the node's own must come first"
+              : "";
+      throw certificateRefused("is not of the key in " + files.key() + hint, null);
     }
+  }
+
+  /** Runs the validation that peers will run: basic constraints, key usage, algorithm limits. */
+  private void requireAcceptedInHandshakes() {
+    X509Certificate[] certificates = chain.certificates().toArray(X509Certificate[]::new);
     try {
-      certificate.verify(authority.getPublicKey());
-    } catch (GeneralSecurityException other) {
-      throw refused(
-          CERTIFICATE,
-          settings.certificate(),
-          "was not signed by the authority in " + settings.authority(),
-          other);
+      X509TrustManager trust = trust();
+      trust.checkServerTrusted(certificates, "ECDHE_RSA");
+      trust.checkClientTrusted(certificates, "RSA");
+    } catch (GeneralSecurityException | IOException rejected) {
+      throw certificateRefused(
+          "would be rejected by other nodes: " + rejected.getMessage(), rejected);
     }
-    return new TlsIdentity(key, certificate, authority);
+  }
+
+  private NodeException certificateRefused(String what, Exception cause) {
+    return refused(CertificateChain.CERTIFICATE, files.certificate(), what, cause);
+  }
+
+  /** Returns when the certificate, one of its intermediates or its authority expires first. */
+  public Instant expiry() {
+    return CertificateChain.expiry(chain.firstToExpire());
+  }
+
+  /** Returns a warning from 30 days before {@link #expiry()} on, and nothing earlier. */
+  Optional<String> expiryWarning(Instant now) {
+    if (now.isBefore(expiry().minus(EXPIRY_NOTICE))) {
+      return Optional.empty();
+    }
+    X509Certificate first = chain.firstToExpire();
+    return Optional.of(
+        "the certificate for %s in %s %s at %s: renew it, or new connections and restarts fail"
+            .formatted(
+                first.getSubjectX500Principal(),
+                chain.authorities().contains(first) ? files.authority() : files.certificate(),
+                now.isAfter(expiry()) ? "expired" : "expires",
+                expiry()));
   }
 
   /**
-   * Checks what Akka asks of a peer besides the authority: a subject name that both have.
+   * Checks what a peer needs besides a trusted authority: a subject name that both have.
    *
    * @param peer certificate that the other node has shown
    */
   public void requireNameInCommon(X509Certificate peer, String node) throws CertificateException {
-    Set<String> ours = subjectNames(certificate);
+    Set<String> ours = subjectNames(chain.own());
     Set<String> theirs = subjectNames(peer);
     if (Collections.disjoint(ours, theirs)) {
       throw new NodeException(
@@ -121,10 +158,12 @@ public final class TlsIdentity {
     return names;
   }
 
-  /** Trusts certificates of the same authority. */
+  /** Returns a trust manager that accepts chains to any of the authorities. */
   public X509TrustManager trust() throws GeneralSecurityException, IOException {
     KeyStore trusted = emptyStore();
-    trusted.setCertificateEntry("authority", authority);
+    for (X509Certificate authority : chain.authorities()) {
+      trusted.setCertificateEntry("authority-" + trusted.size(), authority);
+    }
     TrustManagerFactory factory =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(trusted);
@@ -138,35 +177,25 @@ public final class TlsIdentity {
   /** Sockets that show this identity, to peers that {@code trust} lets pass. */
   public SSLSocketFactory sockets(X509TrustManager trust)
       throws GeneralSecurityException, IOException {
+    return context(PROTOCOL, trust).getSocketFactory();
+  }
+
+  SSLContext context(String protocol, X509TrustManager trust)
+      throws GeneralSecurityException, IOException {
     KeyStore own = emptyStore();
-    own.setKeyEntry("own", key, NO_PASSWORD, new Certificate[] {certificate});
+    own.setKeyEntry("own", key, NO_PASSWORD, chain.certificates().toArray(Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, NO_PASSWORD);
-    SSLContext context = SSLContext.getInstance(PROTOCOL);
+    SSLContext context = SSLContext.getInstance(protocol);
     context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
-    return context.getSocketFactory();
+    return context;
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    // The store stays in memory. PKCS12 would spend 10,000 rounds of PBKDF2 on each use of the key.
+    KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, NO_PASSWORD);
     return store;
-  }
-
-  private static X509Certificate certificate(String setting, Path file) {
-    byte[] bytes = bytes(setting, file);
-    try (InputStream in = new ByteArrayInputStream(bytes)) {
-      X509Certificate read =
-          (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
-      read.checkValidity();
-      return read;
-    } catch (CertificateException | IOException other) {
-      throw refused(
-          setting,
-          file,
-          "is no certificate in PEM that is valid today: " + other.getMessage(),
-          other);
-    }
   }
 
   static byte[] bytes(String setting, Path file) {

@@ -11,12 +11,13 @@ import java.util.Map;
  * plane then runs over mutual TLS.
  *
  * @param key private key, RSA, in PEM without a password
- * @param certificate of that key, in PEM; all certificates of one cluster share a subject name
- * @param authority certificate that has signed those of all nodes, in PEM
+ * @param certificate the certificate of that key, followed by any intermediates, in PEM; all
+ *     certificates of one cluster share a subject name
+ * @param authority the certificates of one or more trusted authorities, in PEM
  */
 public record TlsSettings(Path key, Path certificate, Path authority) {
-  private static final String ENGINE = "akka.remote.artery.tcp.ssl.RotatingKeysSSLEngineProvider";
-  private static final String FILES = "akka.remote.artery.ssl.rotating-keys-engine.";
+  private static final String ENGINE = TlsEngineProvider.class.getName();
+  private static final String FILES = TlsEngineProvider.SETTINGS + ".";
 
   /**
    * Reads the files and holds them against each other.
@@ -29,11 +30,7 @@ public record TlsSettings(Path key, Path certificate, Path authority) {
     return this;
   }
 
-  /**
-   * Akka's settings for it, to be laid over those of the user. The engine asks every peer for a
-   * certificate of the same authority with a subject name in common, and reads the files again
-   * every few minutes.
-   */
+  /** Returns the Akka settings that select {@link TlsEngineProvider}; they override the user's. */
   public Config config() {
     return ConfigFactory.parseMap(
         Map.of(

@@ -31,7 +31,7 @@ record CertificatesForTests(Path folder) {
   /** An authority; what it signs is told from what others sign by {@code name}. */
   CertificatesForTests authority(String name) throws IOException, InterruptedException {
     openssl(
-        "req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem"
+        "req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem"
             .formatted(name));
     return this;
   }
@@ -49,6 +49,28 @@ record CertificatesForTests(Path folder) {
         folder.resolve(name + ".key"),
         folder.resolve(name + ".pem"),
         folder.resolve(authority + ".pem"));
+  }
+
+  /** Issues a certificate with X.509 extensions, given as lines of openssl's configuration. */
+  void issue(String name, String issuer, String subject, int days, String extensions)
+      throws IOException, InterruptedException {
+    Files.writeString(folder.resolve(name + ".ext"), extensions + "\n");
+    openssl(
+        "req -newkey rsa:2048 -nodes -subj /CN=%2$s -keyout %1$s.key -out %1$s.csr"
+            .formatted(name, subject));
+    openssl(
+        ("x509 -req -in %1$s.csr -CA %2$s.pem -CAkey %2$s.key -CAcreateserial -days %3$d"
+                + " -extfile %1$s.ext -out %1$s.pem")
+            .formatted(name, issuer, days));
+  }
+
+  /** Writes the named certificates into one file, in this order. */
+  Path concatenate(String file, String... names) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (String name : names) {
+      text.append(Files.readString(folder.resolve(name + ".pem")));
+    }
+    return Files.writeString(folder.resolve(file), text);
   }
 
   /** Runs a command of openssl in the folder. */

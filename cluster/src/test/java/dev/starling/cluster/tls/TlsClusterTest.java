@@ -49,14 +49,17 @@ class TlsClusterTest {
   }
 
   @Test
-  void shouldKeepOutANodeWithoutACertificateOrOfAnotherAuthority() {
+  void shouldKeepOutANodeWithoutACertificateOrOfAnotherAuthorityOrName() {
     try (TestMember seed = new TestMember(first.config()).form();
         TestMember without = new TestMember(TestMember.IMPATIENT);
-        TestMember foreign = new TestMember(TestMember.IMPATIENT.withFallback(stranger.config()))) {
+        TestMember foreign = new TestMember(TestMember.IMPATIENT.withFallback(stranger.config()));
+        TestMember misnamed = new TestMember(TestMember.IMPATIENT.withFallback(other.config()))) {
+      misnamed.join(seed);
       without.join(seed);
       foreign.join(seed);
       assertThat(without.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
       assertThat(foreign.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+      assertThat(misnamed.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
       assertThat(seed.members()).isEqualTo(1);
       assertThat(whyNot(seed, Optional.empty()))
           .isEqualTo(
@@ -72,11 +75,11 @@ class TlsClusterTest {
   }
 
   @Test
-  void shouldTellThatTheOtherNodeDoesNotTrustThisOne() {
-    TlsSettings distrustful =
-        new TlsSettings(first.key(), first.certificate(), stranger.authority());
-    try (TestMember seed = new TestMember(distrustful.config()).form()) {
-      assertThat(whyNot(seed, Optional.of(second)))
+  void shouldTellThatTheOtherNodeDoesNotTrustThisOne() throws IOException {
+    Path both = certificates.concatenate("both.pem", "ours", "theirs");
+    TlsSettings trusting = new TlsSettings(second.key(), second.certificate(), both);
+    try (TestMember seed = new TestMember(stranger.config()).form()) {
+      assertThat(whyNot(seed, Optional.of(trusting)))
           .contains("does not take this node's certificate");
     }
   }
@@ -113,7 +116,8 @@ class TlsClusterTest {
     assertThat(refusal(new TlsSettings(second.key(), first.certificate(), first.authority())))
         .endsWith("is not of the key in " + second.key());
     assertThat(refusal(new TlsSettings(first.key(), first.certificate(), stranger.authority())))
-        .endsWith("was not signed by the authority in " + stranger.authority());
+        .contains(
+            "was not signed by the authority in " + stranger.authority(), "issuer is CN=ours");
   }
 
   @Test

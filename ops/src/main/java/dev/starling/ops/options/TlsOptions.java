@@ -24,14 +24,14 @@ public final class TlsOptions {
         names = "--tls-certificate",
         paramLabel = "FILE",
         required = true,
-        description = "The certificate of that key (PEM).")
+        description = "The certificate of that key, then any intermediates (PEM).")
     private Path certificate;
 
     @Option(
         names = "--tls-authority",
         paramLabel = "FILE",
         required = true,
-        description = "The certificate of the authority that signed those of all nodes (PEM).")
+        description = "The certificates of one or more trusted authorities (PEM).")
     private Path authority;
 
     public TlsSettings settings() {

@@ -1,0 +1,106 @@
+package dev.starling.cluster.tls;
+
+import akka.actor.ActorSystem;
+import akka.remote.artery.tcp.SSLEngineProvider;
+import com.typesafe.config.Config;
+import dev.starling.cluster.NodeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.Option;
+
+/**
+ * Mutual TLS for Akka Artery. Replaces Akka's {@code RotatingKeysSSLEngineProvider}, which reads
+ * only the first certificate of each file and so supports neither chains nor bundles. The files,
+ * protocol and cipher suites come from that provider's settings, and peers are verified as there:
+ * by a subject name in common, not by host name.
+ *
+ * <p>Each new connection uses the current content of the files. Thread-safe.
+ */
+public final class TlsEngineProvider implements SSLEngineProvider {
+  static final String SETTINGS = "akka.remote.artery.ssl.rotating-keys-engine";
+
+  private static final Logger LOG = LoggerFactory.getLogger(TlsEngineProvider.class);
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  private final ReloadingIdentity identity;
+  private final String protocol;
+  private final String[] cipherSuites;
+
+  /** Called by Akka through reflection. */
+  public TlsEngineProvider(ActorSystem system) {
+    Config settings = system.settings().config().getConfig(SETTINGS);
+    protocol = settings.getString("protocol");
+    cipherSuites = settings.getStringList("enabled-algorithms").toArray(String[]::new);
+    TlsSettings files =
+        new TlsSettings(
+            Path.of(settings.getString("key-file")),
+            Path.of(settings.getString("cert-file")),
+            Path.of(settings.getString("ca-cert-file")));
+    identity = new ReloadingIdentity(files, Instant.now(), LOG::warn);
+    identity.checkExpiry(Instant.now());
+    // A stable cluster opens no connection for months, so handshakes cannot drive the check.
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            CHECK_INTERVAL,
+            CHECK_INTERVAL,
+            () -> identity.checkExpiry(Instant.now()),
+            system.dispatcher());
+  }
+
+  @Override
+  public SSLEngine createServerSSLEngine(String hostname, int port) {
+    SSLEngine engine = engine(hostname, port);
+    engine.setUseClientMode(false);
+    engine.setNeedClientAuth(true);
+    return engine;
+  }
+
+  @Override
+  public SSLEngine createClientSSLEngine(String hostname, int port) {
+    SSLEngine engine = engine(hostname, port);
+    engine.setUseClientMode(true);
+    return engine;
+  }
+
+  @Override
+  public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
+    return verifyPeer(hostname, session);
+  }
+
+  @Override
+  public Option<Throwable> verifyServerSession(String hostname, SSLSession session) {
+    return verifyPeer(hostname, session);
+  }
+
+  private SSLEngine engine(String hostname, int port) {
+    TlsIdentity current = identity.current(Instant.now());
+    try {
+      // A context per connection resumes no session, so every handshake validates the peer's chain.
+      SSLEngine engine = current.context(protocol, current.trust()).createSSLEngine(hostname, port);
+      engine.setEnabledProtocols(new String[] {protocol});
+      engine.setEnabledCipherSuites(cipherSuites);
+      return engine;
+    } catch (GeneralSecurityException | IOException unusable) {
+      throw new NodeException("this Java cannot use the certificates: " + unusable, unusable);
+    }
+  }
+
+  private Option<Throwable> verifyPeer(String hostname, SSLSession session) {
+    try {
+      X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
+      identity.current(Instant.now()).requireNameInCommon(peer, hostname);
+      return Option.empty();
+    } catch (GeneralSecurityException | IOException | NodeException refused) {
+      return Option.apply(refused);
+    }
+  }
+}
