@@ -6,16 +6,19 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends default-jre-headless fontconfig fonts-dejavu-core \
   && rm -rf /var/lib/apt/lists/*
 
-# Docker unpacks it.
+# ADD unpacks the archive.
 ADD starling-*-linux-x86_64.tar.gz /opt/
-# The first run prepares a quicker start for all that follow.
+# The first run writes the class data archive that shortens later starts. It also unpacks native
+# libraries into root's home, where a node cannot use them.
 RUN ln -s /opt/starling-* /opt/starling \
   && ln -s /opt/starling/bin/starling /usr/local/bin/starling \
   && starling train --data digits --learners 2 --updates 1 --no-bounds --quiet --out /tmp/run \
-  && rm -rf /tmp/run \
-  && useradd --system --create-home --home-dir /var/lib/starling starling
+  && rm -rf /tmp/run /root/.javacpp /root/.cache \
+  && groupadd --gid 10001 starling \
+  && useradd --uid 10001 --gid 10001 --create-home --home-dir /var/lib/starling starling
 
-USER starling
+# Numeric, because Kubernetes cannot verify runAsNonRoot for a user name.
+USER 10001:10001
 WORKDIR /var/lib/starling
 EXPOSE 25520/tcp 25521/udp 8080/tcp
 ENTRYPOINT ["starling"]

@@ -2,10 +2,9 @@
 # beside this file. Then, from another terminal:
 # docker compose exec node1 starling train --cluster node1
 x-node: &node
-  build: .
   image: starling
   restart: on-failure
-  # The transport keeps its files in /dev/shm: 60 MB for each lane.
+  # For the log buffers of the transport.
   shm_size: 1gb
   # A node hands its learners over before it ends.
   stop_grace_period: 60s
@@ -13,14 +12,23 @@ x-node: &node
     # Bounds the Java heap; models lie beside it.
     STARLING_JAVA_OPTS: -Xmx1g
 
+# Without --lanes (worker threads), each of the three nodes would use all cores of the host but one.
 services:
+  # Only this service builds the image: parallel builds of one tag can collide.
   node1:
     <<: *node
-    command: ["node", "--name", "node1", "--bind", "node1", "--join", "node1,node2,node3", "--web", "node1:8080"]
+    build: .
+    pull_policy: build
+    command: ["node", "--name", "node1", "--bind", "node1", "--lanes", "2", "--join", "node1,node2,node3",
+      "--web", "0.0.0.0:8080"]
     ports: ["127.0.0.1:8080:8080"]
   node2:
     <<: *node
-    command: ["node", "--name", "node2", "--bind", "node2", "--join", "node1,node2,node3"]
+    pull_policy: never
+    depends_on: [node1]
+    command: ["node", "--name", "node2", "--bind", "node2", "--lanes", "2", "--join", "node1,node2,node3"]
   node3:
     <<: *node
-    command: ["node", "--name", "node3", "--bind", "node3", "--join", "node1,node2,node3"]
+    pull_policy: never
+    depends_on: [node1]
+    command: ["node", "--name", "node3", "--bind", "node3", "--lanes", "2", "--join", "node1,node2,node3"]

@@ -34,13 +34,25 @@ spec:
     spec:
       # A node hands its learners over before it ends.
       terminationGracePeriodSeconds: 60
+      # With the container's securityContext, this follows the Pod Security Standard "restricted".
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: node
           image: starling:latest
           imagePullPolicy: IfNotPresent
           # Whole names, because a pod knows its own before the name server does.
-          args: ["node", "--name", "$(POD)", "--bind", "$(ADDRESS)", "--web", "$(ADDRESS):8080", "--join",
+          # The page listens on all addresses: probes use the pod's, kubectl port-forward uses localhost.
+          args: ["node", "--name", "$(POD)", "--bind", "$(ADDRESS)", "--web", "0.0.0.0:8080", "--join",
             "starling-0.$(DOMAIN),starling-1.$(DOMAIN),starling-2.$(DOMAIN)"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -61,6 +73,7 @@ spec:
           startupProbe:
             httpGet: {path: /metrics, port: web}
             periodSeconds: 5
+            timeoutSeconds: 5
             failureThreshold: 24
           # The other nodes can reach it. Whether it is in the cluster, starling status tells.
           readinessProbe:
@@ -71,12 +84,21 @@ spec:
             periodSeconds: 20
             timeoutSeconds: 5
             failureThreshold: 6
+          # Java counts cores by the limit and ignores the request. A node runs one lane (worker thread)
+          # per core but one, so two here. Without a limit it would use the whole host.
           resources:
             requests: {cpu: "2", memory: 4Gi}
-            limits: {memory: 4Gi}
+            limits: {cpu: "3", memory: 4Gi}
           volumeMounts:
             - {name: shm, mountPath: /dev/shm}
+            - {name: home, mountPath: /var/lib/starling}
+            - {name: tmp, mountPath: /tmp}
       volumes:
-        # The transport keeps its files there: 60 MB for each lane. They count as memory of the pod.
+        # Run directories, caches and the unpacked native libraries. Deleted with the pod.
+        - name: home
+          emptyDir: {}
+        - name: tmp
+          emptyDir: {}
+        # For the log buffers of the transport. They count as memory of the pod.
         - name: shm
           emptyDir: {medium: Memory, sizeLimit: 1Gi}

@@ -49,6 +49,35 @@ class ContainersTest {
         .contains("ADD starling-*-linux-x86_64.tar.gz /opt/");
   }
 
+  @Test
+  void shouldRunPodsAsTheNumericUserOfTheImageUnderTheRestrictedPolicy() throws IOException {
+    assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
+        .contains("useradd --uid 10001 ", "\nUSER 10001:10001\n");
+    // The fields that kubernetes.io/docs/concepts/security/pod-security-standards requires.
+    assertThat(Files.readString(FOLDER.resolve("kubernetes.yaml")))
+        .contains(
+            "runAsNonRoot: true",
+            "runAsUser: 10001",
+            "seccompProfile: {type: RuntimeDefault}",
+            "allowPrivilegeEscalation: false",
+            "capabilities: {drop: [ALL]}");
+  }
+
+  @Test
+  void shouldLimitTheCoresOfPodsAndServeTheirPageOnLocalhostToo() throws IOException {
+    String manifest = Files.readString(FOLDER.resolve("kubernetes.yaml"));
+    assertThat(manifest).contains("limits: {cpu: ");
+    assertThat(commands(manifest).get(0)).containsSequence("--web", "0.0.0.0:8080");
+  }
+
+  @Test
+  void shouldBuildTheImageOnceAndSetTheLanesInCompose() throws IOException {
+    String compose = Files.readString(FOLDER.resolve("compose.yaml"));
+    assertThat(compose).containsOnlyOnce("build: .");
+    assertThat(compose.substring(0, compose.indexOf("\nservices:"))).doesNotContain("build:");
+    assertThat(commands(compose)).allSatisfy(command -> assertThat(command).contains("--lanes"));
+  }
+
   private static List<String[]> commands(String yaml) throws IOException {
     List<String[]> commands = new ArrayList<>();
     for (MatchResult each : COMMAND.matcher(yaml).results().toList()) {
