@@ -212,6 +212,7 @@ public final class NodeCommand implements Callable<Integer> {
       return new StandingNode(settings, console, interruption, lanes, node -> {}).run().number();
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
+      settings.tls().ifPresent(page::exportExpiryOf);
       console.result().println("starling: watch it at " + page.url());
       return new StandingNode(
               settings,

@@ -3,9 +3,12 @@ package dev.starling.ops.web;
 import dev.starling.cluster.attendance.NodeDeparture;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunProgress;
+import dev.starling.cluster.tls.ReloadingIdentity;
+import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.ops.process.ProcessMemory;
 import dev.starling.ops.results.MetricsRows;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +27,7 @@ public final class ClusterPage implements AutoCloseable {
   private final WatchServer server;
   private final AtomicReference<Runnable> endRun = new AtomicReference<>(() -> {});
   private ClusterPoll poll;
+  private ReloadingIdentity identity;
 
   /** Of the poll's thread, which is another one after the node has started anew. */
   private String runId = "";
@@ -52,6 +56,23 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   /**
+   * Exports the expiry of the node's certificate as a metric, following renewals of the files.
+   *
+   * @throws dev.starling.cluster.NodeException if the files are not usable
+   */
+  public synchronized void exportExpiryOf(TlsSettings files) {
+    // The node's TLS engine logs the warnings.
+    identity = new ReloadingIdentity(files, Instant.now(), warning -> {});
+    updateExpiry();
+  }
+
+  private synchronized void updateExpiry() {
+    if (identity != null) {
+      board.setCertificateExpiry(identity.current(Instant.now()).expiry());
+    }
+  }
+
+  /**
    * Shows what a node tells from now on.
    *
    * @param status may fail or wait some seconds
@@ -65,6 +86,7 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   private synchronized void show(ClusterStatus status, Consumer<String> stop) {
+    updateExpiry();
     board.add(status);
     if (!status.runId().equals(runId)) {
       runId = status.runId();

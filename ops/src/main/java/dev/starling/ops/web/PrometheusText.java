@@ -49,6 +49,14 @@ final class PrometheusText {
               }
             });
     reading.cluster().ifPresent(cluster -> text.addNodes(cluster));
+    reading
+        .certificateExpiry()
+        .ifPresent(
+            expiry ->
+                text.gauge(
+                    "starling_certificate_expiry_timestamp_seconds",
+                    "Unix time at which this node's certificate chain expires.",
+                    expiry.getEpochSecond()));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(text.metrics));

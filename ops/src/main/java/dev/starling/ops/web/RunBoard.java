@@ -11,6 +11,7 @@ import dev.starling.sim.report.RunDirectory;
 import dev.starling.sim.summary.RunSummary;
 import dev.starling.sim.text.ProblemText;
 import dev.starling.sim.text.SummaryText;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +40,7 @@ public final class RunBoard {
   private LastLearners last;
   private ClusterStatus cluster;
   private boolean isClusterSilent;
+  private Instant certificateExpiry;
   private String notice = "";
   private String results = "";
   private long changes;
@@ -166,7 +168,12 @@ public final class RunBoard {
         isTraining,
         Optional.ofNullable(curves.newest()),
         Optional.ofNullable(progress),
-        Optional.ofNullable(isClusterSilent ? null : cluster));
+        Optional.ofNullable(isClusterSilent ? null : cluster),
+        Optional.ofNullable(certificateExpiry));
+  }
+
+  synchronized void setCertificateExpiry(Instant expiry) {
+    certificateExpiry = expiry;
   }
 
   /** The classes of each learner's data, which do not change; large. */

@@ -15,12 +15,10 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -33,9 +31,10 @@ public final class WatchServer implements AutoCloseable {
   /** Browsers at the same time; one more is turned away. */
   static final int MAX_VIEWERS = 32;
 
-  private static final int MORE_THREADS = 8;
+  private static final int MORE_THREADS = 32;
+  private static final int NO_BODY = -1;
   private static final int TOKEN_BYTES = 16;
-  private static final int IDLE_SECONDS = 30;
+  private static final int TIMEOUT_CHECK_MS = 250;
 
   /** As long as a page may take to load again. */
   private static final int GRACE_SECONDS = 4;
@@ -52,7 +51,8 @@ public final class WatchServer implements AutoCloseable {
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
   private final HttpServer server;
-  private final ThreadPoolExecutor threads;
+  private final RequestThreads threads =
+      new RequestThreads(MAX_VIEWERS + MORE_THREADS, SystemNanoClock.INSTANCE);
   private final RunBoard board;
   private final SharedSnapshot snapshot;
   private final Runnable stop;
@@ -69,19 +69,6 @@ public final class WatchServer implements AutoCloseable {
     byte[] random = new byte[TOKEN_BYTES];
     new SecureRandom().nextBytes(random);
     token = HexFormat.of().formatHex(random);
-    AtomicInteger number = new AtomicInteger();
-    threads =
-        new ThreadPoolExecutor(
-            1,
-            MAX_VIEWERS + MORE_THREADS,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            task -> {
-              Thread thread = new Thread(task, "web-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
   }
 
   /**
@@ -117,12 +104,26 @@ public final class WatchServer implements AutoCloseable {
     server.createContext("/stop", guarded("POST", true, this::stopRun));
     server.setExecutor(threads);
     server.start();
+    Thread watchdog = new Thread(this::enforceTimeLimits, "web-timeouts");
+    watchdog.setDaemon(true);
+    watchdog.start();
   }
 
-  /** What to open in a browser. */
+  private void enforceTimeLimits() {
+    try {
+      while (!closing.await(TIMEOUT_CHECK_MS, TimeUnit.MILLISECONDS)) {
+        threads.interruptOverdue();
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the page's URL with its token; with the loopback address if bound to all addresses. */
   public String url() {
     InetSocketAddress bound = server.getAddress();
-    String host = bound.getAddress().getHostAddress();
+    InetAddress address = bound.getAddress();
+    String host = address.isAnyLocalAddress() ? "127.0.0.1" : address.getHostAddress();
     return "http://%s:%d/?token=%s"
         .formatted(host.contains(":") ? "[" + host + "]" : host, bound.getPort(), token);
   }
@@ -149,20 +150,27 @@ public final class WatchServer implements AutoCloseable {
   public void close() {
     closing.countDown();
     server.stop(0);
-    threads.shutdownNow();
+    threads.close();
   }
 
   private HttpHandler guarded(String method, boolean isSecret, HttpHandler handler) {
+    List<String> allowed = method.equals("GET") ? List.of("GET", "HEAD") : List.of(method);
     return exchange -> {
       try (exchange) {
+        // Drains a request body while the time limit still applies.
+        exchange.getRequestBody().close();
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
         exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
         exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
-        if (!exchange.getRequestMethod().equals(method)) {
+        if (!allowed.contains(exchange.getRequestMethod())) {
+          exchange.getResponseHeaders().set("Allow", String.join(", ", allowed));
           send(exchange, 405, "this address takes " + method);
         } else if (isSecret && !hasToken(exchange)) {
           send(exchange, 403, "the address lacks its token: take the one that Starling printed");
         } else {
+          if (isSecret) {
+            threads.liftTimeLimit();
+          }
           handler.handle(exchange);
         }
       }
@@ -205,12 +213,16 @@ public final class WatchServer implements AutoCloseable {
   }
 
   private void sendEvents(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+    if (isHead(exchange)) {
+      exchange.sendResponseHeaders(200, NO_BODY);
+      return;
+    }
     try (Viewers.Viewer viewer = viewers.add()) {
       if (viewers.count() > MAX_VIEWERS) {
         send(exchange, 503, MAX_VIEWERS + " browsers watch this run already");
         return;
       }
-      exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
       exchange.sendResponseHeaders(200, 0);
       OutputStream out = exchange.getResponseBody();
       byte[] sent = null;
@@ -249,6 +261,10 @@ public final class WatchServer implements AutoCloseable {
           .getResponseHeaders()
           .set("Content-Disposition", "attachment; filename=\"" + name.replace('"', '_') + "\"");
     }
+    if (isHead(exchange)) {
+      exchange.sendResponseHeaders(200, NO_BODY);
+      return;
+    }
     exchange.sendResponseHeaders(200, 0);
     file.copyTo(exchange.getResponseBody());
   }
@@ -271,7 +287,17 @@ public final class WatchServer implements AutoCloseable {
   private static void send(HttpExchange exchange, int status, String type, byte[] body)
       throws IOException {
     exchange.getResponseHeaders().set("Content-Type", type);
+    if (isHead(exchange)) {
+      // The JDK logs a warning when the length of a HEAD response is passed as an argument.
+      exchange.getResponseHeaders().set("Content-Length", Integer.toString(body.length));
+      exchange.sendResponseHeaders(status, NO_BODY);
+      return;
+    }
     exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
+  }
+
+  private static boolean isHead(HttpExchange exchange) {
+    return exchange.getRequestMethod().equals("HEAD");
   }
 }
