@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
+import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Option;
@@ -44,16 +45,13 @@ public final class TlsEngineProvider implements SSLEngineProvider {
             Path.of(settings.getString("key-file")),
             Path.of(settings.getString("cert-file")),
             Path.of(settings.getString("ca-cert-file")));
-    identity = new ReloadingIdentity(files, Instant.now(), LOG::warn);
-    identity.checkExpiry(Instant.now());
+    identity = new ReloadingIdentity(files, now(), LOG::warn);
+    identity.checkExpiry(now());
     // A stable cluster opens no connection for months, so handshakes cannot drive the check.
     system
         .scheduler()
         .scheduleWithFixedDelay(
-            CHECK_INTERVAL,
-            CHECK_INTERVAL,
-            () -> identity.checkExpiry(Instant.now()),
-            system.dispatcher());
+            CHECK_INTERVAL, CHECK_INTERVAL, () -> identity.checkExpiry(now()), system.dispatcher());
   }
 
   @Override
@@ -82,7 +80,7 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   }
 
   private SSLEngine engine(String hostname, int port) {
-    TlsIdentity current = identity.current(Instant.now());
+    TlsIdentity current = identity.current(now());
     try {
       // A context per connection resumes no session, so every handshake validates the peer's chain.
       SSLEngine engine = current.context(protocol, current.trust()).createSSLEngine(hostname, port);
@@ -97,10 +95,14 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   private Option<Throwable> verifyPeer(String hostname, SSLSession session) {
     try {
       X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
-      identity.current(Instant.now()).requireNameInCommon(peer, hostname);
+      identity.current(now()).requireNameInCommon(peer, hostname);
       return Option.empty();
     } catch (GeneralSecurityException | IOException | NodeException refused) {
       return Option.apply(refused);
     }
+  }
+
+  private static Instant now() {
+    return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time());
   }
 }

@@ -30,6 +30,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.agrona.concurrent.SystemEpochClock;
 
 /**
  * The key, certificate chain and trusted authorities in the files of {@link TlsSettings}, checked
@@ -59,7 +60,7 @@ public final class TlsIdentity {
    * @throws NodeException with one line that names the setting, the file and what is wrong with it
    */
   public static TlsIdentity read(TlsSettings settings) {
-    return read(settings, Instant.now());
+    return read(settings, Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time()));
   }
 
   static TlsIdentity read(TlsSettings settings, Instant now) {

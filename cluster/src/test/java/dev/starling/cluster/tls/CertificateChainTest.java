@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +152,6 @@ class CertificateChainTest {
   }
 
   private static Instant inDays(int days) {
-    return Instant.now().plus(Duration.ofDays(days));
+    return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time()).plus(Duration.ofDays(days));
   }
 }

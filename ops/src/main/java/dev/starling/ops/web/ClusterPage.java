@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.agrona.concurrent.SystemEpochClock;
 
 /**
  * The page of a node that stays: its cluster, and the run that is under way there. A node that
@@ -62,13 +63,13 @@ public final class ClusterPage implements AutoCloseable {
    */
   public synchronized void exportExpiryOf(TlsSettings files) {
     // The node's TLS engine logs the warnings.
-    identity = new ReloadingIdentity(files, Instant.now(), warning -> {});
+    identity = new ReloadingIdentity(files, now(), warning -> {});
     updateExpiry();
   }
 
   private synchronized void updateExpiry() {
     if (identity != null) {
-      board.setCertificateExpiry(identity.current(Instant.now()).expiry());
+      board.setCertificateExpiry(identity.current(now()).expiry());
     }
   }
 
@@ -126,5 +127,9 @@ public final class ClusterPage implements AutoCloseable {
       poll.close();
     }
     server.close();
+  }
+
+  private static Instant now() {
+    return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time());
   }
 }
