@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.FullHeap;
 import dev.starling.ops.process.Interruption;
@@ -61,6 +62,7 @@ public final class Starling implements Runnable {
 
   /** Runs one command and ends the process, whatever happens. */
   public static void main(String[] args) {
+    DnsCache.shorten();
     PrintStream out = utf8(FileDescriptor.out);
     PrintStream err = utf8(FileDescriptor.err);
     Interruption interruption =

@@ -31,7 +31,7 @@ public final class BuildGreeter extends AbstractActor {
    */
   public static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** How long the name that was typed is tried alone; a node on a busy machine takes as long. */
+  /** How long the first guess is tried alone; a node on a busy machine takes as long. */
   private static final long NAME_PATIENCE_MILLIS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(BuildGreeter.class);
@@ -59,22 +59,36 @@ public final class BuildGreeter extends AbstractActor {
    * @return the node as it calls itself
    * @throws NodeException with one line when they do not fit, or when no node answers in time
    */
+  public static HostPort find(ActorSystem<?> system, HostPort node, Build own, Duration patience) {
+    return find(system, node, false, own, patience);
+  }
+
+  /**
+   * Finds a node's canonical address as {@link #find(ActorSystem, HostPort, Build, Duration)} does.
+   *
+   * @param addressFirst whether to try the node's IP address before the host as it was typed
+   */
   // What ends without an answer ends the wait as well.
   @SuppressWarnings("FutureReturnValueIgnored")
-  public static HostPort find(ActorSystem<?> system, HostPort node, Build own, Duration patience) {
+  public static HostPort find(
+      ActorSystem<?> system, HostPort node, boolean addressFirst, Build own, Duration timeout) {
+    String guess =
+        addressFirst && SeedList.isName(node) ? HostNames.address(node.host()) : node.host();
     CompletableFuture<Found> first = new CompletableFuture<>();
     List<CompletableFuture<Void>> questions = new ArrayList<>();
-    questions.add(ask(system, node, own, patience, first));
-    // A node warns in its log of each question to a name that it does not go by.
+    questions.add(ask(system, new HostPort(guess, node.port()), own, timeout, first));
+    // Akka drops, with a warning, each question to a host other than the canonical one.
     Executor later = CompletableFuture.delayedExecutor(NAME_PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-    for (Supplier<String> name : HostNames.beside(node.host())) {
+    List<Supplier<String>> aliases = new ArrayList<>(HostNames.beside(node.host()));
+    aliases.add(node::host);
+    for (Supplier<String> name : aliases) {
       questions.add(
-          CompletableFuture.supplyAsync(() -> first.isDone() ? node.host() : name.get(), later)
+          CompletableFuture.supplyAsync(() -> first.isDone() ? guess : name.get(), later)
               .thenCompose(
                   host ->
-                      host.equals(node.host())
+                      host.equals(guess)
                           ? CompletableFuture.completedFuture(null)
-                          : ask(system, new HostPort(host, node.port()), own, patience, first)));
+                          : ask(system, new HostPort(host, node.port()), own, timeout, first)));
     }
     CompletableFuture.allOf(questions.toArray(CompletableFuture[]::new))
         .whenComplete((nothing, silent) -> first.complete(null));
@@ -84,7 +98,7 @@ public final class BuildGreeter extends AbstractActor {
           "the node at "
               + node
               + " did not say which build it is within "
-              + patience.toMillis() / 1000.0
+              + timeout.toMillis() / 1000.0
               + " s: most likely its cluster is not called "
               + system.name()
               + " (--cluster-name), or it is about to end, or it was started with another address"

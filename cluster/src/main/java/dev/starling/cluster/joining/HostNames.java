@@ -16,7 +16,7 @@ final class HostNames {
   static List<Supplier<String>> beside(String typed) {
     return List.of(
         () -> number(typed),
-        () -> shortened(number(typed)),
+        () -> address(typed),
         () -> name(typed, false),
         () -> name(typed, true));
   }
@@ -26,6 +26,11 @@ final class HostNames {
    */
   static String number(InetAddress address) {
     return shortened(longNumber(address));
+  }
+
+  /** Returns the first IP address of a host in RFC 5952 form, or the host if it has none. */
+  static String address(String host) {
+    return shortened(number(host));
   }
 
   private static String longNumber(InetAddress address) {

@@ -70,7 +70,11 @@ public final class JoinProbe {
               .toArray(InetAddress[]::new)
           : named;
     } catch (UnknownHostException unknown) {
-      throw new NodeException("no machine is known as " + host + ": write its address", unknown);
+      throw new NodeException(
+          "no machine is known as "
+              + host
+              + ": check the name and its DNS record, or write its address",
+          unknown);
     }
   }
 

@@ -201,6 +201,7 @@ public final class Membership {
     names.put(NodeAddress.text(node), NodeName.of(event.member()));
     log.info("node {} has joined the cluster", whois(node));
     forget(NodeAddress.text(node));
+    dropEarlierAddresses(NodeName.of(event.member()));
     if (!node.equals(self)) {
       HostPort other = HostPort.parse(NodeAddress.text(node), 0);
       others.remove(other);
@@ -209,6 +210,14 @@ public final class Membership {
         others.removeLast();
       }
     }
+  }
+
+  /** A node that returns under its name with another address is one node, and no longer lost. */
+  private void dropEarlierAddresses(String name) {
+    others.removeIf(
+        node ->
+            nameOf(node.toString()).equals(name)
+                && absenceOf(node.toString()).removedNs() != NEVER);
   }
 
   /** What it does is missed before the cluster has removed it. */

@@ -13,6 +13,10 @@ import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.Founding;
 import dev.starling.cluster.joining.JoinRefusal;
+import dev.starling.cluster.joining.SeedList;
+import dev.starling.cluster.joining.SeedRound;
+import dev.starling.cluster.joining.SeedState;
+import dev.starling.cluster.joining.SeedVoter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,27 +25,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a node that has started into its cluster. Without others to join it forms one. With them
- * it joins theirs; when it is one of the list itself, it waits for them, and {@link Founding}
- * decides who forms the cluster. Whether there is one already Akka finds out. Used by one thread,
- * once.
+ * Brings a node that has started into its cluster. Without a seed list the node forms a cluster.
+ * With a list of other nodes it joins theirs. A node that is in its own list probes the list in
+ * rounds, until it finds a cluster or {@link Founding} lets it form one. Used by one thread, once.
  */
 final class ClusterEntry {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
   private static final long MAX_JOIN_SECONDS = 60;
 
-  /** More than Akka takes to ask each node for its cluster. */
-  private static final long ROUND_SECONDS = 5;
+  /** Time for the node's own name to appear in DNS; twice the usual cache time of CoreDNS. */
+  private static final long OWN_NAME_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
-  /** With a node that may be starting: it is asked again in the next round. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final long PROBE_INTERVAL_SECONDS = 2;
+
+  /** Longer than Akka takes to ask each seed for its cluster; a new request restarts the join. */
+  private static final long JOIN_INTERVAL_SECONDS = 5;
+
+  private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
+
+  /** For one answer of a node that may be starting; the next round asks again. */
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
@@ -49,7 +59,8 @@ final class ClusterEntry {
   private final CompletableFuture<?> up;
   private final Cluster cluster;
   private final HostPort self;
-  private String said = "";
+  private String logged = "";
+  private long loggedNs;
 
   /**
    * @param up completes when the node is a member, and with the reason when it never will be
@@ -64,21 +75,30 @@ final class ClusterEntry {
     self = HostPort.parse(NodeAddress.text(cluster.selfMember().address()), 0);
   }
 
-  /** Returns when the node is a member. */
-  void enter() throws Exception {
+  /**
+   * Returns when the node is a member.
+   *
+   * @param mayBeListed see {@link NodeSettings#mayBeListed}
+   */
+  void enter(boolean mayBeListed) throws Exception {
     List<HostPort> joins = settings.joins();
+    SeedVoter.start(system, () -> joins.isEmpty() || isMember(), clock);
     if (joins.isEmpty()) {
-      cluster.manager().tell(Join.create(cluster.selfMember().address()));
+      form();
     } else {
       String nodes = joins.stream().map(HostPort::toString).collect(Collectors.joining(", "));
       JoinRefusal.watch(system, nodes, Build.current(), up::completeExceptionally);
-      if (settings.isListed()) {
-        lookForOthers();
+      if (mayBeListed) {
+        bootstrap();
       } else {
         joinAnother();
       }
     }
     await();
+  }
+
+  private boolean isMember() {
+    return !cluster.selfMember().status().equals(MemberStatus.removed());
   }
 
   private void joinAnother() {
@@ -90,37 +110,73 @@ final class ClusterEntry {
     joinBy(there);
   }
 
-  private void lookForOthers() throws InterruptedException {
-    List<HostPort> list = settings.joins().stream().distinct().toList();
-    int own = list.indexOf(self);
-    RollCall roll = new RollCall(system, self, settings.tls(), PATIENCE);
-    long beganNs = clock.nanoTime();
-    while (!up.isDone() && cluster.selfMember().status().equals(MemberStatus.removed())) {
-      List<Optional<HostPort>> names = roll.call(list);
-      tell(list.size(), roll.faults());
-      List<HostPort> seeds = new ArrayList<>();
-      names.stream()
-          .flatMap(Optional::stream)
-          .filter(node -> !node.equals(self))
-          .forEach(seeds::add);
-      List<Boolean> there = names.stream().map(Optional::isPresent).toList();
-      if (Founding.isDue(there, own, clock.nanoTime() - beganNs)) {
-        // Who is about to answer may have formed one already.
-        IntStream.range(0, list.size())
-            .filter(i -> names.get(i).isEmpty())
-            .forEach(i -> seeds.add(list.get(i)));
-        // The first in its own list: Akka lets it form a cluster when the others have none.
-        seeds.add(0, self);
+  private void bootstrap() throws InterruptedException {
+    RollCall roll = new RollCall(system, self, settings.tls(), ANSWER_TIMEOUT);
+    long startNs = clock.nanoTime();
+    Founding founding = new Founding(self, startNs);
+    boolean wasListed = false;
+    while (!up.isDone() && !isMember()) {
+      SeedRound round = probe(roll);
+      wasListed |= round.found().contains(self);
+      Founding.Step step = founding.next(round.listed(), round.answers(), clock.nanoTime());
+      if (up.isDone() || isMember()) {
+        return;
       }
-      joinBy(seeds);
+      if (step == Founding.Step.STAND && isElected(founding, round)) {
+        LOG.info("forming the cluster, elected by a majority of {} listed nodes", round.listed());
+        form();
+        return;
+      }
+      String reason = round.describe(step);
+      if (!wasListed && clock.nanoTime() - startNs > OWN_NAME_TIMEOUT_NS) {
+        throw new NodeException("found no cluster to join: " + reason, null);
+      }
+      log(reason);
+      List<HostPort> contacts = round.contacts();
+      joinBy(contacts);
       try {
-        up.get(ROUND_SECONDS, TimeUnit.SECONDS);
+        up.get(
+            contacts.isEmpty() ? PROBE_INTERVAL_SECONDS : JOIN_INTERVAL_SECONDS, TimeUnit.SECONDS);
       } catch (TimeoutException | ExecutionException notYet) {
-        // Whoever looks at it next sees which.
+        // The loop's condition tells the two apart, and await() reports a failure.
       }
     }
   }
 
+  private SeedRound probe(RollCall roll) {
+    List<HostPort> entries = SeedList.DNS.distinctNodes(settings.joins());
+    List<HostPort> found = roll.call(entries).stream().flatMap(Optional::stream).toList();
+    List<SeedState> answers = askAll(found, node -> SeedVoter.state(system, node, ANSWER_TIMEOUT));
+    List<String> faults = roll.faults().stream().map(Throwable::getMessage).toList();
+    SeedRound round = new SeedRound(self, found, answers, faults);
+    round.silent().forEach(roll::forget);
+    return round;
+  }
+
+  private boolean isElected(Founding founding, SeedRound round) {
+    long askedNs = clock.nanoTime();
+    Function<HostPort, CompletableFuture<Optional<SeedState>>> request =
+        node -> SeedVoter.requestVote(system, node, self, ANSWER_TIMEOUT);
+    List<SeedState> votes = new ArrayList<>(askAll(List.of(self), request));
+    // A node that has just voted for another candidate must not tie up further votes.
+    if (votes.stream().anyMatch(own -> own.vote().equals(Optional.of(self)))) {
+      votes.addAll(askAll(round.answers().stream().map(SeedState::address).toList(), request));
+    }
+    return founding.isElected(round.listed(), votes, clock.nanoTime() - askedNs);
+  }
+
+  private static List<SeedState> askAll(
+      List<HostPort> nodes, Function<HostPort, CompletableFuture<Optional<SeedState>>> question) {
+    List<CompletableFuture<Optional<SeedState>>> asked =
+        nodes.stream().distinct().map(question).toList();
+    return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
+  }
+
+  private void form() {
+    cluster.manager().tell(Join.create(cluster.selfMember().address()));
+  }
+
+  /** The local node must not be among {@code nodes}: Akka lets a first seed form a cluster. */
   private void joinBy(List<HostPort> nodes) {
     if (!nodes.isEmpty()) {
       List<Address> seeds =
@@ -131,18 +187,14 @@ final class ClusterEntry {
     }
   }
 
-  /** Says once what is missing, and again when that changes. */
-  private void tell(int listed, List<NodeException> faults) {
-    String missing = faults.stream().map(Throwable::getMessage).collect(Collectors.joining("; "));
-    if (!missing.isEmpty() && !missing.equals(said)) {
-      LOG.info(
-          "looking for the cluster: {} of its {} nodes are there, and more than half can form it;"
-              + " missing: {}",
-          listed - faults.size(),
-          listed,
-          missing);
+  /** Logs why the node waits, whenever the reason changes and otherwise once a minute. */
+  private void log(String reason) {
+    long nowNs = clock.nanoTime();
+    if (!reason.equals(logged) || nowNs - loggedNs >= REMINDER_NS) {
+      LOG.info("looking for the cluster: {}", reason);
+      logged = reason;
+      loggedNs = nowNs;
     }
-    said = missing;
   }
 
   private void await() throws Exception {

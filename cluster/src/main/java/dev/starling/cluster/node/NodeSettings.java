@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.tls.TlsSettings;
 import java.nio.file.Files;
@@ -94,9 +95,9 @@ public record NodeSettings(
         overrides);
   }
 
-  /** Whether the node is one of those to join by. */
-  public boolean isListed() {
-    return joins.stream().anyMatch(node -> node.port() == port && node.host().equals(host));
+  /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */
+  public boolean mayBeListed() {
+    return port != 0 && SeedList.DNS.mayContain(joins, new HostPort(host, port));
   }
 
   /** The same node, as one that joins by other nodes. */

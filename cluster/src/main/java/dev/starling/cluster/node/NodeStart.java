@@ -20,6 +20,7 @@ import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
+import dev.starling.cluster.joining.DownedWhileJoining;
 import dev.starling.cluster.keeper.RunKeeper;
 import dev.starling.cluster.keeper.StatusAnswer;
 import dev.starling.cluster.lane.LaneDispatcher;
@@ -52,6 +53,7 @@ final class NodeStart {
   private static final int MAX_KEEPER_FAULTS = 3;
 
   private final NodeSettings settings;
+  private final boolean mayBeListed;
   private final NodeTransport transport;
   private final LaneGroup lanes;
   private final Directory directory;
@@ -69,6 +71,7 @@ final class NodeStart {
       InputLogs inputLogs,
       Optional<RunAssembly> opened) {
     this.settings = settings;
+    mayBeListed = settings.mayBeListed();
     this.transport = transport;
     this.lanes = lanes;
     this.directory = directory;
@@ -88,8 +91,8 @@ final class NodeStart {
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
     own.put("akka.cluster.roles", List.of(NodeName.role(settings.name())));
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
-    if (settings.isListed()) {
-      // It waits for the others as long as it takes.
+    if (mayBeListed) {
+      // ClusterEntry decides how long to wait.
       own.put("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", "off");
     }
     return AkkaSettings.of(
@@ -100,9 +103,9 @@ final class NodeStart {
   void join(ActorSystem<Void> system) throws Exception {
     BuildGreeter.start(system, Build.current());
     keeper.get(MAX_START_SECONDS, TimeUnit.SECONDS);
-    system.getWhenTerminated().thenRun(() -> up.completeExceptionally(ended()));
+    system.getWhenTerminated().thenRun(() -> up.completeExceptionally(ended(system)));
     settings.joins().forEach(membership::hearOf);
-    new ClusterEntry(system, settings, SystemNanoClock.INSTANCE, up).enter();
+    new ClusterEntry(system, settings, SystemNanoClock.INSTANCE, up).enter(mayBeListed);
   }
 
   /** The keeper of the run, wherever it is; once {@link #join} has returned. */
@@ -114,8 +117,10 @@ final class NodeStart {
     return membership;
   }
 
-  private static NodeException ended() {
-    return new NodeException("the node ended before it had joined", null);
+  private static NodeException ended(ActorSystem<Void> system) {
+    return NodeEnd.of(system) == NodeEnd.TAKEN_FOR_DEAD
+        ? new DownedWhileJoining()
+        : new NodeException("the node ended before it had joined", null);
   }
 
   private Behavior<Void> guardian() {

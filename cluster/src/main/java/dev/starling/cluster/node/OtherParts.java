@@ -8,12 +8,14 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.KeeperMessage;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -60,6 +62,15 @@ final class OtherParts {
    * way to one that has a keeper, however large it is.
    */
   Set<String> partAround(HostPort node) {
+    Set<String> members = new HashSet<>();
+    Cluster.get(system)
+        .state()
+        .getMembers()
+        .forEach(each -> members.add(NodeAddress.text(each.address())));
+    if (members.stream().anyMatch(each -> SeedList.DNS.isSameNode(node, HostPort.parse(each, 0)))) {
+      // The seed list has another spelling of a member of this part.
+      return members;
+    }
     ClusterStatus there;
     try (ClusterClient client = connect(node)) {
       client.greet(HostPort.parse(NodeAddress.text(Cluster.get(system).selfMember().address()), 0));

@@ -7,6 +7,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.JoinProbe;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.tls.TlsSettings;
 import java.time.Duration;
@@ -14,14 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Finds out who of the nodes that a node was told of is there and fits, and what each calls itself:
- * Akka knows a node by that name alone. Used by one thread.
+ * Probes the entries of a seed list, and finds the canonical address of each compatible node that
+ * answers. Akka accepts messages for that address only. Used by one thread.
  */
 final class RollCall {
   private static final int PROBE_MILLIS = 5_000;
@@ -29,28 +31,31 @@ final class RollCall {
   private final ActorSystem<?> system;
   private final HostPort self;
   private final Optional<TlsSettings> tls;
-  private final Duration patience;
+  private final Duration timeout;
   private final Executor blocking;
-  private final Map<HostPort, HostPort> names = new ConcurrentHashMap<>();
+  private final Map<HostPort, Found> cache = new ConcurrentHashMap<>();
   private final List<NodeException> faults = new ArrayList<>();
 
+  /** The canonical address behind an entry, valid while the entry resolves to these addresses. */
+  private record Found(Set<String> addresses, HostPort canonical) {}
+
   /**
-   * @param self this node, which is there
-   * @param patience with a node that is there and has not said yet which build it is
+   * @param self canonical address of the local node
+   * @param timeout for a node that accepts connections to report its build
    */
-  RollCall(ActorSystem<?> system, HostPort self, Optional<TlsSettings> tls, Duration patience) {
+  RollCall(ActorSystem<?> system, HostPort self, Optional<TlsSettings> tls, Duration timeout) {
     this.self = self;
     this.system = system;
     this.tls = tls;
-    this.patience = patience;
+    this.timeout = timeout;
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
-  /** Asks all of them at once; returns what each calls itself, and nothing for one not there. */
-  List<Optional<HostPort>> call(List<HostPort> nodes) {
+  /** Probes all entries in parallel; returns their canonical addresses, empty for absent nodes. */
+  List<Optional<HostPort>> call(List<HostPort> entries) {
     List<CompletableFuture<HostPort>> answers =
-        nodes.stream()
-            .map(node -> CompletableFuture.supplyAsync(() -> nameOf(node), blocking))
+        entries.stream()
+            .map(entry -> CompletableFuture.supplyAsync(() -> canonical(entry), blocking))
             .toList();
     faults.clear();
     List<Optional<HostPort>> there = new ArrayList<>();
@@ -68,21 +73,34 @@ final class RollCall {
     return there;
   }
 
-  /** Why each of those did not answer that were called last and are not there. */
+  /** Returns the reason for each node that was absent in the last call. */
   List<NodeException> faults() {
     return List.copyOf(faults);
   }
 
-  private HostPort nameOf(HostPort node) {
-    if (node.equals(self)) {
+  /** Makes the next call probe a node in full; it may have restarted with other settings. */
+  void forget(HostPort canonical) {
+    cache.values().removeIf(found -> found.canonical().equals(canonical));
+  }
+
+  private HostPort canonical(HostPort entry) {
+    if (SeedList.DNS.isSelf(entry, self)) {
       return self;
     }
-    HostPort known = names.get(node);
-    if (known == null || PortAnswer.of(node) != PortAnswer.ACCEPTS) {
-      HostPort reached = JoinProbe.require(node, tls, PROBE_MILLIS);
-      known = BuildGreeter.find(system, reached, Build.current(), patience);
-      names.put(node, known);
+    Set<String> addresses = SeedList.DNS.addresses(entry);
+    Found known = cache.remove(entry);
+    if (known == null
+        || !known.addresses().equals(addresses)
+        || PortAnswer.of(entry) != PortAnswer.ACCEPTS) {
+      HostPort reached = JoinProbe.require(entry, tls, PROBE_MILLIS);
+      // A wrong first guess costs seconds, and the nodes of a cluster are usually bound alike.
+      boolean addressFirst = !SeedList.isName(self);
+      known =
+          new Found(
+              addresses,
+              BuildGreeter.find(system, reached, addressFirst, Build.current(), timeout));
     }
-    return known;
+    cache.put(entry, known);
+    return known.canonical();
   }
 }

@@ -2,43 +2,33 @@ package dev.starling.ops.nodes;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.Comparator;
+import dev.starling.cluster.joining.SeedList;
 import java.util.List;
 
-/** The nodes that {@code --join} names. Stateless. */
+/** Parses the seed list that {@code --join} names. Stateless. */
 public final class JoinList {
   private JoinList() {}
 
   /**
-   * Reads them. The node itself, by whatever name it was typed, comes as {@code host}, so that all
-   * nodes can be given one list.
+   * Returns the entries in {@link SeedList#ORDER}. Any IP address of the local node is replaced by
+   * {@code host}. Names stay names, because their addresses may change.
    *
    * @param typed each as {@code HOST[:PORT]}
-   * @param host of the node itself
-   * @param port of the node itself; 0 for any free one, which is in no list
+   * @param host of the local node
+   * @param port of the local node; 0 for any free one, which is in no list
    */
   public static List<HostPort> parse(List<String> typed, String host, int port) {
     return typed.stream()
         .map(text -> HostPort.parse(text.strip(), NodePorts.DEFAULT_CONTROL))
-        // The first that is there forms the cluster: one order for all, however it was typed.
-        .sorted(Comparator.comparing(HostPort::host).thenComparing(HostPort::port))
-        .map(
-            node ->
-                node.port() == port && isHere(node.host(), host) ? new HostPort(host, port) : node)
+        .map(entry -> isOwnAddress(entry, host, port) ? new HostPort(host, port) : entry)
         .distinct()
+        .sorted(SeedList.ORDER)
         .toList();
   }
 
-  private static boolean isHere(String typed, String host) {
-    try {
-      InetAddress address = InetAddress.getByName(typed);
-      InetAddress own = InetAddress.getByName(host);
-      // Many a machine knows its own name as 127.0.1.1.
-      return address.equals(own) || (address.isLoopbackAddress() && !own.isLoopbackAddress());
-    } catch (UnknownHostException unknown) {
-      return typed.equals(host);
-    }
+  private static boolean isOwnAddress(HostPort entry, String host, int port) {
+    return entry.port() == port
+        && !SeedList.isName(entry)
+        && SeedList.DNS.isSelf(entry, new HostPort(host, port));
   }
 }

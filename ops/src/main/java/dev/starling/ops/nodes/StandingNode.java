@@ -3,6 +3,8 @@ package dev.starling.ops.nodes;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.joining.DownedWhileJoining;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -14,14 +16,13 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.run.InputLogs;
 import dev.starling.timeline.Timeline;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -29,7 +30,10 @@ import java.util.function.Consumer;
  * come back as a new one, and does so by itself. Used by one thread.
  */
 public final class StandingNode {
+  private static final long OBSERVE_SECONDS = 2;
+
   private final NodeSettings settings;
+  private final RejoinList rejoinList;
   private final Console console;
   private final Interruption interruption;
   private final Timeline timeline;
@@ -65,11 +69,16 @@ public final class StandingNode {
     this.settings = settings;
     this.console = console;
     this.interruption = interruption;
+    Optional<HostPort> self =
+        settings.port() == 0
+            ? Optional.empty()
+            : Optional.of(new HostPort(settings.host(), settings.port()));
+    rejoinList = new RejoinList(SeedList.DNS, settings.joins(), self);
   }
 
   /** Returns when the node has ended for good. */
   public ExitCode run() throws InterruptedException {
-    Event event = runOnce(settings);
+    Event event = firstRun();
     while (comesBack(event.end()) && !interruption.isRequested()) {
       event = comeBack(event.end());
     }
@@ -91,13 +100,13 @@ public final class StandingNode {
   }
 
   private Event comeBack(NodeEnd end) throws InterruptedException {
-    List<HostPort> ways = end == NodeEnd.TAKEN_FOR_DEAD ? everyone() : others;
+    List<HostPort> ways = end == NodeEnd.TAKEN_FOR_DEAD ? rejoinList.entries() : others;
     sayOnce(
         (end == NodeEnd.TAKEN_FOR_DEAD
                 ? "the others took this node for dead"
                 : "another part of the cluster can be reached")
             + ": starting anew"
-            + (others.isEmpty() ? "" : ", joining " + others));
+            + (others.isEmpty() ? "" : ", joining " + ways));
     try {
       return runOnce(settings.joining(ways));
     } catch (NodeException unreachable) {
@@ -106,14 +115,26 @@ public final class StandingNode {
     }
   }
 
-  /** With this node among them: if they were taken for dead too, one of them has to begin. */
-  private List<HostPort> everyone() {
-    Set<HostPort> everyone = new LinkedHashSet<>(others);
-    everyone.addAll(settings.joins());
-    if (settings.port() != 0) {
-      everyone.add(new HostPort(settings.host(), settings.port()));
+  private Event firstRun() throws InterruptedException {
+    while (true) {
+      try {
+        return runOnce(settings);
+      } catch (DownedWhileJoining downed) {
+        if (interruption.isRequested() || !settings.mayBeListed()) {
+          throw downed;
+        }
+        sayOnce(downed.getMessage() + ": starting anew");
+      }
     }
-    return everyone.stream().sorted(Comparator.comparing(HostPort::toString)).toList();
+  }
+
+  private Event awaitEnd(ClusterNode node) throws InterruptedException {
+    Event event = null;
+    while (event == null) {
+      rejoinList.observe(node.others());
+      event = events.poll(OBSERVE_SECONDS, TimeUnit.SECONDS);
+    }
+    return event;
   }
 
   private Event runOnce(NodeSettings with) throws InterruptedException {
@@ -135,9 +156,12 @@ public final class StandingNode {
       }
       tell(node);
       whenUp.accept(node);
-      Event event = events.take();
+      Event event = awaitEnd(node);
       interruption.note();
       others = node.others();
+      if (comesBack(event.end())) {
+        rejoinList.observe(others);
+      }
       return event;
     }
   }

@@ -3,6 +3,7 @@ package dev.starling.ops.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.joining.SeedList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,9 @@ class JoinListTest {
   void shouldFindTheNodeItselfInTheListByWhateverNameItWasTyped() {
     HostPort self = new HostPort("127.0.0.1", 25520);
     assertThat(JoinList.parse(List.of("localhost", "192.0.2.7"), self.host(), self.port()))
-        .containsExactly(OTHER, self);
+        .as("a name stays a name, because its address may change")
+        .containsExactly(OTHER, new HostPort("localhost", 25520));
+    assertThat(SeedList.DNS.isSelf(new HostPort("localhost", 25520), self)).isTrue();
     assertThat(JoinList.parse(List.of("[0:0:0:0:0:0:0:1]:7", "::1"), "::1", 7))
         .containsExactly(new HostPort("::1", 7), new HostPort("::1", 25520));
     assertThat(JoinList.parse(List.of("127.0.1.1"), "192.0.2.8", 25520))
