@@ -99,7 +99,7 @@ public final class BuildGreeter extends AbstractActor {
               + node
               + " did not say which build it is within "
               + timeout.toMillis() / 1000.0
-              + " s: most likely its cluster is not called "
+              + " s: it may be busy starting, or its cluster is not called "
               + system.name()
               + " (--cluster-name), or it is about to end, or it was started with another address"
               + " than "

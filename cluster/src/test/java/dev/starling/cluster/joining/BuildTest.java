@@ -95,8 +95,9 @@ class BuildTest {
                       OURS,
                       Duration.ofMillis(300)))
           .withMessage(
-              "the node at 127.0.0.1:%d did not say which build it is within 0.3 s: most likely its"
+              "the node at 127.0.0.1:%d did not say which build it is within 0.3 s: it may be busy"
                       .formatted(silent.port())
+                  + " starting, or its"
                   + " cluster is not called starling (--cluster-name), or it is about to end, or it"
                   + " was started with another address than 127.0.0.1");
     }
