@@ -1,6 +1,8 @@
 package dev.starling.api;
 
+import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.ops.nodes.LaneCount;
 import java.util.List;
 import java.util.Objects;
 
@@ -26,10 +28,13 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
     joins = List.copyOf(joins);
   }
 
-  /** A node on the loopback at free ports, with a lane for each core but one. */
+  /**
+   * A node on the loopback at free ports, with a lane for each core but one, or as many as fit in
+   * {@code /dev/shm}.
+   */
   public static NodeOptions alone() {
-    int spared = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
-    return new NodeOptions(NodeSettings.DEFAULT_CLUSTER, "127.0.0.1", 0, spared, List.of());
+    int lanes = LaneCount.ofSingleNode(EmbeddedDriver.defaultParent(), LaneCount.spared()).lanes();
+    return new NodeOptions(NodeSettings.DEFAULT_CLUSTER, "127.0.0.1", 0, lanes, List.of());
   }
 
   /**
@@ -39,7 +44,7 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
    * @param nodes all of them, as {@link #joins} has them
    */
   public static NodeOptions among(String cluster, String host, List<String> nodes) {
-    NodeOptions alone = alone();
-    return new NodeOptions(cluster, host, DEFAULT_PORT, alone.lanes, nodes);
+    int lanes = LaneCount.ofClusterNode(EmbeddedDriver.defaultParent(), cluster, host).lanes();
+    return new NodeOptions(cluster, host, DEFAULT_PORT, lanes, nodes);
   }
 }

@@ -5,8 +5,10 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -98,6 +100,10 @@ public final class DataPlane implements AutoCloseable {
    * @throws DataPlaneException when the node cannot be reached from here in any way
    */
   public synchronized int addRoute(Route route) {
+    return addRoute(route, withKnownRoutes(List.of(route)));
+  }
+
+  private int addRoute(Route route, Collection<Route> cluster) {
     if (routes.isWanted(route)) {
       return routes.indexOf(route);
     }
@@ -105,7 +111,7 @@ public final class DataPlane implements AutoCloseable {
       throw new DataPlaneException(
           "a node with a media driver of its own reaches no other node: " + route.node(), null);
     }
-    boolean isOpened = !outages.isOpen() && open(routes.indexFor(route), route);
+    boolean isOpened = !outages.isOpen() && open(routes.indexFor(route), route, cluster);
     int node = routes.add(route);
     if (isOpened) {
       routes.onOpened(node);
@@ -128,7 +134,14 @@ public final class DataPlane implements AutoCloseable {
   /** Adds {@code wanted}, and removes all others but this node's own. */
   public synchronized void setRoutes(Collection<Route> wanted) {
     routes.wanted().stream().filter(route -> !wanted.contains(route)).forEach(this::removeRoute);
-    wanted.forEach(this::addRoute);
+    Collection<Route> cluster = withKnownRoutes(wanted);
+    wanted.forEach(route -> addRoute(route, cluster));
+  }
+
+  private Collection<Route> withKnownRoutes(Collection<Route> added) {
+    Set<Route> cluster = new HashSet<>(routes.wanted());
+    cluster.addAll(added);
+    return cluster;
   }
 
   /**
@@ -281,7 +294,7 @@ public final class DataPlane implements AutoCloseable {
   private void openOthers(Streams next) {
     for (int node : routes.missing()) {
       try {
-        next.open(node, routes.get(node));
+        next.open(node, routes.get(node), routes.wanted());
         routes.onOpened(node);
       } catch (DataPlaneException refused) {
         LOG.warn("{} is out of reach: {}", routes.get(node).node(), refused.getMessage());
@@ -300,9 +313,9 @@ public final class DataPlane implements AutoCloseable {
    *
    * @return whether that was possible; otherwise an outage has begun
    */
-  private boolean open(int node, Route route) {
+  private boolean open(int node, Route route, Collection<Route> cluster) {
     try {
-      streams.open(node, route);
+      streams.open(node, route, cluster);
       return true;
     } catch (AeronException broken) {
       if (!driver.isReplaceable()) {
@@ -321,7 +334,7 @@ public final class DataPlane implements AutoCloseable {
     openedNs = nowNs;
     for (int node : routes.missing()) {
       try {
-        if (!open(node, routes.get(node))) {
+        if (!open(node, routes.get(node), routes.wanted())) {
           return;
         }
         routes.onOpened(node);
@@ -346,7 +359,7 @@ public final class DataPlane implements AutoCloseable {
     Streams next = null;
     try {
       next = connect();
-      next.open(LOCAL, local);
+      next.open(LOCAL, local, routes.wanted());
       routes.onOpened(LOCAL);
       openOthers(next);
       streams = next;

@@ -1,59 +1,23 @@
 package dev.starling.cluster.aeron;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Where media drivers keep their files, who still uses them, and what they need. An embedded
- * driver's directory is named after its process; a shared one's has a lock file beside it.
+ * Where media drivers keep their files, and who still uses them. An embedded driver's directory is
+ * named after its process; a shared one's has a lock file beside it.
  */
 final class DriverDirectory {
   static final String LOCK_SUFFIX = ".lock";
   static final String LOG_SUFFIX = ".log";
-
-  private static final int TERMS_PER_LOG = 3;
-
-  /**
-   * Where a driver of its own process serves few lanes. It moves a sender's limit on by half a term
-   * at most, and gets to do so every few milliseconds where all cores are taken: with 4 MiB lanes
-   * that push a model of 0.3 MB after each step waited for it for a sixth of their time.
-   */
-  private static final int LARGE_TERM_BYTES = 16 * 1024 * 1024;
-
-  /** The logs of such terms that are planned take no more than this part of what is free. */
-  private static final int SPACE_PER_LARGE_LOGS = 8;
-
-  private static final int PAIRS_WITH_LARGEST_TERMS = 16;
-
-  /**
-   * With less than this free no stream is opened with such terms, whatever was planned: more nodes
-   * than that may share the machine, and their streams are the square of them. Half of what has to
-   * be free where such terms are planned.
-   */
-  static final long LEFT_BY_LARGE_LOGS_BYTES =
-      SPACE_PER_LARGE_LOGS / 2L * PAIRS_WITH_LARGEST_TERMS * TERMS_PER_LOG * LARGE_TERM_BYTES;
-
-  /** Of all other streams, and the most of those to other machines. */
-  static final int TERM_BYTES = 4 * 1024 * 1024;
-
-  /**
-   * Where a lane runs the driver itself and sends to nobody else. What it has sent is mixed and its
-   * log cleaned before the next pushes are due, and the smaller the log, the more of it is still in
-   * a cache as it is written anew; but two pushes of 0.3 MB should find room in half of a term.
-   */
-  private static final int LONE_TERM_BYTES = 2 * 1024 * 1024;
-
-  private static final int SMALL_TERM_BYTES = 1024 * 1024;
-  private static final int PAIRS_WITH_LARGE_TERMS = 64;
-
-  /** What the driver keeps beside the logs: 46 MiB of counters and commands, 1 of losses. */
-  private static final long FIXED_BYTES = 48L * 1024 * 1024;
 
   /** Below which the driver takes little space for a fault; what is needed is checked before. */
   static final long NO_WARNING = 0;
@@ -77,29 +41,6 @@ final class DriverDirectory {
     return directory.resolveSibling(directory.getFileName() + suffix);
   }
 
-  /** Bytes of a term, of which a log has three, where {@code pairs} of lanes are connected. */
-  static int termBytes(long pairs) {
-    return pairs > PAIRS_WITH_LARGE_TERMS ? SMALL_TERM_BYTES : TERM_BYTES;
-  }
-
-  /** As {@link #termBytes(long)}, of a driver that the first of so many lanes runs. */
-  static int embeddedTermBytes(int lanes) {
-    return lanes == 1 ? LONE_TERM_BYTES : termBytes((long) lanes * lanes);
-  }
-
-  /** As {@link #termBytes(long)}, of a driver that nodes share, with {@code usableBytes} free. */
-  static int sharedTermBytes(long pairs, long usableBytes) {
-    boolean areFew = pairs <= PAIRS_WITH_LARGEST_TERMS;
-    return areFew && pairs * TERMS_PER_LOG * LARGE_TERM_BYTES <= usableBytes / SPACE_PER_LARGE_LOGS
-        ? LARGE_TERM_BYTES
-        : termBytes(pairs);
-  }
-
-  /** Whether a stream of such terms may be opened while {@code usableBytes} are free. */
-  static boolean isShortOfRoom(long usableBytes) {
-    return usableBytes < LEFT_BY_LARGE_LOGS_BYTES;
-  }
-
   static void requireUsable(Path parent) {
     if (!Files.isDirectory(parent)) {
       throw new DataPlaneException(
@@ -121,33 +62,33 @@ final class DriverDirectory {
   }
 
   /**
-   * Bytes that the files of a driver with so many pairs of lanes come to at least; where there is
-   * more room, few pairs may have larger terms.
+   * Returns the free bytes in {@code parent}, plus those held by this user's dead drivers, which a
+   * starting driver removes, and by the driver directory that {@code isShared} accepts.
+   *
+   * @throws DataPlaneException if {@code parent} does not exist or cannot be read
    */
-  static long neededBytes(long pairs) {
-    return FIXED_BYTES + pairs * TERMS_PER_LOG * termBytes(pairs);
+  static long availableBytes(Path parent, Predicate<Path> isShared) {
+    requireUsable(parent);
+    try (Stream<Path> entries = Files.list(parent)) {
+      long heldBytes =
+          entries
+              .filter(entry -> isOurs(entry) && Files.isDirectory(entry))
+              .filter(entry -> isShared.test(entry) || DriverLife.isLeftover(entry))
+              .mapToLong(entry -> sizeBytes(entry.toFile()))
+              .sum();
+      FileStore store = Files.getFileStore(parent);
+      return Math.min(store.getTotalSpace(), store.getUsableSpace() + heldBytes);
+    } catch (IOException fault) {
+      throw unusable(parent, fault);
+    }
   }
 
-  /**
-   * Returns the bytes that are free for a driver's files.
-   *
-   * @throws DataPlaneException when the logs of {@code pairs} of lanes do not fit
-   */
-  static long requireSpace(Path parent, long pairs) {
-    long neededBytes = neededBytes(pairs);
-    long usable = usableBytes(parent);
-    if (usable < neededBytes) {
-      throw new DataPlaneException(
-          String.format(
-              Locale.ROOT,
-              "the media driver's directory %s has %d MB free and the streams need %d MB: free"
-                  + " some, use fewer lanes, or set aeron.directory to another place",
-              parent,
-              usable >> 20,
-              neededBytes >> 20),
-          null);
-    }
-    return usable;
+  /** Uses {@link File}, for which a log that its driver deletes meanwhile has length 0. */
+  private static long sizeBytes(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(DriverDirectory::sizeBytes).sum();
   }
 
   /**

@@ -22,18 +22,6 @@ public final class DriverNeeds {
   private DriverNeeds() {}
 
   /**
-   * Bytes that a driver's directory must have room for: the log of three terms of each pair of
-   * lanes, and the driver's own files. A driver that few lanes share takes up to four times as much
-   * for the logs where much more is free.
-   *
-   * @param nodes that share the driver
-   * @param lanes of each
-   */
-  public static long directoryBytes(int nodes, int lanes) {
-    return DriverDirectory.neededBytes(pairs(nodes, lanes));
-  }
-
-  /**
    * Directories of drivers that no longer run.
    *
    * @throws IOException when {@code parent} cannot be read
@@ -47,10 +35,5 @@ public final class DriverNeeds {
           .sorted()
           .toList();
     }
-  }
-
-  private static long pairs(int nodes, int lanes) {
-    long all = (long) nodes * lanes;
-    return all * all;
   }
 }

@@ -144,8 +144,8 @@ public final class DriverProcess {
   private static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
       throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();
-    int udpTermBytes = Math.min(termBytes, DriverDirectory.TERM_BYTES);
-    UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, udpTermBytes);
+    // Aeron cuts both windows to half the term length of each stream.
+    UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, TransportBudget.TERM_BYTES);
     MediaDriver.Context context = new MediaDriver.Context();
     return context
         .aeronDirectoryName(directory.toString())
@@ -157,9 +157,9 @@ public final class DriverProcess {
         .sharedIdleStrategy(DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())))
         .asyncExecutorIdleStrategy(DriverWait.ofHelper())
         .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(DriverLife.LIVENESS_MS))
-        .ipcMtuLength(NodeDriver.IPC_MTU_BYTES)
+        .ipcMtuLength(TransportBudget.mtuBytes(NodeDriver.IPC_MTU_BYTES, termBytes))
         .ipcTermBufferLength(termBytes)
-        .publicationTermBufferLength(udpTermBytes)
+        .publicationTermBufferLength(Math.min(termBytes, TransportBudget.TERM_BYTES))
         // A directory that fills up later must not take memory from under a stream.
         .termBufferSparseFile(false)
         .lowStorageWarningThreshold(DriverDirectory.NO_WARNING)

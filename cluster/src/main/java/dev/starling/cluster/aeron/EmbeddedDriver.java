@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import org.agrona.ErrorHandler;
 
 /**
@@ -35,8 +36,9 @@ public final class EmbeddedDriver extends NodeDriver {
   public static EmbeddedDriver launch(Path parent, String node, int lanes, ErrorHandler faults) {
     DriverDirectory.requireUsable(parent);
     DriverDirectory.removeLeftovers(parent);
-    DriverDirectory.requireSpace(parent, (long) lanes * lanes);
-    int termBytes = DriverDirectory.embeddedTermBytes(lanes);
+    TransportBudget budget = TransportBudget.ofEmbeddedDriver(parent);
+    budget.require(parent, 1, lanes);
+    int termBytes = budget.termBytes(1, lanes);
     Path directory = DriverDirectory.ofProcess(parent, node, ProcessHandle.current().pid());
     MediaDriver.Context context =
         new MediaDriver.Context()
@@ -48,7 +50,7 @@ public final class EmbeddedDriver extends NodeDriver {
             .asyncExecutorIdleStrategy(DriverWait.ofHelper())
             .clientLivenessTimeoutNs(LIVENESS_NS)
             .publicationUnblockTimeoutNs(LIVENESS_NS + LIVENESS_NS / 2)
-            .ipcMtuLength(IPC_MTU_BYTES)
+            .ipcMtuLength(TransportBudget.mtuBytes(IPC_MTU_BYTES, termBytes))
             .ipcTermBufferLength(termBytes)
             // A directory that fills up later must not take memory from under a stream.
             .termBufferSparseFile(false)
@@ -83,9 +85,14 @@ public final class EmbeddedDriver extends NodeDriver {
             .driverTimeoutMs(LIVENESS_NS / 1_000_000));
   }
 
+  @Override
+  int termBytes(Route local, Route target, Collection<Route> cluster) {
+    return driver.context().ipcTermBufferLength();
+  }
+
   /** None: it reaches no other machine. */
   @Override
-  UdpWindows udpWindows() {
+  UdpWindows udpWindows(int termBytes) {
     return new UdpWindows(0, 0);
   }
 

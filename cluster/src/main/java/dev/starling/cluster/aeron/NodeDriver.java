@@ -2,6 +2,7 @@ package dev.starling.cluster.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.protocol.DataHeaderFlyweight;
+import java.util.Collection;
 
 /** The media driver that carries a node's frames, as the node's data plane sees it. */
 public abstract sealed class NodeDriver implements AutoCloseable
@@ -32,13 +33,16 @@ public abstract sealed class NodeDriver implements AutoCloseable
    */
   abstract Aeron connect(Aeron.Context context);
 
-  /** The channel by which a stream to a node of this machine is opened now. */
-  String ipcChannel() {
-    return Route.IPC;
-  }
+  /**
+   * Returns the term length in bytes for streams from {@code local} to {@code target} opened now.
+   *
+   * @param cluster all nodes, including these two
+   * @throws DataPlaneException if the cluster's logs do not fit at either node
+   */
+  abstract int termBytes(Route local, Route target, Collection<Route> cluster);
 
-  /** What its streams to other machines may hold. */
-  abstract UdpWindows udpWindows();
+  /** Returns the flow-control windows of a stream to another machine with this term length. */
+  abstract UdpWindows udpWindows(int termBytes);
 
   /** Whether the driver still runs, as far as can be told from outside. */
   abstract boolean isRunning();

@@ -11,8 +11,17 @@ package dev.starling.cluster.aeron;
  * @param streamBase stream id of lane 0, drawn at random by the node, so that nodes that share a
  *     driver do not hear each other's frames
  * @param lanes its lanes
+ * @param availableBytes space for its media driver's files when the node started; senders size
+ *     their streams by it, see {@link TransportBudget}
  */
-public record Route(String node, String host, String driver, int port, int streamBase, int lanes) {
+public record Route(
+    String node,
+    String host,
+    String driver,
+    int port,
+    int streamBase,
+    int lanes,
+    long availableBytes) {
   /** Exclusive bound of stream bases: room for every lane above the largest. */
   public static final int STREAM_BASES = 1 << 30;
 
@@ -39,6 +48,11 @@ public record Route(String node, String host, String driver, int port, int strea
     }
   }
 
+  /** Creates the route of a node whose space sets no limit to the term length. */
+  public Route(String node, String host, String driver, int port, int streamBase, int lanes) {
+    this(node, host, driver, port, streamBase, lanes, Long.MAX_VALUE);
+  }
+
   /** A node whose frames all come through its own machine's media driver. */
   public static Route local(String node, String host, int streamBase, int lanes) {
     return new Route(node, host, "", NO_PORT, streamBase, lanes);
@@ -59,6 +73,11 @@ public record Route(String node, String host, String driver, int port, int strea
     return port != NO_PORT;
   }
 
+  /** Returns whether both nodes use the same media driver, and so reach each other over IPC. */
+  boolean sharesDriverWith(Route other) {
+    return host.equals(other.host) && driver.equals(other.driver);
+  }
+
   /** Where the node listens to other machines; only when {@link #hasUdp()}. */
   String udpChannel() {
     // An IPv6 address as it is written holds colons, and a URI wants brackets around it.
@@ -70,11 +89,12 @@ public record Route(String node, String host, String driver, int port, int strea
    * The channel on which {@code sender} reaches this node.
    *
    * @param udpMtuBytes largest fragment over UDP, with Aeron's header
+   * @param termBytes term length of the stream; short terms also limit the size of a fragment
    * @throws DataPlaneException when the node has another driver and takes no UDP
    */
-  String channelFrom(Route sender, int udpMtuBytes) {
-    if (host.equals(sender.host) && driver.equals(sender.driver)) {
-      return IPC;
+  String channelFrom(Route sender, int udpMtuBytes, int termBytes) {
+    if (sharesDriverWith(sender)) {
+      return IPC + "?" + sizes(NodeDriver.IPC_MTU_BYTES, termBytes);
     }
     if (!hasUdp()) {
       throw new DataPlaneException(
@@ -87,6 +107,10 @@ public record Route(String node, String host, String driver, int port, int strea
               + " when it is on this machine",
           null);
     }
-    return udpChannel() + "|mtu=" + udpMtuBytes;
+    return udpChannel() + "|" + sizes(udpMtuBytes, termBytes);
+  }
+
+  private static String sizes(int mtuBytes, int termBytes) {
+    return "mtu=" + TransportBudget.mtuBytes(mtuBytes, termBytes) + "|term-length=" + termBytes;
   }
 }

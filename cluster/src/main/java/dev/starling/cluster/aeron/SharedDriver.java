@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,9 @@ public final class SharedDriver extends NodeDriver {
   private static final long POLL_MS = 20;
   private static final int MAX_LOG_CHARS = 500;
 
+  /** The logs for one more node take at most an eighth of the space that is still free. */
+  private static final int FREE_SPACE_PER_ROUTE = 8;
+
   /** Type of the counter by which a node shows itself to the driver; the first that is free. */
   private static final int NODE_COUNTER_TYPE = 1001;
 
@@ -36,8 +40,10 @@ public final class SharedDriver extends NodeDriver {
   private static final String DEAF_TO_THE_TERMINAL = "trap '' INT HUP; exec \"$@\"";
 
   private final Path parent;
+  private final String cluster;
+  private final String host;
   private final Path directory;
-  private final long pairs;
+  private final int lanes;
   private final int mtuBytes;
   private final NanoClock clock;
 
@@ -47,16 +53,19 @@ public final class SharedDriver extends NodeDriver {
    * @param parent directory for the driver's files, preferably in memory
    * @param cluster name that the nodes share
    * @param host address to which the nodes bind
-   * @param expectedPairs of lanes that will be connected on this machine: (nodes · lanes)²
+   * @param lanes of the node
    * @param mtuBytes of a packet to another machine
    */
   public SharedDriver(
-      Path parent, String cluster, String host, long expectedPairs, int mtuBytes, NanoClock clock) {
-    this.parent = parent;
-    this.pairs = expectedPairs;
+      Path parent, String cluster, String host, int lanes, int mtuBytes, NanoClock clock) {
+    // The driver's process has another working directory.
+    this.parent = parent.toAbsolutePath();
+    this.cluster = cluster;
+    this.host = host;
+    this.lanes = lanes;
     this.mtuBytes = mtuBytes;
     this.clock = clock;
-    directory = DriverDirectory.ofHost(parent, cluster, host);
+    directory = DriverDirectory.ofHost(this.parent, cluster, host);
   }
 
   @Override
@@ -102,18 +111,29 @@ public final class SharedDriver extends NodeDriver {
   }
 
   /**
-   * Where too little is left for large terms, whoever filled it, the streams have ordinary ones.
+   * Measures the space for the driver's files.
+   *
+   * @throws DataPlaneException if the node's lanes do not fit
    */
+  public TransportBudget requireBudget() {
+    TransportBudget budget = TransportBudget.ofSharedDriver(parent, cluster, host);
+    budget.require(parent, TransportBudget.PLANNED_NODES, lanes);
+    return budget;
+  }
+
+  /** Shortens the budgeted terms further if the directory has filled up since the node started. */
   @Override
-  String ipcChannel() {
-    return DriverDirectory.isShortOfRoom(DriverDirectory.usableBytes(parent))
-        ? Route.IPC + "?term-length=" + DriverDirectory.termBytes(pairs)
-        : Route.IPC;
+  int termBytes(Route local, Route target, Collection<Route> nodes) {
+    long logs = (long) local.lanes() * target.lanes() * (local.sharesDriverWith(target) ? 1 : 2);
+    return TransportBudget.shortenedTermBytes(
+        TransportBudget.termBytes(local, target, nodes),
+        logs,
+        DriverDirectory.usableBytes(parent) / FREE_SPACE_PER_ROUTE);
   }
 
   @Override
-  UdpWindows udpWindows() {
-    return UdpWindows.of(mtuBytes, SocketBuffers.receiveBytes(), DriverDirectory.termBytes(pairs));
+  UdpWindows udpWindows(int termBytes) {
+    return UdpWindows.of(mtuBytes, SocketBuffers.receiveBytes(), termBytes);
   }
 
   @Override
@@ -150,9 +170,9 @@ public final class SharedDriver extends NodeDriver {
     endPredecessor();
     DriverDirectory.remove(directory);
     DriverDirectory.removeLeftovers(parent);
-    long usableBytes = DriverDirectory.requireSpace(parent, pairs);
+    int termBytes = requireBudget().termBytes(TransportBudget.PLANNED_NODES, lanes);
     Path log = DriverDirectory.beside(directory, DriverDirectory.LOG_SUFFIX);
-    Process process = launch(log, DriverDirectory.sharedTermBytes(pairs, usableBytes));
+    Process process = launch(log, termBytes);
     long beganNs = clock.nanoTime();
     IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MS);
     while (!DriverLife.isAlive(directory)) {
@@ -218,7 +238,7 @@ public final class SharedDriver extends NodeDriver {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(argument -> argument.startsWith("--"))
         .forEach(command::add);
-    command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
+    command.addAll(List.of("-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
     command.add(DriverProcess.class.getName());
     command.add(directory());
     command.add(Integer.toString(termBytes));

@@ -94,11 +94,13 @@ final class Streams implements AutoCloseable {
    * Opens the publications to a node; for one thread at a time.
    *
    * @param node index of the route
+   * @param cluster all nodes, including this one and {@code route}; their lanes size the logs
    */
-  void open(int node, Route route) {
-    String known = route.channelFrom(local, udpMtuBytes);
-    boolean isIpc = known.equals(Route.IPC);
-    String channel = isIpc ? driver.ipcChannel() : known;
+  void open(int node, Route route, Collection<Route> cluster) {
+    int termBytes = driver.termBytes(local, route, cluster);
+    String channel = route.channelFrom(local, udpMtuBytes, termBytes);
+    int bytesUnderWay =
+        route.sharesDriverWith(local) ? 0 : driver.udpWindows(termBytes).bytesUnderWay();
     SendStream[][] opened = new SendStream[route.lanes()][local.lanes()];
     try {
       for (int target = 0; target < route.lanes(); target++) {
@@ -106,7 +108,7 @@ final class Streams implements AutoCloseable {
           opened[target][sender] =
               new SendStream(
                   aeron.addExclusivePublication(channel, route.streamOf(target)),
-                  isIpc ? 0 : driver.udpWindows().bytesUnderWay(),
+                  bytesUnderWay,
                   clock);
         }
       }

@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param host address that other nodes can reach
  * @param port of the control plane; 0 takes a free one
  * @param dataPort UDP port at which frames of other machines arrive; 0 takes a free one
- * @param lanes threads that run learners; one per core is right, more only take turns
+ * @param lanes threads that run learners; by default one per core but one, or fewer where the
+ *     transport budget is short
  * @param data folder in which the node finds data: its own, and files of shared data that are not
  *     where a run says; empty for none
  * @param aeronDirectory where the media driver keeps its files, preferably in memory
@@ -51,8 +52,10 @@ public record NodeSettings(
   /** The name of a cluster whose nodes were given none. */
   public static final String DEFAULT_CLUSTER = "starling";
 
+  /** The most lanes that a node can have. */
+  public static final int MAX_LANES = 256;
+
   private static final int MAX_PORT = 65_535;
-  private static final int MAX_LANES = 256;
   private static final String NAME = "[a-zA-Z][a-zA-Z0-9_-]*";
 
   public NodeSettings {

@@ -21,9 +21,6 @@ import org.slf4j.LoggerFactory;
 final class NodeTransport implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTransport.class);
 
-  /** A machine's share of the pairs of lanes is planned for so many nodes. */
-  private static final int PLANNED_NODES = 4;
-
   private final NodeDriver driver;
   private final DataPlane plane;
   private final Route route;
@@ -42,7 +39,7 @@ final class NodeTransport implements AutoCloseable {
   static NodeTransport open(NodeSettings settings, String key, ErrorHandler faults) {
     NodeDriver driver = driver(settings, key, faults);
     try {
-      Route route = route(settings, driver.key());
+      Route route = route(settings, driver);
       DataPlane plane =
           new DataPlane(driver, route, settings.mtu(), SystemNanoClock.INSTANCE, faults);
       return new NodeTransport(driver, plane, route);
@@ -52,10 +49,20 @@ final class NodeTransport implements AutoCloseable {
     }
   }
 
-  private static Route route(NodeSettings settings, String driver) {
+  private static Route route(NodeSettings settings, NodeDriver driver) {
     int streamBase = 1 + new SecureRandom().nextInt(Route.STREAM_BASES - 1);
-    int port = settings.standing() ? dataPort(settings) : Route.NO_PORT;
-    return new Route(settings.name(), settings.host(), driver, port, streamBase, settings.lanes());
+    if (driver instanceof SharedDriver shared) {
+      long availableBytes = shared.requireBudget().availableBytes();
+      return new Route(
+          settings.name(),
+          settings.host(),
+          shared.key(),
+          dataPort(settings),
+          streamBase,
+          settings.lanes(),
+          availableBytes);
+    }
+    return Route.local(settings.name(), settings.host(), streamBase, settings.lanes());
   }
 
   private static int dataPort(NodeSettings settings) {
@@ -67,12 +74,11 @@ final class NodeTransport implements AutoCloseable {
     if (!settings.standing()) {
       return EmbeddedDriver.launch(settings.aeronDirectory(), key, settings.lanes(), faults);
     }
-    long lanes = (long) PLANNED_NODES * settings.lanes();
     return new SharedDriver(
         settings.aeronDirectory(),
         settings.cluster(),
         settings.host(),
-        lanes * lanes,
+        settings.lanes(),
         settings.mtu(),
         SystemNanoClock.INSTANCE);
   }

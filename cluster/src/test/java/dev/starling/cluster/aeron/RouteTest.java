@@ -16,19 +16,20 @@ class RouteTest {
 
   @Test
   void shouldLeadToTheSameMachineByIpc() {
-    assertThat(node.channelFrom(sender("10.1.2.3", "shm/ada"), 1408)).isEqualTo("aeron:ipc");
+    assertThat(node.channelFrom(sender("10.1.2.3", "shm/ada"), 1408, 1 << 20))
+        .isEqualTo("aeron:ipc?mtu=65504|term-length=1048576");
   }
 
   @Test
   void shouldLeadToTheDriverOfAnotherUserByUdp() {
-    assertThat(node.channelFrom(sender("10.1.2.3", "shm/bob"), 1408))
-        .isEqualTo("aeron:udp?endpoint=10.1.2.3:40001|mtu=1408");
+    assertThat(node.channelFrom(sender("10.1.2.3", "shm/bob"), 1408, 1 << 20))
+        .isEqualTo("aeron:udp?endpoint=10.1.2.3:40001|mtu=1408|term-length=1048576");
   }
 
   @Test
   void shouldLeadToAnotherMachineByUdp() {
-    assertThat(node.channelFrom(sender("10.1.2.4", "shm/ada"), 1408))
-        .isEqualTo("aeron:udp?endpoint=10.1.2.3:40001|mtu=1408");
+    assertThat(node.channelFrom(sender("10.1.2.4", "shm/ada"), 1408, 1 << 20))
+        .isEqualTo("aeron:udp?endpoint=10.1.2.3:40001|mtu=1408|term-length=1048576");
   }
 
   @Test
@@ -40,7 +41,7 @@ class RouteTest {
   @Test
   void shouldSayThatANodeWithoutAPortIsOutOfReach() {
     Route local = Route.local("loner", "10.1.2.3", 7000, 1);
-    assertThatThrownBy(() -> local.channelFrom(sender("10.1.2.4", ""), 1408))
+    assertThatThrownBy(() -> local.channelFrom(sender("10.1.2.4", ""), 1408, 1 << 20))
         .isInstanceOf(DataPlaneException.class)
         .hasMessageContaining("loner at 10.1.2.3 takes no frames from other machines");
   }

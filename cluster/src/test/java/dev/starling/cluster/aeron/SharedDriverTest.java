@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Media drivers as processes of their own, which live, die and are cleaned up after. */
 @Timeout(300)
@@ -169,14 +171,55 @@ class SharedDriverTest {
             parent,
             "rig",
             HERE,
-            1L << 40,
+            1 << 16,
             DataPlane.DEFAULT_UDP_MTU_BYTES,
             SystemNanoClock.INSTANCE);
     Route route = Route.local("node", HERE, 1, 1);
     assertThatThrownBy(() -> planeOf(driver, route))
         .isInstanceOf(DataPlaneException.class)
-        .hasMessageContaining("MB free and the streams need")
+        .hasMessageContaining("MiB free, and 65536 lanes need at least")
         .hasMessageContaining("aeron.directory");
+  }
+
+  @Test
+  void shouldStartInADirectoryGivenByARelativePath() {
+    Path relative = Path.of("").toAbsolutePath().relativize(parent);
+    try (PlaneRig rig = new PlaneRig(relative, HERE, HERE)) {
+      rig.awaitBothWays(PATIENCE_SECONDS);
+      assertThat(directories()).hasSize(1);
+    } finally {
+      driversOf(relative).forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {HERE, THERE})
+  void shouldSendManyTermsOfFullFramesToANodeWithRoomForTheShortestTermsOnly(String host) {
+    try (PlaneRig rig = new PlaneRig(parent, HERE, host, UdpMtu.MAX_BYTES)) {
+      Route roomy = rig.secondRoute;
+      long tightBytes = TransportBudget.minimumBytes(3, 1);
+      Route tight =
+          new Route("tight", host, roomy.driver(), roomy.port(), roomy.streamBase(), 1, tightBytes);
+      rig.first.setRoutes(List.of(tight));
+      int node = rig.first.addRoute(tight);
+      SendStream stream = rig.first.streamTo(node, 0, 0);
+      assertThat(stream.maxPayloadLength()).isEqualTo(UdpMtu.payloadBytes(8192));
+
+      // 4 MB: 64 terms.
+      int frames = 512;
+      int[] sent = {0};
+      int[] received = {0};
+      rig.await(
+          () -> {
+            if (sent[0] < frames && rig.push(rig.first, node, stream.maxPayloadLength())) {
+              sent[0]++;
+            }
+            received[0] += rig.poll(rig.second);
+            return received[0] == frames;
+          },
+          PATIENCE_SECONDS,
+          "all frames arrive");
+    }
   }
 
   @Test

@@ -41,7 +41,7 @@ class FullPeerTest {
             drivers,
             "full",
             here.host(),
-            2,
+            1,
             DataPlane.DEFAULT_UDP_MTU_BYTES,
             SystemNanoClock.INSTANCE);
     RunSecret secret = RunSecret.draw();

@@ -84,7 +84,7 @@ class SealedLanesTest {
         drivers,
         "sealed",
         hereRoute.host(),
-        2,
+        1,
         DataPlane.DEFAULT_UDP_MTU_BYTES,
         SystemNanoClock.INSTANCE);
   }

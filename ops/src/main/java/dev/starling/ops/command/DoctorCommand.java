@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.node.NodeSettings;
 import dev.starling.ops.doctor.Finding;
 import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineReader;
 import dev.starling.ops.doctor.PlannedNode;
+import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.VersionLines;
 import dev.starling.ops.terminal.Console;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,7 +64,8 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--lanes",
       paramLabel = "N",
-      description = "Threads that run learners. Default: one per core but one")
+      description =
+          "Threads that run learners. Default: one per core but one, or as many as the transport has room for")
   private Integer lanes;
 
   @Option(
@@ -87,14 +91,16 @@ public final class DoctorCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--port must lie in [1, " + NodePorts.MAX_CONTROL + "], was " + port);
     }
-    int processors = Runtime.getRuntime().availableProcessors();
-    int threads = lanes == null ? Math.max(1, processors - 1) : lanes;
-    if (threads < 1) {
-      throw new IllegalArgumentException("--lanes must be at least 1, was " + threads);
+    if (lanes != null && (lanes < 1 || lanes > NodeSettings.MAX_LANES)) {
+      throw new IllegalArgumentException(
+          "--lanes must lie in [1, " + NodeSettings.MAX_LANES + "], was " + lanes);
     }
+    OptionalInt threads = lanes == null ? OptionalInt.empty() : OptionalInt.of(lanes);
     Path parent = driverParent == null ? EmbeddedDriver.defaultParent() : driverParent;
     List<Finding> findings =
-        MachineReader.examine(new PlannedNode(Optional.ofNullable(bind), port, threads, parent));
+        MachineReader.examine(
+            new PlannedNode(
+                ClusterOption.DEFAULT_NAME, Optional.ofNullable(bind), port, threads, parent));
     console.result().println(format == OutputFormat.JSON ? json(findings) : text(findings));
     return count(findings, Level.FAULT) == 0 ? ExitCode.OK.number() : ExitCode.ENVIRONMENT.number();
   }

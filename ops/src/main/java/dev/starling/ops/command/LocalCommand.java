@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.ops.local.LocalCluster;
 import dev.starling.ops.options.TrainOptions;
@@ -65,7 +66,11 @@ public final class LocalCommand implements Callable<Integer> {
     request.config().requireSharedData();
     JvmFlags.require();
     LocalCluster.Plan plan =
-        LocalCluster.Plan.of(jvms, request.run().learners(), request.config().lanes());
+        LocalCluster.Plan.of(
+            jvms,
+            request.run().learners(),
+            request.config().lanes(),
+            request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent));
     plan.notes().forEach(line -> console.people().println("starling: " + line));
     Trainer trainer =
         (assembly, directory, rows, finished) -> {

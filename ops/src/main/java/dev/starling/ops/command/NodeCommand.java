@@ -114,7 +114,8 @@ public final class NodeCommand implements Callable<Integer> {
   @Option(
       names = "--lanes",
       paramLabel = "N",
-      description = "Threads that run learners. Default: one per core but one.")
+      description =
+          "Threads that run learners. Default: one per core but one, or as many as the transport has room for.")
   private Integer lanes;
 
   @Option(
@@ -252,6 +253,16 @@ public final class NodeCommand implements Callable<Integer> {
     return bind;
   }
 
+  private Path driverParent() {
+    return aeronDirectory == null ? EmbeddedDriver.defaultParent() : aeronDirectory;
+  }
+
+  private int defaultLanes(String clusterName, String host) {
+    LaneCount count = LaneCount.ofClusterNode(driverParent(), clusterName, host);
+    count.note(driverParent()).ifPresent(note -> console.people().println("starling: " + note));
+    return count.lanes();
+  }
+
   private NodeSettings settings(String clusterName, List<HostPort> found) {
     String host = host();
     List<HostPort> ways = new ArrayList<>(JoinList.parse(joins, host, port));
@@ -262,9 +273,9 @@ public final class NodeCommand implements Callable<Integer> {
         host,
         port,
         Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port)),
-        Optional.ofNullable(lanes).orElse(LaneCount.spared()),
+        lanes == null ? defaultLanes(clusterName, host) : lanes,
         Optional.ofNullable(data),
-        Optional.ofNullable(aeronDirectory).orElseGet(EmbeddedDriver::defaultParent),
+        driverParent(),
         mtu,
         true,
         ways,

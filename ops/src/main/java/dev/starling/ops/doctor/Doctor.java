@@ -1,10 +1,12 @@
 package dev.starling.ops.doctor;
 
+import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.ops.doctor.MachineFacts.Driver;
 import dev.starling.ops.doctor.MachineFacts.Java;
 import dev.starling.ops.doctor.MachineFacts.Memory;
 import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Processors;
+import dev.starling.ops.nodes.LaneCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,8 @@ final class Doctor {
   private static final long MIN_AVAILABLE_BYTES = 1L << 30;
   private static final long MIN_OPEN_FILES = 4096;
 
+  private static final int NODES = TransportBudget.PLANNED_NODES;
+
   private Doctor() {}
 
   /** One finding for each check, in the order of a start. */
@@ -28,7 +32,7 @@ final class Doctor {
     findings.add(natives(facts.natives()));
     findings.add(processors(facts.processors()));
     findings.add(memory(facts.memory()));
-    findings.add(directory(facts.driver()));
+    findings.add(directory(facts.driver(), facts.processors()));
     findings.add(leftovers(facts.driver()));
     findings.add(sharedMemory(facts.driver()));
     findings.add(logout(facts.driver()));
@@ -58,13 +62,13 @@ final class Doctor {
   private static Finding natives(Natives natives) {
     if (natives.blasThreads().isEmpty()) {
       return Finding.fault(
-          "nd4j",
-          "its native code does not load: " + natives.fault(),
-          "this needs Linux on x86-64 with glibc, and room in the directory for temporary files");
+          "nd4j", "its native code does not load: " + natives.fault(), natives.cache().remedy());
     }
     int threads = natives.blasThreads().getAsInt();
     return threads == 1
-        ? Finding.ok("nd4j", "its native code loads, BLAS has 1 thread")
+        ? Finding.ok(
+            "nd4j",
+            "its native code loads from " + natives.cache().directory() + ", BLAS has 1 thread")
         : Finding.warning(
             "nd4j",
             "BLAS has " + threads + " threads, which take time from the lanes",
@@ -91,7 +95,7 @@ final class Doctor {
         : Finding.ok(
             "processors",
             processors.available()
-                + ": for "
+                + ": for up to "
                 + lanes(processors.available() - 1)
                 + " and the rest of the machine");
   }
@@ -117,7 +121,7 @@ final class Doctor {
         : Finding.ok("memory", sizes);
   }
 
-  private static Finding directory(Driver driver) {
+  private static Finding directory(Driver driver, Processors processors) {
     String subject = "driver directory";
     if (!driver.problem().isEmpty()) {
       return Finding.fault(
@@ -125,17 +129,37 @@ final class Doctor {
           driver.parent() + ": " + driver.problem(),
           "make it and let this user write to it, or name another with --aeron-directory");
     }
-    String sizes =
-        "%s has %s free, the logs of %s need %s"
+    TransportBudget budget = new TransportBudget(driver.available());
+    LaneCount byDefault = LaneCount.of(budget, NODES, Math.max(1, processors.available() - 1));
+    int lanes = driver.lanes().orElse(byDefault.lanes());
+    String free = driver.parent() + " has " + bytes(driver.available()) + " free";
+    int maxLanes = budget.maxLanes(NODES);
+    if (lanes > maxLanes) {
+      return Finding.fault(
+          subject,
+          "%s, a node of %s needs at least %d MiB".formatted(free, lanes(lanes), minimumMib(lanes)),
+          (maxLanes == 0 ? "" : "use --lanes " + maxLanes + " or less, ")
+              + "enlarge it, or name another with --aeron-directory");
+    }
+    String plan =
+        "%s: a node runs %s with terms of %s, and %d such nodes here take %s"
             .formatted(
-                driver.parent(),
-                bytes(driver.usable()),
-                lanes(driver.lanes()),
-                bytes(driver.needed()));
-    return driver.usable() < driver.needed()
-        ? Finding.fault(
-            subject, sizes, "free some, use fewer lanes, or name another with --aeron-directory")
-        : Finding.ok(subject, sizes);
+                free,
+                lanes(lanes),
+                bytes(budget.termBytes(NODES, lanes)),
+                NODES,
+                bytes(budget.plannedBytes(NODES, lanes)));
+    return driver.lanes().isEmpty() && lanes < byDefault.lanesWithAmpleSpace()
+        ? Finding.warning(
+            subject,
+            plan,
+            "for %s give it %d MiB (--shm-size=%2$dm for a container)"
+                .formatted(lanes(byDefault.lanesWithAmpleSpace()), byDefault.ampleSpaceMib()))
+        : Finding.ok(subject, plan);
+  }
+
+  private static long minimumMib(int lanes) {
+    return TransportBudget.ceilMib(TransportBudget.minimumBytes(NODES, lanes));
   }
 
   private static Finding leftovers(Driver driver) {
@@ -158,11 +182,12 @@ final class Doctor {
           "there is no /dev/shm, so that the logs lie on a disk",
           "mount -t tmpfs tmpfs /dev/shm");
     }
-    return size.getAsLong() < driver.needed()
+    int lanes = driver.lanes().orElse(1);
+    return size.getAsLong() < TransportBudget.minimumBytes(NODES, lanes)
         ? Finding.warning(
             subject,
             "/dev/shm is " + bytes(size.getAsLong()) + ", which the logs do not fit in",
-            "start the container with --shm-size=" + (driver.needed() >> 20) + "m or more")
+            "start the container with --shm-size=" + minimumMib(lanes) + "m or more")
         : Finding.ok(subject, "/dev/shm is " + bytes(size.getAsLong()));
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.ops.doctor;
 
+import dev.starling.ops.process.NativeCache;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +32,9 @@ record MachineFacts(
    *
    * @param blasThreads absent when they did not load
    * @param fault why not
+   * @param cache where they are unpacked
    */
-  record Natives(OptionalInt blasThreads, String fault) {}
+  record Natives(OptionalInt blasThreads, String fault, NativeCache cache) {}
 
   /**
    * Processors.
@@ -56,8 +58,8 @@ record MachineFacts(
    *
    * @param parent where its directory will lie
    * @param problem why nothing can be written there; empty when it can
-   * @param usable free bytes there
-   * @param needed bytes for the logs of one node of {@code lanes} lanes
+   * @param available space for the driver's files, as a starting node measures it
+   * @param lanes given by the user; empty for the default
    * @param leftovers directories of drivers that no longer run
    * @param sharedMemory size of {@code /dev/shm}; absent when there is none
    * @param isRemovedAtLogout whether the system removes it when this user logs out
@@ -65,9 +67,8 @@ record MachineFacts(
   record Driver(
       Path parent,
       String problem,
-      long usable,
-      long needed,
-      int lanes,
+      long available,
+      OptionalInt lanes,
       List<Path> leftovers,
       OptionalLong sharedMemory,
       boolean isRemovedAtLogout) {}

@@ -1,13 +1,16 @@
 package dev.starling.ops.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.DriverNeeds;
+import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.ops.doctor.MachineFacts.Driver;
 import dev.starling.ops.doctor.MachineFacts.Java;
 import dev.starling.ops.doctor.MachineFacts.Memory;
 import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Processors;
+import dev.starling.ops.process.NativeCache;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import java.io.IOException;
@@ -68,13 +71,14 @@ public final class MachineReader {
     try (ParameterVector vector = ParameterVector.allocate(1)) {
       // Starts ND4J, which only networks of DL4J would.
       vector.array();
-      return new Natives(OptionalInt.of(Kernels.blasThreads()), "");
+      return new Natives(OptionalInt.of(Kernels.blasThreads()), "", NativeCache.read());
     } catch (LinkageError | RuntimeException fault) {
       Throwable root = fault;
       while (root.getCause() != null) {
         root = root.getCause();
       }
-      return new Natives(OptionalInt.empty(), String.valueOf(root.getMessage()));
+      return new Natives(
+          OptionalInt.empty(), String.valueOf(root.getMessage()), NativeCache.read());
     }
   }
 
@@ -95,7 +99,6 @@ public final class MachineReader {
 
   private static Driver driver(PlannedNode wanted) {
     Path parent = wanted.driverParent();
-    long needed = DriverNeeds.directoryBytes(1, wanted.lanes());
     try {
       OptionalLong sharedMemory =
           Files.isDirectory(SHARED_MEMORY)
@@ -103,21 +106,20 @@ public final class MachineReader {
               : OptionalLong.empty();
       if (!Files.isDirectory(parent)) {
         return new Driver(
-            parent, "no such directory", 0, needed, wanted.lanes(), List.of(), sharedMemory, false);
+            parent, "no such directory", 0, wanted.lanes(), List.of(), sharedMemory, false);
       }
       return new Driver(
           parent,
           Files.isWritable(parent) ? "" : "this user must not write there",
-          Files.getFileStore(parent).getUsableSpace(),
-          needed,
+          TransportBudget.ofSharedDriver(parent, wanted.cluster(), wanted.bind().orElse(""))
+              .availableBytes(),
           wanted.lanes(),
           DriverNeeds.leftovers(parent),
           sharedMemory,
           parent.toRealPath().startsWith(SHARED_MEMORY) && isRemovedAtLogout());
-    } catch (IOException fault) {
+    } catch (IOException | DataPlaneException fault) {
       String problem = "cannot be read: " + fault.getMessage();
-      return new Driver(
-          parent, problem, 0, needed, wanted.lanes(), List.of(), OptionalLong.empty(), false);
+      return new Driver(parent, problem, 0, wanted.lanes(), List.of(), OptionalLong.empty(), false);
     }
   }
 

@@ -3,7 +3,9 @@ package dev.starling.ops.local;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.ops.nodes.LaneCount;
 import dev.starling.timeline.JoinedTraces;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -34,9 +36,10 @@ public final class LocalCluster implements AutoCloseable {
    *
    * @param lanes of each JVM
    * @param heapBytes that each may take
+   * @param driverParent where the JVMs' media driver keeps its files
    * @param notes for people, before the start
    */
-  public record Plan(int jvms, int lanes, long heapBytes, List<String> notes) {
+  public record Plan(int jvms, int lanes, long heapBytes, Path driverParent, List<String> notes) {
     private static final double HEAP_SHARE = 0.5;
     private static final long LEAST_HEAP_BYTES = 256L << 20;
 
@@ -45,10 +48,21 @@ public final class LocalCluster implements AutoCloseable {
       notes = List.copyOf(notes);
     }
 
-    /** Shares this machine's cores and half of its memory among the JVMs. */
-    public static Plan of(int jvms, int learners, OptionalInt lanes) {
+    /**
+     * Shares this machine's cores, half of its memory and the transport budget among the JVMs.
+     *
+     * @param lanes of each JVM; empty for its share of the cores, but no more than the learners
+     * @throws dev.starling.cluster.aeron.DataPlaneException if the lanes do not fit the directory
+     */
+    public static Plan of(int jvms, int learners, OptionalInt lanes, Path driverParent) {
       int cores = Runtime.getRuntime().availableProcessors();
-      int each = lanes.orElse(Math.max(1, cores / jvms));
+      // The cluster's name is new, so no driver of it exists yet.
+      TransportBudget budget = TransportBudget.ofEmbeddedDriver(driverParent);
+      int plannedNodes = Math.max(jvms, TransportBudget.PLANNED_NODES);
+      LaneCount byDefault =
+          LaneCount.of(budget, plannedNodes, Math.max(1, Math.min(cores / jvms, learners)));
+      int each = lanes.orElse(byDefault.lanes());
+      budget.require(driverParent, plannedNodes, each);
       long heapBytes =
           Math.max(LEAST_HEAP_BYTES, (long) (HEAP_SHARE * physicalBytes() / (jvms + 1)));
       List<String> notes = new ArrayList<>();
@@ -61,6 +75,9 @@ public final class LocalCluster implements AutoCloseable {
               each,
               each == 1 ? "lane" : "lanes",
               heapBytes >> 20));
+      if (lanes.isEmpty()) {
+        byDefault.note(driverParent).ifPresent(notes::add);
+      }
       if (jvms * each > cores) {
         notes.add(
             jvms * each
@@ -72,7 +89,7 @@ public final class LocalCluster implements AutoCloseable {
       if (jvms > learners) {
         notes.add((jvms - learners) + " JVMs will host no learner: there are " + learners);
       }
-      return new Plan(jvms, each, heapBytes, notes);
+      return new Plan(jvms, each, heapBytes, driverParent.toAbsolutePath(), notes);
     }
 
     private static long physicalBytes() {
@@ -117,6 +134,7 @@ public final class LocalCluster implements AutoCloseable {
     arguments.addAll(List.of("--cluster-name", name, "--name", node));
     arguments.addAll(List.of("--bind", HOST, "--port", "0", "--data-port", "0"));
     arguments.addAll(List.of("--lanes", Integer.toString(plan.lanes()), "--ends-with-input"));
+    arguments.addAll(List.of("--aeron-directory", plan.driverParent().toString()));
     if (first != null) {
       arguments.addAll(List.of("--join", first.toString()));
     }

@@ -24,6 +24,16 @@ public record Failure(ExitCode code, String line) {
       long heap = Runtime.getRuntime().maxMemory();
       return new Failure(ExitCode.ENVIRONMENT, HeapFullException.line(full, heap));
     }
+    UnsatisfiedLinkError unloaded = unloadedLibrary(fault);
+    if (unloaded != null) {
+      return new Failure(
+          ExitCode.ENVIRONMENT,
+          oneLine(
+              "native code does not load ("
+                  + unloaded.getMessage()
+                  + "): "
+                  + NativeCache.read().remedy()));
+    }
     if (fault instanceof LinkageError) {
       return new Failure(
           ExitCode.ENVIRONMENT, oneLine("this installation cannot be used here: " + fault));
@@ -42,6 +52,15 @@ public record Failure(ExitCode code, String line) {
       fault = fault.getCause();
     }
     return fault;
+  }
+
+  /** Returns the failure to load a native library among the causes of {@code fault}, or null. */
+  private static UnsatisfiedLinkError unloadedLibrary(Throwable fault) {
+    Throwable cause = fault;
+    while (cause != null && !(cause instanceof UnsatisfiedLinkError)) {
+      cause = cause.getCause();
+    }
+    return (UnsatisfiedLinkError) cause;
   }
 
   /** The want of memory that {@code fault} is or comes from; null for none. */

@@ -8,6 +8,7 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.measure.LinkTable;
+import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.options.TrainRequest;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.Outcome;
@@ -16,6 +17,7 @@ import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.report.RunDirectory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,6 +39,7 @@ public final class ClusterTrainer implements Trainer {
   public void train(
       RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
       throws InterruptedException {
+    NodeSettings settings = nodeSettings();
     // The recordings are closed after the node: the lanes write to them until that is gone.
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         Recording recording =
@@ -46,10 +49,10 @@ public final class ClusterTrainer implements Trainer {
                 directory,
                 request.isResumed() ? OptionalInt.empty() : request.config().recordedLearner());
         TimelineOutput timeline =
-            TimelineOutput.ofLanes(console, request.timeline(), nodeSettings().name());
+            TimelineOutput.ofLanes(console, request.timeline(), settings.name());
         ClusterNode node =
             ClusterNode.start(
-                nodeSettings(),
+                settings,
                 recording == null ? InputLogs.NONE : recording,
                 timeline.timeline(),
                 Optional.of(assembly),
@@ -59,12 +62,13 @@ public final class ClusterTrainer implements Trainer {
   }
 
   private NodeSettings nodeSettings() {
+    Path directory = request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
     return new NodeSettings(
         request.config().clusterName(),
         request.config().clusterHost(),
         request.config().clusterPort(),
-        lanes(),
-        request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent),
+        lanes(directory),
+        directory,
         akka());
   }
 
@@ -77,10 +81,15 @@ public final class ClusterTrainer implements Trainer {
   }
 
   /** No more than there are learners: a lane without any has nothing to do. */
-  private int lanes() {
+  private int lanes(Path directory) {
     int processors = Runtime.getRuntime().availableProcessors();
-    int spared = Math.max(1, processors - 1);
+    int spared = LaneCount.spared();
     int asked = Math.min(request.config().lanes().orElse(spared), request.run().learners());
+    if (request.config().lanes().isEmpty()) {
+      LaneCount count = LaneCount.ofSingleNode(directory, asked);
+      count.note(directory).ifPresent(note -> console.people().println("starling: " + note));
+      return count.lanes();
+    }
     if (asked > processors) {
       console
           .people()

@@ -11,6 +11,7 @@ import dev.starling.ops.doctor.MachineFacts.Memory;
 import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Network;
 import dev.starling.ops.doctor.MachineFacts.Processors;
+import dev.starling.ops.process.NativeCache;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class DoctorTest {
   private static final long MIB = 1L << 20;
+  private static final NativeCache CACHE = new NativeCache("/cache", false, 8192 * MIB);
   private static final List<Address> ADDRESSES =
       List.of(
           new Address("lo", "127.0.0.1", true),
@@ -28,7 +30,7 @@ class DoctorTest {
           new Address("wlan0", "198.51.100.7", false));
 
   private Java java = new Java(17, "17.0.15", List.of());
-  private Natives natives = new Natives(OptionalInt.of(1), "");
+  private Natives natives = new Natives(OptionalInt.of(1), "", CACHE);
   private Processors processors = new Processors(4, OptionalDouble.empty());
   private Memory memory = new Memory(16_384 * MIB, 12_000 * MIB, 4096 * MIB);
   private Driver driver = driver(8192 * MIB, "", List.of(), OptionalLong.of(8192 * MIB));
@@ -55,10 +57,16 @@ class DoctorTest {
 
   @Test
   void shouldTellWhenNativeCodeDoesNotLoadOrBlasTakesTheLanesCores() {
-    natives = new Natives(OptionalInt.empty(), "no jnind4jcpu");
+    natives =
+        new Natives(
+            OptionalInt.empty(),
+            "no jnind4jcpu",
+            new NativeCache("/home/u/.javacpp/cache", true, 8192 * MIB));
+    assertThat(found("nd4j").remedy())
+        .contains("/home/u/.javacpp/cache", "noexec", "-Dorg.bytedeco.javacpp.cachedir");
     assertThat(found("nd4j").level()).isEqualTo(Level.FAULT);
     assertThat(found("nd4j").text()).contains("no jnind4jcpu");
-    natives = new Natives(OptionalInt.of(4), "");
+    natives = new Natives(OptionalInt.of(4), "", CACHE);
     assertThat(found("nd4j").level()).isEqualTo(Level.WARNING);
     assertThat(found("nd4j").remedy()).contains("OPENBLAS_NUM_THREADS=1");
   }
@@ -84,14 +92,33 @@ class DoctorTest {
 
   @Test
   void shouldRefuseADirectoryWithoutRoomForTheLogs() {
-    driver = driver(20 * MIB, "", List.of(), OptionalLong.of(64 * MIB));
+    driver = driver(20 * MIB, "", List.of(), OptionalLong.of(32 * MIB));
     assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
     assertThat(found("driver directory").text())
-        .isEqualTo("/dev/shm has 20 MiB free, the logs of 3 lanes need 124 MiB");
-    assertThat(found("shared memory").remedy()).contains("--shm-size=124m");
+        .isEqualTo("/dev/shm has 20 MiB free, a node of 1 lane needs at least 52 MiB");
+    assertThat(found("shared memory").remedy()).contains("--shm-size=52m");
     driver = driver(0, "no such directory", List.of(), OptionalLong.empty());
     assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
     assertThat(found("shared memory").text()).contains("there is no /dev/shm");
+  }
+
+  @Test
+  void shouldTellHowManyLanesFitAndWhatSpaceAllowsMore() {
+    OptionalLong size = OptionalLong.of(1024 * MIB);
+    driver = driver(1024 * MIB, "", List.of(), size);
+    processors = new Processors(6, OptionalDouble.empty());
+    assertThat(found("driver directory").level()).isEqualTo(Level.OK);
+    assertThat(found("driver directory").text()).contains("a node runs 5 lanes");
+
+    processors = new Processors(16, OptionalDouble.empty());
+    assertThat(found("driver directory").level()).isEqualTo(Level.WARNING);
+    assertThat(found("driver directory").text()).contains("a node runs 6 lanes");
+    assertThat(found("driver directory").remedy()).contains("for 15 lanes", "--shm-size=5477m");
+
+    driver =
+        new Driver(driver.parent(), "", 1024 * MIB, OptionalInt.of(18), List.of(), size, false);
+    assertThat(found("driver directory").level()).isEqualTo(Level.FAULT);
+    assertThat(found("driver directory").remedy()).startsWith("use --lanes 17 or less");
   }
 
   @Test
@@ -192,7 +219,7 @@ class DoctorTest {
   private static Driver driver(
       long usable, String problem, List<Path> leftovers, OptionalLong sharedMemory) {
     Path parent = Path.of("/dev/shm");
-    return new Driver(parent, problem, usable, 124 * MIB, 3, leftovers, sharedMemory, false);
+    return new Driver(parent, problem, usable, OptionalInt.empty(), leftovers, sharedMemory, false);
   }
 
   private static Network network(

@@ -1,0 +1,234 @@
+package dev.starling.cluster.aeron;
+
+import io.aeron.logbuffer.LogBufferDescriptor;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Locale;
+
+/**
+ * Sizes Aeron's log buffers, and the default number of lanes, to the space in the media driver's
+ * directory. Pure: nodes and {@code doctor} call the same methods with the same measurement.
+ *
+ * <p>Each ordered pair of lanes has a stream, and each stream has a log of three terms, so the
+ * number of logs grows with the square of the lanes. The logs get half of the space that the
+ * driver's own files leave, and at most 4 GiB. The other half is for logs that linger after a node
+ * has left, for nodes that join later (open streams keep their term length), and for other
+ * programs. To stay within the budget, the term length is halved, down to Aeron's minimum of 64
+ * KiB. Only logs of that minimum may exceed the budget, up to the available space.
+ *
+ * <p>The term length does not limit the size of a model, which travels in as many frames as it
+ * needs. It limits how far a sender can be ahead of its receiver: half a term.
+ *
+ * @param availableBytes free space in the directory, plus what the driver already holds there
+ */
+public record TransportBudget(long availableBytes) {
+  /**
+   * A cluster node opens its streams to itself before it knows the cluster. It plans for this many
+   * nodes of its size on one media driver, which also covers twice as many on separate machines.
+   */
+  public static final int PLANNED_NODES = 4;
+
+  private static final int KIB = 1024;
+  private static final int MIB = 1024 * KIB;
+
+  /** The driver's files other than logs: 46 MiB of counters and commands, 1 MiB of loss reports. */
+  static final long FIXED_BYTES = 48L * MIB;
+
+  static final long MAX_LOG_BUDGET_BYTES = 4096L * MIB;
+  static final int MIN_TERM_BYTES = LogBufferDescriptor.TERM_MIN_LENGTH;
+
+  /**
+   * The default lane count keeps terms at least this long, so that the cluster can grow to four
+   * times the planned logs within the budget.
+   */
+  static final int DEFAULT_LANES_TERM_BYTES = 4 * MIN_TERM_BYTES;
+
+  /** Preferred term length for up to 64 logs, and the maximum for streams over UDP. */
+  static final int TERM_BYTES = 4 * MIB;
+
+  private static final int MAX_LOGS_WITH_ORDINARY_TERMS = 64;
+  private static final int MANY_LOGS_TERM_BYTES = MIB;
+
+  /**
+   * Preferred for one-lane nodes where space is plentiful. A driver process advances a sender's
+   * limit by half a term at most, and runs only every few milliseconds when all cores are busy:
+   * with 4 MiB, lanes that push a 0.3 MB model after each step waited a sixth of their time.
+   */
+  private static final int LARGE_TERM_BYTES = 16 * MIB;
+
+  private static final long LARGE_TERMS_FROM_BYTES = 6144L * MIB;
+
+  /**
+   * Preferred for a single lane with an embedded driver. A smaller log is more likely to be cached
+   * when it is written again, but two pushes of 0.3 MB should fit in half a term.
+   */
+  private static final int SINGLE_LOG_TERM_BYTES = 2 * MIB;
+
+  /**
+   * Measures the space for a node with an embedded driver.
+   *
+   * @throws DataPlaneException if {@code parent} does not exist or cannot be read
+   */
+  public static TransportBudget ofEmbeddedDriver(Path parent) {
+    return new TransportBudget(DriverDirectory.availableBytes(parent, entry -> false));
+  }
+
+  /**
+   * Measures the space for a cluster node. Files of the driver that the node will share count as
+   * available, so the result does not depend on which node of the machine starts first.
+   *
+   * @throws DataPlaneException if {@code parent} does not exist or cannot be read
+   */
+  public static TransportBudget ofSharedDriver(Path parent, String cluster, String host) {
+    Path shared = DriverDirectory.ofHost(parent, cluster, host);
+    return new TransportBudget(DriverDirectory.availableBytes(parent, shared::equals));
+  }
+
+  /** Returns the most lanes, from 1 to {@code wanted}, to give each of {@code nodes} by default. */
+  public int defaultLanes(int nodes, int wanted) {
+    int fitting = lanesIn(logBudgetBytes(), nodes, DEFAULT_LANES_TERM_BYTES);
+    return Math.max(1, Math.min(wanted, fitting));
+  }
+
+  /** Returns the most lanes per node that fit with the shortest terms; 0 if not even one does. */
+  public int maxLanes(int nodes) {
+    return lanesIn(availableBytes - FIXED_BYTES, nodes, MIN_TERM_BYTES);
+  }
+
+  /** Returns the term length in bytes for {@code nodes} of {@code lanes} each on one driver. */
+  public int termBytes(int nodes, int lanes) {
+    long logs = logs(nodes, lanes);
+    return shortenedTermBytes(preferredTermBytes(nodes, lanes), logs, logBudgetBytes());
+  }
+
+  /** Returns the size of the driver's files for {@code nodes} of {@code lanes} each. */
+  public long plannedBytes(int nodes, int lanes) {
+    return FIXED_BYTES + logs(nodes, lanes) * logBytes(termBytes(nodes, lanes));
+  }
+
+  /** Returns the space below which {@link #require} refuses these lanes. */
+  public static long minimumBytes(int nodes, int lanes) {
+    return FIXED_BYTES + logs(nodes, lanes) * logBytes(MIN_TERM_BYTES);
+  }
+
+  /** Returns the space from which {@link #defaultLanes} grants these lanes, if any space does. */
+  public static long recommendedBytes(int nodes, int lanes) {
+    return FIXED_BYTES + 2 * logs(nodes, lanes) * logBytes(DEFAULT_LANES_TERM_BYTES);
+  }
+
+  /** Converts bytes to MiB, rounding up so that an advised size is enough. */
+  public static long ceilMib(long bytes) {
+    return (bytes + MIB - 1) / MIB;
+  }
+
+  /**
+   * Checks that {@code nodes} of {@code lanes} each fit with the shortest terms.
+   *
+   * @param parent the measured directory, for the message
+   * @throws DataPlaneException if they do not fit
+   */
+  public void require(Path parent, int nodes, int lanes) {
+    int maxLanes = maxLanes(nodes);
+    if (lanes > maxLanes) {
+      throw new DataPlaneException(
+          String.format(
+              Locale.ROOT,
+              "the media driver's directory %s has %d MiB free, and %s at least %d MiB: %senlarge"
+                  + " it (--shm-size for a container), or set aeron.directory to another place",
+              parent,
+              availableBytes / MIB,
+              lanes == 1 ? "1 lane needs" : lanes + " lanes need",
+              ceilMib(minimumBytes(nodes, lanes)),
+              maxLanes == 0 ? "" : "set cluster.lanes to " + maxLanes + " or less, "),
+          null);
+    }
+  }
+
+  /**
+   * Returns the term length in bytes for the streams between two nodes of a cluster. Over UDP the
+   * sender chooses the length of the receiver's log too, so the tighter of both budgets decides.
+   *
+   * @param cluster all nodes, including these two
+   * @throws DataPlaneException if the cluster's logs do not fit at either node
+   */
+  static int termBytes(Route sender, Route receiver, Collection<Route> cluster) {
+    int termBytes = Math.min(termBytesAt(sender, cluster), termBytesAt(receiver, cluster));
+    return sender.sharesDriverWith(receiver) ? termBytes : Math.min(termBytes, TERM_BYTES);
+  }
+
+  /** Halves {@code termBytes} until the logs fit in {@code bytes} or the minimum is reached. */
+  static int shortenedTermBytes(int termBytes, long logs, long bytes) {
+    int shortened = termBytes;
+    while (shortened > MIN_TERM_BYTES && logs > bytes / logBytes(shortened)) {
+      shortened /= 2;
+    }
+    return shortened;
+  }
+
+  /** Returns {@code mtuBytes}, or less where Aeron allows less: an eighth of the term. */
+  static int mtuBytes(int mtuBytes, int termBytes) {
+    return Math.min(mtuBytes, termBytes / 8);
+  }
+
+  /** Returns the size of one log file. */
+  static long logBytes(int termBytes) {
+    return LogBufferDescriptor.computeLogLength(termBytes, LogBufferDescriptor.PAGE_MIN_SIZE);
+  }
+
+  private static int termBytesAt(Route node, Collection<Route> cluster) {
+    long localLanes = 0;
+    long remoteLanes = 0;
+    for (Route other : cluster) {
+      if (node.sharesDriverWith(other)) {
+        localLanes += other.lanes();
+      } else {
+        remoteLanes += other.lanes();
+      }
+    }
+    // A stream over IPC has one log. A stream over UDP has one at each end.
+    long logs = localLanes * (localLanes + 2 * remoteLanes);
+    long minimumBytes = FIXED_BYTES + logs * logBytes(MIN_TERM_BYTES);
+    if (minimumBytes > node.availableBytes()) {
+      throw new DataPlaneException(
+          String.format(
+              Locale.ROOT,
+              "the media driver's directory of node %s has %d MiB free, and a cluster of %d nodes"
+                  + " with %d lanes in all needs at least %d MiB there: start the nodes with fewer"
+                  + " --lanes, or with a larger /dev/shm or --aeron-directory",
+              node.node(),
+              node.availableBytes() / MIB,
+              cluster.size(),
+              localLanes + remoteLanes,
+              ceilMib(minimumBytes)),
+          null);
+    }
+    TransportBudget budget = new TransportBudget(node.availableBytes());
+    return shortenedTermBytes(
+        budget.termBytes(PLANNED_NODES, node.lanes()), logs, budget.logBudgetBytes());
+  }
+
+  private long logBudgetBytes() {
+    return Math.min(MAX_LOG_BUDGET_BYTES, Math.max(0, availableBytes - FIXED_BYTES) / 2);
+  }
+
+  private int preferredTermBytes(int nodes, int lanes) {
+    long logs = logs(nodes, lanes);
+    if (logs == 1) {
+      return SINGLE_LOG_TERM_BYTES;
+    }
+    if (lanes == 1 && availableBytes >= LARGE_TERMS_FROM_BYTES) {
+      return LARGE_TERM_BYTES;
+    }
+    return logs > MAX_LOGS_WITH_ORDINARY_TERMS ? MANY_LOGS_TERM_BYTES : TERM_BYTES;
+  }
+
+  private static int lanesIn(long bytes, int nodes, int termBytes) {
+    long logs = Math.max(0, bytes) / logBytes(termBytes);
+    return (int) Math.sqrt((double) logs) / nodes;
+  }
+
+  private static long logs(int nodes, int lanes) {
+    long allLanes = (long) nodes * lanes;
+    return allLanes * allLanes;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.starling.ops.process;
+
+import dev.starling.params.NativeLibraries;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The directory from which JavaCPP loads native libraries, for explaining why they did not load.
+ *
+ * @param directory its path; empty if JavaCPP could create none
+ * @param isNoexec whether its file system is mounted {@code noexec}
+ * @param freeBytes free space on its file system
+ */
+public record NativeCache(String directory, boolean isNoexec, long freeBytes) {
+  /** The size of all unpacked libraries, rounded up. */
+  private static final long NEEDED_MIB = 400;
+
+  /** Inspects the directory that this JVM uses. */
+  public static NativeCache read() {
+    return NativeLibraries.cacheDirectory()
+        .map(
+            path ->
+                new NativeCache(
+                    path.toString(), isNoexec(path, mounts()), path.toFile().getUsableSpace()))
+        .orElseGet(() -> new NativeCache("", false, 0));
+  }
+
+  /** Returns the likeliest reason why the libraries did not load, and what to do about it. */
+  public String remedy() {
+    String move =
+        "name another directory with STARLING_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=DIR";
+    if (directory.isEmpty()) {
+      return "no directory for native libraries can be created: " + move;
+    }
+    String unpacked = "native libraries are unpacked to " + directory;
+    if (isNoexec) {
+      return unpacked + ", which is mounted noexec: " + move;
+    }
+    if (freeBytes >> 20 < NEEDED_MIB) {
+      return "%s, which has %d MiB free and needs up to %d MiB: free some, or %s"
+          .formatted(unpacked, freeBytes >> 20, NEEDED_MIB, move);
+    }
+    return unpacked
+        + " and need Linux on x86-64 with glibc 2.27 and GLIBCXX 3.4.22 or later; if programs may"
+        + " not run from there, "
+        + move;
+  }
+
+  /**
+   * Returns whether the innermost mount that holds {@code directory} has the option noexec.
+   *
+   * @param mounts the text of {@code /proc/self/mounts}, in which later lines cover earlier ones
+   */
+  static boolean isNoexec(Path directory, String mounts) {
+    boolean isNoexec = false;
+    int depth = -1;
+    for (String line : mounts.lines().toList()) {
+      String[] fields = line.split(" ", -1);
+      if (fields.length < 4) {
+        continue;
+      }
+      String mountPoint = fields[1].replace("\\040", " ");
+      String prefix = mountPoint.endsWith("/") ? mountPoint : mountPoint + "/";
+      if ((directory + "/").startsWith(prefix) && prefix.length() >= depth) {
+        depth = prefix.length();
+        isNoexec = List.of(fields[3].split(",", -1)).contains("noexec");
+      }
+    }
+    return isNoexec;
+  }
+
+  private static String mounts() {
+    try {
+      return new String(Files.readAllBytes(Path.of("/proc/self/mounts")), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      return "";
+    }
+  }
+}
