@@ -111,7 +111,7 @@ record LearnerParts(
             new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
             new LocalTraining(
                 task,
-                settings.optimizer().schedule(),
+                settings.optimizer(),
                 optimizer,
                 new ObjectiveScale(
                     settings.objective(),

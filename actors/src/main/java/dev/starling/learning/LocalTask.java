@@ -32,6 +32,17 @@ public interface LocalTask {
    */
   double nextBatch(ParameterVector theta, RandomStream order);
 
+  /**
+   * Announces the step that {@link #nextBatch} begins; does nothing unless overridden.
+   *
+   * @param step mini-batches that the learner has trained on before
+   * @param decouplesDecay whether a model's own weight decay must stay out of the gradient
+   */
+  default void beforeStep(long step, boolean decouplesDecay) {}
+
+  /** Completes the optimizer's step on θ; does nothing unless overridden. */
+  default void afterStep(ParameterVector theta, double stepSize) {}
+
   /** For {@link ReadAhead}: what the next batch begins with. Nothing, unless overridden. */
   default long peekSamples() {
     return 0;

@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.DivergenceGuard;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -19,6 +20,13 @@ final class LocalTraining implements AutoCloseable {
   private final ObjectiveScale scale;
   private final Optimizer optimizer;
   private final DivergenceGuard guard;
+
+  /**
+   * False under plain SGD, where weight decay in the gradient gives the same step and also reaches
+   * the algorithms that exchange gradients.
+   */
+  private final boolean decouplesDecay;
+
   private RandomStream order;
 
   private double stepSize;
@@ -29,13 +37,14 @@ final class LocalTraining implements AutoCloseable {
    */
   LocalTraining(
       LocalTask task,
-      StepSchedule schedule,
+      OptimizerSettings settings,
       Optimizer optimizer,
       ObjectiveScale scale,
       DivergenceGuard guard,
       RandomStream order) {
     this.task = task;
-    this.schedule = schedule;
+    schedule = settings.schedule();
+    decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
     this.scale = scale;
     this.optimizer = optimizer;
     this.guard = guard;
@@ -54,17 +63,20 @@ final class LocalTraining implements AutoCloseable {
   /**
    * One mini-batch. When its loss shows that the model has diverged, the step is not taken.
    *
+   * @param step mini-batches that the learner has trained on before
    * @return the loss before the step
    */
-  double step(ParameterVector theta) {
+  double step(ParameterVector theta, long step) {
     if (optimizer instanceof RoundAlgorithm algorithm && algorithm.isIdle()) {
       return lastLoss;
     }
+    task.beforeStep(step, decouplesDecay);
     double loss = task.nextBatch(theta, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
       optimizer.step(theta, task.gradient(), stepSize);
+      task.afterStep(theta, stepSize);
     }
     return loss;
   }

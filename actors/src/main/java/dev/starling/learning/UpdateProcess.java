@@ -158,7 +158,7 @@ final class UpdateProcess implements AutoCloseable {
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
     double loss = 0;
     while (stepsDone < until && guard.isSane(loss)) {
-      loss = training.step(theta);
+      loss = training.step(theta, (updatesMade() + lead) * settings.stepsPerUpdate() + stepsDone);
       counters.steps++;
       stepsDone++;
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);

@@ -1,6 +1,7 @@
 package dev.starling.model;
 
 import dev.starling.data.DataSchema;
+import dev.starling.params.ParameterVector;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -14,4 +15,20 @@ public interface LibraryModel extends Model {
    * @param out stays open
    */
   void write(DataSchema data, float[] theta, OutputStream out) throws IOException;
+
+  /**
+   * Announces the training step whose gradient is computed next.
+   *
+   * @param step mini-batches that the learner has trained on before
+   * @param epoch completed passes over the learner's partition
+   * @param decouplesDecay whether the model's weight decay must stay out of the gradient and be
+   *     applied by {@link #afterStep}
+   */
+  void beforeStep(long step, long epoch, boolean decouplesDecay);
+
+  /**
+   * Applies the parts of an update that bypass the optimizer. Must follow the optimizer's step on
+   * the last gradient, with no other call to this model in between.
+   */
+  void afterStep(ParameterVector theta, double stepSize);
 }

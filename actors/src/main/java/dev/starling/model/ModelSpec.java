@@ -1,5 +1,9 @@
 package dev.starling.model;
 
+import dev.starling.data.DataSchema;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
 /** A kind of model, chosen before the data are known. */
 @FunctionalInterface
 public interface ModelSpec {
@@ -28,5 +32,14 @@ public interface ModelSpec {
    */
   default String print() {
     return "";
+  }
+
+  /**
+   * Returns the scaling that the model's parameters were trained with, as a function that puts it
+   * into a schema; empty, unless overridden, if the data decide the scaling. The function throws
+   * {@link IllegalArgumentException} if the scaling cannot be applied to those data.
+   */
+  default Optional<UnaryOperator<DataSchema>> scaling() {
+    return Optional.empty();
   }
 }

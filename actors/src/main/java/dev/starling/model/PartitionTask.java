@@ -22,6 +22,10 @@ public final class PartitionTask implements LocalTask {
   private final DataSet train;
   private final int[] order;
   private final Model model;
+
+  /** The model if it is a library's, else null; saves two failing type checks per step. */
+  private final LibraryModel library;
+
   private final ParameterVector gradient;
   private final Batch batch;
   private final int batchSize;
@@ -66,6 +70,7 @@ public final class PartitionTask implements LocalTask {
     this.order = rows.clone();
     partitionHash = FirstDraws.hashOf(rows, 0, rows.length);
     this.model = model;
+    library = model instanceof LibraryModel ofLibrary ? ofLibrary : null;
     this.gradient = sharedGradient;
     this.batch = sharedBatch;
     this.batchSize = Math.min(batchSize, rows.length);
@@ -111,6 +116,20 @@ public final class PartitionTask implements LocalTask {
     double loss = model.lossAndGradient(theta, batch, gradient);
     own.take(theta);
     return loss;
+  }
+
+  @Override
+  public void beforeStep(long step, boolean decouplesDecay) {
+    if (library != null) {
+      library.beforeStep(step, step * batchSize / order.length, decouplesDecay);
+    }
+  }
+
+  @Override
+  public void afterStep(ParameterVector theta, double stepSize) {
+    if (library != null) {
+      library.afterStep(theta, stepSize);
+    }
   }
 
   /** Where an epoch ends it guesses; a partition of one sample it knows all the same. */

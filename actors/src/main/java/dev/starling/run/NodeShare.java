@@ -10,7 +10,10 @@ import dev.starling.data.partition.Partitions;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
+import dev.starling.model.Models;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +35,25 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
     return run.data().placement().isLocal()
         ? ofLocal(run, node, known)
         : ofShared(run, node, known);
+  }
+
+  /** Reads the data with the scaling that the run's model brings, or else with their own. */
+  static NodeShare scaledForModel(RunDescription run, NodeData node) {
+    NodeShare plain = of(run, node, Optional.empty());
+    Optional<DataSchema> schema =
+        Models.parse(run.model()).scaling().map(scaling -> scaling.apply(plain.data.schema()));
+    if (schema.isEmpty()) {
+      return plain;
+    }
+    List<String> notes = new ArrayList<>(plain.data.notes());
+    notes.add("the data are scaled by the normalizer that was saved with the network");
+    // Converting the first reading would lose the columns that are constant in the training set.
+    NodeShare scaled = of(run, node, schema);
+    DataSplit data = scaled.data;
+    return new NodeShare(
+        new DataSplit(data.train(), data.validation(), data.test(), data.schema(), notes),
+        scaled.partitions,
+        scaled.meanSamples);
   }
 
   private static NodeShare ofShared(RunDescription run, NodeData node, Optional<DataSchema> known) {

@@ -111,7 +111,10 @@ public final class RunAssembly {
 
   private static RunAssembly read(RunDescription description, NodeData node) {
     Optional<SavedModel> from = StartingModel.of(description, node);
-    NodeShare share = NodeShare.of(description, node, schemaOf(from));
+    NodeShare share =
+        from.isPresent()
+            ? NodeShare.of(description, node, schemaOf(from))
+            : NodeShare.scaledForModel(description, node);
     String print =
         DataPrint.of(share.data(), !description.data().placement().isLocal())
             + StartingModel.print(from)

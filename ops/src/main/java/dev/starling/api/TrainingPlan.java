@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.nd4j.linalg.dataset.api.preprocessor.DataNormalization;
 
 /**
  * What is to be trained, and how. What is not said here is as {@code starling train} does it.
@@ -56,9 +57,22 @@ public final class TrainingPlan {
    * {@code setParams} takes. Only nodes of this machine can train it.
    */
   public TrainingPlan model(org.deeplearning4j.nn.api.Model network) {
+    return withNetwork(NetworkZip.of(network));
+  }
+
+  /**
+   * Trains a DL4J network on samples scaled by the normalizer that it was trained with: a fitted
+   * {@code NormalizerStandardize}, {@code NormalizerMinMaxScaler} or {@code
+   * ImagePreProcessingScaler}. Both arguments are copied.
+   */
+  public TrainingPlan model(org.deeplearning4j.nn.api.Model network, DataNormalization normalizer) {
+    return withNetwork(NetworkZip.of(network, Objects.requireNonNull(normalizer, "normalizer")));
+  }
+
+  private TrainingPlan withNetwork(byte[] zip) {
     Map<String, String> others = new LinkedHashMap<>(keys);
     others.remove(MODEL);
-    return new TrainingPlan(data, others, NetworkZip.of(network), directory);
+    return new TrainingPlan(data, others, zip, directory);
   }
 
   /** Training ends when each learner has made so many updates. */

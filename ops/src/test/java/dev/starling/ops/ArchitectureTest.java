@@ -137,7 +137,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule nd4jShouldStayInItsRooms =
-      roomsOf("org.nd4j..", "params", "model", "model.dl4j", "ops.onnx");
+      roomsOf("org.nd4j..", "params", "model", "model.dl4j", "ops.onnx", "api");
 
   @ArchTest
   static final ArchRule dl4jShouldStayInItsRoom =

@@ -45,7 +45,8 @@ public final class SchemaChange {
     return classes == 0 ? "a number as its target" : classes + " classes";
   }
 
-  private static DataSet changed(DataSet part, DataSchema from, DataSchema to) {
+  /** Converts samples from the scales of one schema to those of another. */
+  public static DataSet changed(DataSet part, DataSchema from, DataSchema to) {
     float[] targets = new float[part.size()];
     for (int row = 0; row < targets.length; row++) {
       targets[row] = changed(part.target(row), from.target().scale(), to.target().scale());

@@ -24,7 +24,15 @@ public final class HeldOutData {
   private final SourceSpec source;
   private final DataSplit parts;
 
+  /** The scaling in which {@link OwnData} reads samples; images come with their own. */
+  private final DataSchema asRead;
+
   private HeldOutData(SourceSpec source, DataSplit parts) {
+    this(source, parts, parts.schema());
+  }
+
+  private HeldOutData(SourceSpec source, DataSplit parts, DataSchema asRead) {
+    this.asRead = asRead;
     this.source = source;
     this.parts = parts;
   }
@@ -60,7 +68,16 @@ public final class HeldOutData {
     boolean isTable = source.kind().equals("csv");
     return isTable || source.kind().equals("libsvm")
         ? new HeldOutData(source, FileSamples.judgingLike(source, isTable, schema, seed))
-        : new HeldOutData(source, SchemaChange.of(open(spec, seed, folder).parts, schema));
+        : open(spec, seed, folder).rescaled(schema);
+  }
+
+  private HeldOutData rescaled(DataSchema schema) {
+    return new HeldOutData(source, SchemaChange.of(parts, schema), asRead);
+  }
+
+  /** Converts a node's own samples, as they were read, to the scaling of the run. */
+  DataSet rescaled(DataSet own) {
+    return asRead.equals(schema()) ? own : SchemaChange.changed(own, asRead, schema());
   }
 
   private static DataSplit ofImages(SourceSpec source, long seed) {

@@ -46,7 +46,7 @@ public final class OwnData {
    */
   public static DataSet read(Path folder, HeldOutData run) {
     Path set = find(folder, run);
-    return requireAlike(readAs(set, run), run);
+    return run.rescaled(requireAlike(readAs(set, run), run));
   }
 
   private static Path find(Path folder, HeldOutData run) {

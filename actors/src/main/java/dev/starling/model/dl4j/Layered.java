@@ -46,4 +46,13 @@ interface Layered {
 
   /** Makes of a gradient what the configuration wants; may be asked for once the layers are set. */
   BaseMultiLayerUpdater<?> newUpdater();
+
+  /** Returns the iteration count of the configuration. */
+  int iteration();
+
+  /** Returns the epoch count of the configuration. */
+  int epoch();
+
+  /** Sets the counts that schedules of dropout, weight noise and regularization read. */
+  void setProgress(int iteration, int epoch);
 }

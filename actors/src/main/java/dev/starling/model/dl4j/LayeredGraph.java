@@ -76,4 +76,20 @@ record LayeredGraph(ComputationGraph graph) implements Layered {
   public BaseMultiLayerUpdater<?> newUpdater() {
     return new ComputationGraphUpdater(graph);
   }
+
+  @Override
+  public int iteration() {
+    return graph.getConfiguration().getIterationCount();
+  }
+
+  @Override
+  public int epoch() {
+    return graph.getConfiguration().getEpochCount();
+  }
+
+  @Override
+  public void setProgress(int iteration, int epoch) {
+    graph.getConfiguration().setIterationCount(iteration);
+    graph.getConfiguration().setEpochCount(epoch);
+  }
 }

@@ -60,4 +60,20 @@ record LayeredList(MultiLayerNetwork list) implements Layered {
   public BaseMultiLayerUpdater<?> newUpdater() {
     return new MultiLayerUpdater(list);
   }
+
+  @Override
+  public int iteration() {
+    return list.getLayerWiseConfigurations().getIterationCount();
+  }
+
+  @Override
+  public int epoch() {
+    return list.getLayerWiseConfigurations().getEpochCount();
+  }
+
+  @Override
+  public void setProgress(int iteration, int epoch) {
+    list.getLayerWiseConfigurations().setIterationCount(iteration);
+    list.getLayerWiseConfigurations().setEpochCount(epoch);
+  }
 }

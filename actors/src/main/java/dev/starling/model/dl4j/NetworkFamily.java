@@ -10,6 +10,10 @@ import java.util.function.Supplier;
 public final class NetworkFamily implements ModelFamily {
   private static final String FILE = "dl4j";
   private static final String LENET = "lenet";
+  private static final String LOCAL_STATISTICS = "batch-norm=local";
+  private static final String NO_NORMALIZER = "normalizer=ignore";
+  private static final List<String> OPTIONS =
+      List.of("batch-norm=mixed", LOCAL_STATISTICS, NO_NORMALIZER);
 
   @Override
   public List<String> kinds() {
@@ -28,25 +32,20 @@ public final class NetworkFamily implements ModelFamily {
       throw new IllegalArgumentException(
           "dl4j: needs the file of a network, as in dl4j:network.zip or dl4j:network.json");
     }
-    int option = rest.lastIndexOf('?');
-    if (option < 0) {
-      return withLibrary(() -> NetworkSpec.read(Path.of(rest), false));
+    int mark = rest.lastIndexOf('?');
+    Path file = Path.of(mark < 0 ? rest : rest.substring(0, mark));
+    List<String> options = mark < 0 ? List.of() : List.of(rest.substring(mark + 1).split("&", -1));
+    for (String option : options) {
+      if (!OPTIONS.contains(option)) {
+        throw new IllegalArgumentException(
+            "no network of DL4J has the option '%s'; there are %s"
+                .formatted(option, String.join(", ", OPTIONS)));
+      }
     }
-    boolean isLocal = isLocal(rest.substring(option + 1));
-    return withLibrary(() -> NetworkSpec.read(Path.of(rest.substring(0, option)), isLocal));
-  }
-
-  /** Whether learners keep the statistics of batch normalisation to themselves. */
-  private static boolean isLocal(String option) {
-    return switch (option) {
-      case "batch-norm=local" -> true;
-      case "batch-norm=mixed" -> false;
-      default ->
-          throw new IllegalArgumentException(
-              "no network of DL4J has the option '"
-                  + option
-                  + "'; there are batch-norm=mixed and batch-norm=local");
-    };
+    return withLibrary(
+        () ->
+            NetworkSpec.read(
+                file, options.contains(LOCAL_STATISTICS), !options.contains(NO_NORMALIZER)));
   }
 
   @Override

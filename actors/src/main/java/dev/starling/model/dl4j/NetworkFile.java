@@ -17,15 +17,18 @@ import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * What a file says of a network: the zip that DL4J's {@code ModelSerializer} writes, a
- * configuration in JSON, or the {@code model.json} of a run that trained one. Of a zip,
- * configuration and parameters are read alone: DL4J would take any Java object out of it.
+ * configuration in JSON, or the {@code model.json} of a run that trained one. Of a zip, only
+ * configuration, parameters and normalizer are read: DL4J would deserialize any Java object in it.
  *
  * @param definition DL4J's JSON
  * @param parameters of the zip
+ * @param normalizer of the zip, if it has one
  */
-record NetworkFile(String definition, Optional<float[]> parameters) {
+record NetworkFile(
+    String definition, Optional<float[]> parameters, Optional<SavedNormalizer> normalizer) {
   private static final String CONFIGURATION = "configuration.json";
   private static final String COEFFICIENTS = "coefficients.bin";
+  private static final String NORMALIZER = "normalizer.bin";
 
   private static final String SAVED_MODEL = "model.json";
 
@@ -55,7 +58,8 @@ record NetworkFile(String definition, Optional<float[]> parameters) {
 
   private static NetworkFile fromJson(String text) throws IOException {
     JsonNode kept = new JsonMapper().readTree(text).path(IN_SAVED_MODEL);
-    return new NetworkFile(kept.isTextual() ? kept.textValue() : text, Optional.empty());
+    return new NetworkFile(
+        kept.isTextual() ? kept.textValue() : text, Optional.empty(), Optional.empty());
   }
 
   private static NetworkFile fromZip(Path file) throws IOException {
@@ -71,7 +75,10 @@ record NetworkFile(String definition, Optional<float[]> parameters) {
           INDArray read = Nd4j.read(in)) {
         return new NetworkFile(
             definition,
-            Optional.of(read.castTo(DataType.FLOAT).reshape(read.length()).toFloatVector()));
+            Optional.of(read.castTo(DataType.FLOAT).reshape(read.length()).toFloatVector()),
+            zip.getEntry(NORMALIZER) == null
+                ? Optional.empty()
+                : Optional.of(new SavedNormalizer(file.toString(), bytes(zip, NORMALIZER))));
       }
     }
   }

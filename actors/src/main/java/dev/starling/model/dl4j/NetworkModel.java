@@ -30,10 +30,17 @@ final class NetworkModel implements LibraryModel {
   private final INDArray gradients;
   private final BaseMultiLayerUpdater<?> updater;
   private final RunningStatistics statistics;
+  private final List<ParameterBlock> blocks;
   private final int[] frozen;
   private final Labels labels;
   private final List<QuickConvolution> convolutions;
   private final ParameterVector results;
+
+  /** Counts that the network had reached in DL4J, from which its schedules continue. */
+  private final int firstIteration;
+
+  private final int firstEpoch;
+  private boolean isDecayDecoupled;
 
   NetworkModel(NetworkSpec spec, int features, int classes, int maxBatch) {
     this.spec = spec;
@@ -43,13 +50,20 @@ final class NetworkModel implements LibraryModel {
     check.requireTrainable();
     shape = InputShape.of(layered, features);
     int outputs = check.outputs(shape, features, classes);
+    firstIteration = layered.iteration();
+    firstEpoch = layered.epoch();
+    blocks = ParameterBlock.in(layered);
     PlainSteps.in(layered);
     convolutions = QuickConvolution.in(layered.layers());
     updater = layered.newUpdater();
     parameters = layered.network().params();
     gradients = layered.network().getGradientsViewArray();
     statistics = RunningStatistics.of(layered);
-    frozen = FrozenParameters.in(layered);
+    frozen =
+        blocks.stream()
+            .filter(ParameterBlock::isFrozen)
+            .flatMapToInt(ParameterBlock::indices)
+            .toArray();
     labels = new Labels(maxBatch, outputs);
     results = ParameterVector.allocate(Math.multiplyExact(maxBatch, outputs));
   }
@@ -94,12 +108,33 @@ final class NetworkModel implements LibraryModel {
   }
 
   @Override
+  public void beforeStep(long step, long epoch, boolean decouplesDecay) {
+    layered.setProgress(
+        (int) Math.min(Integer.MAX_VALUE, firstIteration + step),
+        (int) Math.min(Integer.MAX_VALUE, firstEpoch + epoch));
+    isDecayDecoupled = decouplesDecay;
+  }
+
+  @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
     parameters.assign(theta.array());
     layered.take(shape.view(batch), labels.of(batch), labels.weightsOf(batch));
     layered.network().computeGradientAndScore(LayerWorkspaceMgr.noWorkspaces());
+    int iteration = layered.iteration();
+    int epoch = layered.epoch();
     updater.update(
-        layered.network().gradient(), 0, 0, batch.rows(), LayerWorkspaceMgr.noWorkspaces());
+        layered.network().gradient(),
+        iteration,
+        epoch,
+        batch.rows(),
+        LayerWorkspaceMgr.noWorkspaces());
+    for (ParameterBlock block : blocks) {
+      if (block.hasZeroRate(iteration, epoch)) {
+        block.of(gradients).assign(0);
+      } else if (!isDecayDecoupled) {
+        block.add(block.decay(true, iteration, epoch), parameters, gradients);
+      }
+    }
     gradient.array().assign(gradients);
     statistics.step(theta, gradient);
     float weight = labels.weightOfAll(batch);
@@ -107,6 +142,23 @@ final class NetworkModel implements LibraryModel {
       gradient.array().muli(weight);
     }
     return weight * layered.network().score();
+  }
+
+  /** As in DL4J, decay is proportional to θ before the step, which {@link #parameters} holds. */
+  @Override
+  public void afterStep(ParameterVector theta, double stepSize) {
+    int iteration = layered.iteration();
+    int epoch = layered.epoch();
+    for (ParameterBlock block : blocks) {
+      double decay = block.decay(false, iteration, epoch);
+      if (block.hasZeroRate(iteration, epoch)) {
+        // Momentum and the optimizer's own weight decay move parameters that have no gradient.
+        block.of(theta.array()).assign(block.of(parameters));
+      } else if (isDecayDecoupled) {
+        decay += stepSize * block.decay(true, iteration, epoch);
+      }
+      block.add(-decay, parameters, theta.array());
+    }
   }
 
   @Override
@@ -121,7 +173,12 @@ final class NetworkModel implements LibraryModel {
 
   @Override
   public void write(DataSchema data, float[] theta, OutputStream out) throws IOException {
-    NetworkZip.write(spec.ofFloats(), theta, data, out);
+    byte[] normalizer =
+        spec.normalizer()
+            .filter(saved -> saved.yields(data, shape))
+            .map(SavedNormalizer::bytes)
+            .orElseGet(() -> NormalizerExport.of(data));
+    NetworkZip.write(spec.ofFloats(), theta, normalizer, out);
   }
 
   @Override

@@ -3,11 +3,13 @@ package dev.starling.model.dl4j;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.data.DataSchema;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.deeplearning4j.nn.conf.ComputationGraphConfiguration;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.graph.ComputationGraph;
@@ -21,6 +23,7 @@ import org.nd4j.linalg.api.buffer.DataType;
  * @param definition DL4J's JSON
  * @param isGraph whether it is a {@code ComputationGraph}
  * @param start θ to begin from; empty where the configuration says how to draw one
+ * @param normalizer that the network was trained with; empty if there is none or it is ignored
  * @param areStatisticsLocal whether each learner keeps those of batch normalisation to itself
  */
 record NetworkSpec(
@@ -28,12 +31,13 @@ record NetworkSpec(
     String definition,
     boolean isGraph,
     Optional<float[]> start,
+    Optional<SavedNormalizer> normalizer,
     boolean areStatisticsLocal)
     implements ModelSpec {
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Reads the configuration of a network, or the network itself. */
-  static NetworkSpec read(Path file, boolean areStatisticsLocal) {
+  static NetworkSpec read(Path file, boolean areStatisticsLocal, boolean usesNormalizer) {
     NetworkFile read = NetworkFile.read(file);
     NetworkSpec described = of(file.toString(), read.definition());
     return new NetworkSpec(
@@ -41,6 +45,7 @@ record NetworkSpec(
         described.definition,
         described.isGraph,
         read.parameters(),
+        usesNormalizer ? read.normalizer() : Optional.empty(),
         areStatisticsLocal);
   }
 
@@ -58,12 +63,18 @@ record NetworkSpec(
               + " is no network of DL4J: its JSON is neither a MultiLayerConfiguration nor a"
               + " ComputationGraphConfiguration");
     }
-    return new NetworkSpec(name, definition, isGraph, Optional.empty(), false);
+    return new NetworkSpec(name, definition, isGraph, Optional.empty(), Optional.empty(), false);
   }
 
   @Override
   public Model create(int features, int classes, int maxBatch) {
     return new NetworkModel(this, features, classes, maxBatch);
+  }
+
+  @Override
+  public Optional<UnaryOperator<DataSchema>> scaling() {
+    return normalizer.map(
+        saved -> data -> saved.applyTo(data, InputShape.of(make(0), data.features())));
   }
 
   /**

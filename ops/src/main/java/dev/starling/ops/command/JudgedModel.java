@@ -89,7 +89,7 @@ record JudgedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
       return new JudgedModel(model, others(wanted, run.seed(), known));
     }
     if (run.data().placement().isLocal()) {
-      return new JudgedModel(model, heldOut(run, wanted.partOrTest()));
+      return new JudgedModel(model, heldOut(run, wanted.partOrTest(), known));
     }
     DataSplit split = DataSources.like(own, run.seed(), null, known);
     return new JudgedModel(
@@ -107,8 +107,8 @@ record JudgedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
         : wanted.partOrTest().of(DataSources.like(wanted.data(), seed, null, known));
   }
 
-  private static DataSet heldOut(RunDescription run, DataPart part) {
-    HeldOutData judging = HeldOutData.open(run.data().source(), run.seed(), null);
+  private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
+    HeldOutData judging = HeldOutData.like(run.data().source(), run.seed(), null, known);
     return switch (part) {
       case VALIDATION -> judging.validation();
       case TEST -> judging.test();

@@ -2,6 +2,8 @@ package dev.starling.ops.results;
 
 import dev.starling.model.LibraryModel;
 import dev.starling.model.Model;
+import dev.starling.model.ModelSpec;
+import dev.starling.model.Models;
 import dev.starling.ops.onnx.OnnxFile;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
@@ -42,7 +44,8 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
 
   /** Whether the model is a library's, which reads a file of its own. */
   private boolean writeForLibrary() {
-    try (Model made = model.create(1)) {
+    try (Model made =
+        specToExport().create(model.data().features(), model.data().target().classes().size(), 1)) {
       if (!(made instanceof LibraryModel library)) {
         return false;
       }
@@ -52,6 +55,16 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
       return true;
     } catch (IOException fault) {
       throw new UncheckedIOException(fault);
+    }
+  }
+
+  /** Prefers the user's network file, whose normalizer can then be exported unchanged. */
+  private ModelSpec specToExport() {
+    try {
+      ModelSpec original = Models.parse(model.model());
+      return original.definition().equals(model.definition()) ? original : model.spec();
+    } catch (IllegalArgumentException fileIsGone) {
+      return model.spec();
     }
   }
 }

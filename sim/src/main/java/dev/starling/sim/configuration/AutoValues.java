@@ -173,7 +173,7 @@ final class AutoValues {
       decide(OPTIMIZER, isTable && isSharedByChance() ? "adam" : "sgd");
     }
     switch (config.getString(OPTIMIZER)) {
-      case "adam" -> decideSteps("0.01", "0.9", "0.1");
+      case "adam" -> decideSteps("0.01", "0.9", hasOwnRegularization() ? "0" : "0.1");
       case "momentum" -> decideSteps(isTable ? "0.003" : isNamed ? "0.03" : "0.3", "0.9", "0");
       default -> decideSteps(isTable ? "0.03" : "0.3", "0", "0");
     }
@@ -183,6 +183,11 @@ final class AutoValues {
     decide(SIZE, size);
     decide(MOMENTUM, momentum);
     decide(DECAY, weightDecay);
+  }
+
+  /** A DL4J configuration states its own regularization, so none is added by default. */
+  private boolean hasOwnRegularization() {
+    return settings.text("run.model").startsWith("dl4j:");
   }
 
   /** Whether all learners see the same kind of samples, if not as many. */

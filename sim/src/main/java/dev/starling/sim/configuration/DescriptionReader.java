@@ -42,13 +42,23 @@ final class DescriptionReader {
     return run;
   }
 
+  /** Returns the model's name; run.normalizer travels to the nodes as an option of that name. */
+  private String model() {
+    String model = FilePaths.absolute("run.model", settings.text("run.model"));
+    boolean ignores = settings.choice("run.normalizer", "use", "ignore").equals("ignore");
+    String option = "normalizer=ignore";
+    return ignores && model.startsWith("dl4j:") && !model.endsWith(option)
+        ? model + (model.contains("?") ? "&" : "?") + option
+        : model;
+  }
+
   private RunDescription describe() {
     return new RunDescription(
         UNNAMED,
         settings.whole("run.seed"),
         settings.wholeWithin("run.learners", 1, MANY),
         data(),
-        FilePaths.absolute("run.model", settings.text("run.model")),
+        model(),
         settings.text("run.topology"),
         settings.choice("run.init", "common", "own").equals("common"),
         limits(),

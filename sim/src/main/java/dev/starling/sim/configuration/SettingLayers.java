@@ -25,8 +25,9 @@ final class SettingLayers {
   /** The block that is Akka's business. */
   static final String AKKA = "akka";
 
-  /** What the first version did where there are keys now: its reading of tables, and no lead. */
-  private static final Map<String, Integer> FORMER = Map.of("data.reading", 1, "clock.lead", 0);
+  /** Values that reproduce the behaviour of the versions before each key existed. */
+  private static final Map<String, Object> FORMER =
+      Map.of("data.reading", 1, "clock.lead", 0, "run.normalizer", "ignore");
 
   /** Lies beside the configuration in every run directory. */
   private static final String METRICS = "metrics.csv";
@@ -52,7 +53,7 @@ final class SettingLayers {
   private static Config readFile(Path file) {
     Config config = parse(file);
     if (Files.exists(file.resolveSibling(METRICS))) {
-      for (Map.Entry<String, Integer> former : FORMER.entrySet()) {
+      for (Map.Entry<String, Object> former : FORMER.entrySet()) {
         if (!config.hasPath(former.getKey())) {
           config =
               config.withValue(former.getKey(), ConfigValueFactory.fromAnyRef(former.getValue()));

@@ -207,6 +207,7 @@ class RunConfigTest {
               until = ""
               patience = 0
               model = "mlp:64"
+              normalizer = "use"
               stages = 1
               stage-nodes = ""
               from = ""
