@@ -164,7 +164,8 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   }
 
   private void report(Throwable fault) {
-    start.replyTo().tell(new LearnerEvent.Failed(start.runId(), learner, fault.toString()));
+    String cause = lane.describeFailure(learner, fault);
+    start.replyTo().tell(new LearnerEvent.Failed(start.runId(), learner, cause));
   }
 
   private void leaveSeat() {

@@ -36,6 +36,12 @@ public interface LearnerLane {
       StartingState state,
       ActorRef<LearnerMessage> self);
 
+  /**
+   * Returns the line that other machines may be told about an exception of a learner of the
+   * prepared run. The exception's own message may quote the node's data.
+   */
+  String describeFailure(int learner, Throwable fault);
+
   /** A learner's place on its lane. */
   interface Seat {
 

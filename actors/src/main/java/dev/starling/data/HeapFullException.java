@@ -26,10 +26,18 @@ public final class HeapFullException extends DataException {
    * @param bytes that all of them take
    */
   public static HeapFullException of(String name, long bytes, OutOfMemoryError cause) {
-    return new HeapFullException(
-        "%s takes %,d MB of memory, more than Java may have: give it more with %s"
-            .formatted(name, 1 + bytes / MEGABYTE, remedy(heapFor(bytes))),
-        cause);
+    HeapFullException full =
+        new HeapFullException(
+            "%s takes %,d MB of memory, more than Java may have: give it more with %s"
+                .formatted(name, 1 + bytes / MEGABYTE, remedy(heapFor(bytes))),
+            cause);
+    return ShareableText.attach(
+        full,
+        "the data take %,d MB of memory, more than Java may have: give it more with "
+            + REMEDY
+            + "%dm",
+        1 + bytes / MEGABYTE,
+        roundedMegabytes(heapFor(bytes)));
   }
 
   /** Large arrays lie in the part of the heap for what lives long, which is two thirds of it. */
@@ -60,7 +68,11 @@ public final class HeapFullException extends DataException {
   }
 
   private static String remedy(long bytes) {
+    return REMEDY + roundedMegabytes(bytes) + "m";
+  }
+
+  private static long roundedMegabytes(long bytes) {
     long steps = 1 + (bytes - 1) / (STEP_MEGABYTES * MEGABYTE);
-    return REMEDY + steps * STEP_MEGABYTES + "m";
+    return steps * STEP_MEGABYTES;
   }
 }

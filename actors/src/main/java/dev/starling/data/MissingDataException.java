@@ -8,5 +8,8 @@ public final class MissingDataException extends DataException {
 
   public MissingDataException(Path file) {
     super(file + " does not exist");
+    ShareableText.attach(
+        this,
+        "the file does not exist on this node: copy it there (a node started with --data DIR also looks for data files in DIR)");
   }
 }

@@ -145,8 +145,10 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     }
     Path there = folder.resolve(last);
     if (!Files.exists(there)) {
-      throw new DataException(
-          "data '" + text + "': neither " + named + " nor " + there + " exists here");
+      throw ShareableText.attach(
+          new DataException(
+              "data '" + text + "': neither " + named + " nor " + there + " exists here"),
+          "the file is neither at that path nor in the node's --data folder: copy it to one of them");
     }
     return new SourceSpec(text, kind, there.toString(), options);
   }

@@ -9,8 +9,12 @@ record UserModelSpec(Constructor<? extends Model> constructor) implements ModelS
   /** Finds the class now, so that a wrong name is told before anything starts. */
   static UserModelSpec load(String className) {
     try {
-      Class<? extends Model> type = Class.forName(className).asSubclass(Model.class);
-      return new UserModelSpec(type.getConstructor(int.class, int.class, int.class));
+      // The name may come from another machine: run no static initialiser before the checks.
+      ClassLoader loader = UserModelSpec.class.getClassLoader();
+      Class<? extends Model> type = Class.forName(className, false, loader).asSubclass(Model.class);
+      UserModelSpec spec = new UserModelSpec(type.getConstructor(int.class, int.class, int.class));
+      Class.forName(className, true, loader);
+      return spec;
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException(
           "the model class '" + className + "' is not on the class path", e);

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Where the training data of a run lie: with every node, or with each node its own, which it shows
- * to nobody. The learners of a run over own data are divided among the nodes that have some, as
- * evenly as can be and in the order of their names, when the nodes are known; from then on a
- * learner belongs to its node.
+ * Where the training data of a run lie: with every node, or with each node its own, which only it
+ * reads. The learners of a run over own data are divided among the nodes that have some, as evenly
+ * as can be and in the order of their names, when the nodes are known; from then on a learner
+ * belongs to its node.
  *
  * @param isLocal whether nodes have data of their own
  * @param shares who hosts whom, by ascending learner; empty before that is known, and always when

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitioner;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
@@ -60,10 +61,15 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
     String source = run.data().source();
     Path folder = node.folder().orElse(null);
     DataSplit data =
-        known.isPresent()
-            ? DataSources.like(source, run.seed(), folder, known.get())
-            : DataSources.open(source, run.seed(), folder);
-    Partitions partitions = partitioner(run).partition(data.train(), run.learners(), run.seed());
+        RunInput.DATA.open(
+            run,
+            () ->
+                known.isPresent()
+                    ? DataSources.like(source, run.seed(), folder, known.get())
+                    : DataSources.open(source, run.seed(), folder));
+    Partitions partitions =
+        RunInput.SPLIT.open(
+            run, () -> partitioner(run).partition(data.train(), run.learners(), run.seed()));
     return new NodeShare(data, partitions, partitions.meanSize());
   }
 
@@ -78,9 +84,13 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
               like, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes());
       return new NodeShare(judging, Partitions.none(like), 0);
     }
-    DataSet own = own(node, heldOut);
+    DataSet own = own(run, node, heldOut);
     Partitions partitions =
-        partitioner(run).partition(own, share.get().first(), share.get().learners(), run.seed());
+        RunInput.SPLIT.open(
+            run,
+            () ->
+                partitioner(run)
+                    .partition(own, share.get().first(), share.get().learners(), run.seed()));
     return new NodeShare(
         new DataSplit(own, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes()),
         partitions,
@@ -93,30 +103,35 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
    * @throws RuntimeException with one line that names the node, when it has none or they do not fit
    */
   static int countOwn(RunDescription run, NodeData node, Optional<DataSchema> known) {
-    return own(node, heldOut(run, node, known)).size();
+    return own(run, node, heldOut(run, node, known)).size();
   }
 
   private static HeldOutData heldOut(
       RunDescription run, NodeData node, Optional<DataSchema> known) {
     String source = run.data().source();
     Path folder = node.folder().orElse(null);
-    return known.isPresent()
-        ? HeldOutData.like(source, run.seed(), folder, known.get())
-        : HeldOutData.open(source, run.seed(), folder);
+    return RunInput.DATA.open(
+        run,
+        () ->
+            known.isPresent()
+                ? HeldOutData.like(source, run.seed(), folder, known.get())
+                : HeldOutData.open(source, run.seed(), folder));
   }
 
-  private static DataSet own(NodeData node, HeldOutData heldOut) {
+  private static DataSet own(RunDescription run, NodeData node, HeldOutData heldOut) {
     Path folder =
         node.folder()
             .orElseThrow(
                 () ->
-                    new DataException(
-                        "node "
-                            + node.node()
-                            + " has no data of its own, which data.placement = local asks for:"
-                            + " start it with --data DIR"));
+                    ShareableText.attach(
+                        new DataException(
+                            "node "
+                                + node.node()
+                                + " has no data of its own, which data.placement = local asks for:"
+                                + " start it with --data DIR"),
+                        "it has no data of its own, which data.placement = local asks for: start it with --data DIR"));
     try {
-      return OwnData.read(folder, heldOut);
+      return RunInput.OWN_DATA.open(run, () -> OwnData.read(folder, heldOut));
     } catch (DataException fault) {
       throw new DataException("node " + node.node() + ": " + fault.getMessage(), fault);
     }

@@ -5,6 +5,7 @@ import dev.starling.data.DataPrint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
@@ -61,9 +62,13 @@ public final class RunAssembly {
     curvePart = firstOf(data.validation(), MAX_CURVE_SAMPLES);
     partitions = share.partitions();
     meanSamples = share.meanSamples();
-    model = Models.parse(description.model());
+    model = RunInput.MODEL.open(description, () -> Models.parse(description.model()));
     topology =
-        NamedTopology.open(description.topology(), description.learners(), description.seed());
+        RunInput.TOPOLOGY.open(
+            description,
+            () ->
+                NamedTopology.open(
+                    description.topology(), description.learners(), description.seed()));
     origins = originsOf(description);
     // What a node has for itself decides nothing that others share.
     boolean isLocal = description.data().placement().isLocal();
@@ -101,7 +106,7 @@ public final class RunAssembly {
         opened.isPresent()
             ? new RunAssembly(description, opened.get().share, opened.get().from)
             : read(description, node);
-    try (Workspace trial = assembly.newWorkspace()) {
+    try (Workspace trial = RunInput.MODEL.open(description, assembly::newWorkspace)) {
       if (description.isStaged()) {
         Models.stage(trial.model(), 0, description.stages(), 1, null).close();
       }
@@ -118,7 +123,7 @@ public final class RunAssembly {
     String print =
         DataPrint.of(share.data(), !description.data().placement().isLocal())
             + StartingModel.print(from)
-            + printOfModel(description.model());
+            + RunInput.MODEL.open(description, () -> printOfModel(description.model()));
     requireSame(description.data().print(), print, node);
     return new RunAssembly(description.with(print), share, from);
   }
@@ -141,9 +146,12 @@ public final class RunAssembly {
 
   private static void requireSame(String known, String read, NodeData node) {
     if (!known.isEmpty() && !known.equals(read)) {
-      throw new DataException(
-          "%sthe data are not those of the run: %s here, and %s where it was submitted"
-              .formatted(node.node().isEmpty() ? "" : "node " + node.node() + ": ", read, known));
+      throw ShareableText.attach(
+          new DataException(
+              "%sthe data are not those of the run: %s here, and %s where it was submitted"
+                  .formatted(
+                      node.node().isEmpty() ? "" : "node " + node.node() + ": ", read, known)),
+          "the data are not those of the run: the files that data.source, run.from or run.model name differ from the submitter's; copy the same files to this node");
     }
   }
 

@@ -20,9 +20,7 @@ final class StartingModel {
       return Optional.empty();
     }
     try {
-      SavedModel saved = SavedModel.open(Path.of(run.from()));
-      requireKind(run, saved);
-      return Optional.of(saved);
+      return Optional.of(RunInput.STARTING_MODEL.open(run, () -> open(run)));
     } catch (DataException fault) {
       if (node.node().isEmpty()) {
         throw fault;
@@ -32,6 +30,12 @@ final class StartingModel {
               .formatted(node.node(), fault.getMessage()),
           fault);
     }
+  }
+
+  private static SavedModel open(RunDescription run) {
+    SavedModel saved = SavedModel.open(Path.of(run.from()));
+    requireKind(run, saved);
+    return saved;
   }
 
   private static void requireKind(RunDescription run, SavedModel saved) {

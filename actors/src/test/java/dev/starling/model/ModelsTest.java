@@ -75,6 +75,19 @@ final class ModelsTest {
   }
 
   @Test
+  void shouldNotInitialiseAClassThatIsNoModel() {
+    assertThatThrownBy(() -> Models.parse("class:" + FailsWhenInitialised.class.getName()))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("does not implement");
+  }
+
+  static final class FailsWhenInitialised {
+    static final int VALUE = Integer.parseInt("this class was initialised");
+
+    private FailsWhenInitialised() {}
+  }
+
+  @Test
   void shouldMakeAModelOfTheUsersOwn() {
     try (Model model = Models.parse("class:dev.starling.model.PickyModel").create(4, 2, 1)) {
       assertThat(model).isInstanceOf(PickyModel.class);

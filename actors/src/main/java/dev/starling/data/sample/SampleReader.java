@@ -7,6 +7,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -128,7 +129,9 @@ public final class SampleReader {
   /** All samples, as {@code schema} has their columns. */
   public static DataSet all(SampleFile file, DataSchema schema) {
     if (file.size() == 0) {
-      throw new DataException(file.name() + " holds no sample with a target");
+      throw ShareableText.attach(
+          new DataException(file.name() + " holds no sample with a target"),
+          "no row has a target; at least one is needed");
     }
     return like(file, new byte[file.size()], 1, schema).part(0, "", schema);
   }

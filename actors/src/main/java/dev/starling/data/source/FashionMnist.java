@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,11 +46,13 @@ final class FashionMnist {
         return named(IdxFolder.read(FOLDER, place, CLASSES, seed));
       }
     }
-    throw new DataException(
-        "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name the"
-            + " folder of its four files with idx:DIR (looked in "
-            + places.stream().map(Path::toString).collect(Collectors.joining(", "))
-            + ")");
+    throw ShareableText.attach(
+        new DataException(
+            "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name the"
+                + " folder of its four files with idx:DIR (looked in "
+                + places.stream().map(Path::toString).collect(Collectors.joining(", "))
+                + ")"),
+        "Fashion-MNIST is not installed on this node: run 'apt-get install dataset-fashion-mnist' there");
   }
 
   /** Its images, or some of them, with the names of their classes. */

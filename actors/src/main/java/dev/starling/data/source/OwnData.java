@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds and reads the one labelled set in a folder that a node trains on and shows to nobody: the
- * training images and labels of the MNIST family, or a CSV or a LIBSVM file. What its classes are,
- * how many features it has and how it is scaled is not asked of it but of the {@link HeldOutData}
- * of the run, and what does not fit is refused with both values. Stateless.
+ * Finds and reads the one labelled set in a folder that only this node trains on: the training
+ * images and labels of the MNIST family, or a CSV or a LIBSVM file. What its classes are, how many
+ * features it has and how it is scaled is not asked of it but of the {@link HeldOutData} of the
+ * run, and what does not fit is refused with both values. Stateless.
  */
 public final class OwnData {
   private static final String WANTED =
@@ -51,7 +52,9 @@ public final class OwnData {
 
   private static Path find(Path folder, HeldOutData run) {
     if (!Files.isDirectory(folder)) {
-      throw new DataException(folder + " is not a folder; it has to hold " + WANTED);
+      throw ShareableText.attach(
+          new DataException(folder + " is not a folder; it has to hold " + WANTED),
+          "there is no such folder; it has to hold " + WANTED);
     }
     List<Path> sets = new ArrayList<>();
     if (IdxFolder.isPresent(folder)) {
@@ -66,15 +69,20 @@ public final class OwnData {
       throw new DataException(folder + " cannot be read: " + fault, fault);
     }
     if (sets.isEmpty()) {
-      throw new DataException(folder + " holds no data; it has to hold " + WANTED);
+      throw ShareableText.attach(
+          new DataException(folder + " holds no data; it has to hold " + WANTED),
+          "the folder holds no data; it has to hold " + WANTED);
     }
     if (sets.size() > 1) {
-      throw new DataException(
-          folder
-              + " holds more than one set ("
-              + sets.stream().map(set -> nameOf(set, folder)).collect(Collectors.joining(", "))
-              + "); it has to hold "
-              + WANTED);
+      throw ShareableText.attach(
+          new DataException(
+              folder
+                  + " holds more than one set ("
+                  + sets.stream().map(set -> nameOf(set, folder)).collect(Collectors.joining(", "))
+                  + "); it has to hold "
+                  + WANTED),
+          "the folder holds %d sets; it has to hold " + WANTED,
+          sets.size());
     }
     return sets.get(0);
   }
@@ -121,11 +129,13 @@ public final class OwnData {
 
   private static void requireClasses(Path set, HeldOutData run) {
     if (run.classes() == 0) {
-      throw new DataException(
-          set
-              + " holds images with classes, and the targets of the run's data ("
-              + run.name()
-              + ") are numbers");
+      throw ShareableText.attach(
+          new DataException(
+              set
+                  + " holds images with classes, and the targets of the run's data ("
+                  + run.name()
+                  + ") are numbers"),
+          "they are images with classes, and the run is a regression");
     }
   }
 
@@ -138,14 +148,18 @@ public final class OwnData {
 
   private static DataSet requireAlike(DataSet own, HeldOutData run) {
     if (own.features() != run.features()) {
-      throw new DataException(
-          own.name()
-              + " has "
-              + own.features()
-              + " features, and the run's data ("
-              + run.name()
-              + ") have "
-              + run.features());
+      throw ShareableText.attach(
+          new DataException(
+              own.name()
+                  + " has "
+                  + own.features()
+                  + " features, and the run's data ("
+                  + run.name()
+                  + ") have "
+                  + run.features()),
+          "they have %d features, and the run needs %d",
+          own.features(),
+          run.features());
     }
     return own;
   }

@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 
 /**
@@ -71,9 +72,13 @@ record ColumnCoder(int column, String name, WordTable words, NumberText numbers)
     double value = numbers.of(row.chars(), from, to);
     value = Double.isNaN(value) ? NumberText.truth(row.chars(), from, to) : value;
     if (Double.isNaN(value)) {
-      throw new DataException(
-          "%s: row %d, %s holds '%s' where a finite number is needed"
-              .formatted(file, row.line(), name, row.cell(column)));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d, %s holds '%s' where a finite number is needed"
+                  .formatted(file, row.line(), name, row.cell(column))),
+          "row %d, column %d is not a finite number; correct it or leave it empty",
+          row.line(),
+          column + 1L);
     }
     return value;
   }

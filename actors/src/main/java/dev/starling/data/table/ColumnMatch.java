@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +72,13 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
 
   private static void requireAsMany(String file, int there, int wanted) {
     if (there != wanted) {
-      throw new DataException(
-          "%s has %d columns beside the target, and %d are needed".formatted(file, there, wanted));
+      throw ShareableText.attach(
+          new DataException(
+              "%s has %d columns beside the target, and %d are needed"
+                  .formatted(file, there, wanted)),
+          "the table has %d feature columns, and the run needs %d",
+          there,
+          wanted);
     }
   }
 
@@ -84,14 +90,18 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
             .mapToObj(i -> "'" + wanted.get(i) + "'")
             .toList();
     if (!lacking.isEmpty() || places.size() > wanted.size()) {
-      throw new DataException(
-          "%s has %s, and the model needs %s"
-              .formatted(
-                  file,
-                  format.hasHeader()
-                      ? "the columns " + told(format.names())
-                      : (format.lastColumn() + 1) + " columns without names",
-                  lacking.isEmpty() ? wanted.size() + " beside the target" : told(lacking)));
+      throw ShareableText.attach(
+          new DataException(
+              "%s has %s, and the model needs %s"
+                  .formatted(
+                      file,
+                      format.hasHeader()
+                          ? "the columns " + told(format.names())
+                          : (format.lastColumn() + 1) + " columns without names",
+                      lacking.isEmpty() ? wanted.size() + " beside the target" : told(lacking))),
+          "the table lacks %d of the run's %d feature columns; names must match exactly",
+          lacking.size(),
+          wanted.size());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -99,9 +100,12 @@ final class Labels {
     double value = numbers.of(text, from, to);
     value = Double.isNaN(value) ? NumberText.truth(text, from, to) : value;
     if (Double.isNaN(value)) {
-      throw new DataException(
-          "%s: row %d, %s holds '%s' where a number to predict is needed"
-              .formatted(file, line, column, new String(text, from, to - from)));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d, %s holds '%s' where a number to predict is needed"
+                  .formatted(file, line, column, new String(text, from, to - from))),
+          "the target in row %d is not a number, which regression needs",
+          line);
     }
     return value;
   }
@@ -111,9 +115,13 @@ final class Labels {
     double value = numbers.of(text, from, to);
     int index = Double.isNaN(value) ? -1 : classes.indexOf(nameOf(value));
     if (index < 0) {
-      throw new DataException(
-          "%s: row %d has the label '%s'; the classes are %s"
-              .formatted(file, line, new String(text, from, to - from), told()));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d has the label '%s'; the classes are %s"
+                  .formatted(file, line, new String(text, from, to - from), told())),
+          "the label in row %d is not one of the %d classes of the run",
+          line,
+          classes.size());
     }
     return index;
   }

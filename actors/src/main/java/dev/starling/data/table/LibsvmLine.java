@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 import java.util.Arrays;
 
@@ -50,8 +51,11 @@ final class LibsvmLine {
     int colon = token.indexOf(':');
     int index = colon < 1 ? -1 : index(token.substring(0, colon));
     if (index < 0) {
-      throw new DataException(
-          "%s: row %d holds '%s' where index:value is needed".formatted(file, line, token));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d holds '%s' where index:value is needed".formatted(file, line, token)),
+          "row %d has an entry that is not index:value",
+          line);
     }
     if (size > 0 && index <= indices[size - 1]) {
       throw new DataException(
@@ -60,9 +64,12 @@ final class LibsvmLine {
     }
     double value = numbers.of(token.substring(colon + 1));
     if (Double.isNaN(value)) {
-      throw new DataException(
-          "%s: row %d, feature %d holds '%s' where a finite number is needed"
-              .formatted(file, line, index, token.substring(colon + 1)));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d, feature %d holds '%s' where a finite number is needed"
+                  .formatted(file, line, index, token.substring(colon + 1))),
+          "row %d has a value that is not a finite number",
+          line);
     }
     if (size == indices.length) {
       indices = Arrays.copyOf(indices, 2 * size);

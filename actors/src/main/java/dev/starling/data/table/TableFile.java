@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
@@ -118,9 +119,11 @@ public final class TableFile {
     NumberText numbers = new NumberText(format.decimalComma());
     int target = match.target();
     if (target < 0) {
-      throw new DataException(
-          "%s has no column '%s', which is to be told; name it with --target"
-              .formatted(file.name(), schema.target().name()));
+      throw ShareableText.attach(
+          new DataException(
+              "%s has no column '%s', which is to be told; name it with --target"
+                  .formatted(file.name(), schema.target().name())),
+          "the table lacks the run's target column; its name must match exactly");
     }
     String name = format.told(target);
     Labels labels =

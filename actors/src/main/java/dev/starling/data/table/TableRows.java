@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.ShareableText;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.sample.RowScaler;
 import dev.starling.data.text.NumberText;
@@ -76,9 +77,14 @@ public final class TableRows implements PredictionInput {
     boolean isLonger =
         IntStream.range(format.columns(), row.size()).anyMatch(column -> !row.isEmpty(column));
     if (isLonger || row.size() < needed) {
-      throw new DataException(
-          "%s: row %d has %d columns where others have %d; is a quote or a separator missing there?"
-              .formatted(file.name(), row.line(), row.size(), format.columns()));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d has %d columns where others have %d; is a quote or a separator missing there?"
+                  .formatted(file.name(), row.line(), row.size(), format.columns())),
+          "row %d has %d columns, and other rows have %d; check its quotes and separators",
+          row.line(),
+          row.size(),
+          format.columns());
     }
   }
 

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.TextFile;
@@ -118,9 +119,12 @@ final class TableSamples implements SampleFile {
   private boolean hasGap(Row row) {
     Optional<ColumnCoder> gap = coders.stream().filter(coder -> coder.isGap(row)).findFirst();
     if (gap.isPresent() && missing == TableOptions.Missing.REFUSE) {
-      throw new DataException(
-          "%s: row %d, %s holds no value (--missing fill or drop goes on without it)"
-              .formatted(file.name(), row.line(), gap.get().name()));
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d, %s holds no value (--missing fill or drop goes on without it)"
+                  .formatted(file.name(), row.line(), gap.get().name())),
+          "row %d has a missing value; use --missing fill or drop",
+          row.line());
     }
     return gap.isPresent();
   }

@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
@@ -92,14 +93,19 @@ final class TableSurvey {
   }
 
   private DataException misfit(long line, int cells, boolean mayLackQuote) {
-    return new DataException(
-        "%s: row %d has %d columns where most have %d%s"
-            .formatted(
-                file.name(),
-                line,
-                cells,
-                format.columns(),
-                mayLackQuote ? "; is a quote or a separator missing there?" : ""));
+    return ShareableText.attach(
+        new DataException(
+            "%s: row %d has %d columns where most have %d%s"
+                .formatted(
+                    file.name(),
+                    line,
+                    cells,
+                    format.columns(),
+                    mayLackQuote ? "; is a quote or a separator missing there?" : "")),
+        "row %d has %d columns, and most rows have %d; check its quotes and separators",
+        line,
+        cells,
+        format.columns());
   }
 
   TextFile file() {

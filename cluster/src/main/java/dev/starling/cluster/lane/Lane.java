@@ -159,6 +159,11 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   @Override
+  public String describeFailure(int learner, Throwable fault) {
+    return prepared.listener().onFailed(learner, fault);
+  }
+
+  @Override
   public boolean isPrepared(String runId) {
     PreparedRun known = prepared;
     return known != null && known.description().id().equals(runId);

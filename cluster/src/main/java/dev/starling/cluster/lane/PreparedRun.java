@@ -209,6 +209,9 @@ public final class PreparedRun {
     /** A learner that has come back was sent no model, and begins with one of its own. */
     void onAlone(int learner);
 
+    /** A learner has thrown {@code fault}; returns the line that other machines may be told. */
+    String onFailed(int learner, Throwable fault);
+
     /** A learner was quarantined. */
     void onQuarantined(int learner, String reason);
 

@@ -77,7 +77,8 @@ public interface KeeperMessage extends ControlMessage {
   /**
    * A node cannot do its part.
    *
-   * @param cause one line
+   * @param cause one line for other machines; never the raw message of an exception, unless the
+   *     node was started with full errors
    * @param isOfData whether it cannot read the data, or they do not fit
    */
   record NodeFailed(

@@ -33,6 +33,8 @@ import java.util.Optional;
  * @param onSplit what to do when the rest of the cluster cannot be reached
  * @param tls of the control plane; empty for none
  * @param overrides Akka settings of the user's, which win over Starling's
+ * @param redactsErrors whether the messages of exceptions, which may quote the node's files, stay
+ *     in its own log; other machines then get the kind of problem and a reference into that log
  */
 public record NodeSettings(
     String cluster,
@@ -48,7 +50,8 @@ public record NodeSettings(
     List<HostPort> joins,
     OnSplit onSplit,
     Optional<TlsSettings> tls,
-    Config overrides) {
+    Config overrides,
+    boolean redactsErrors) {
   /** The name of a cluster whose nodes were given none. */
   public static final String DEFAULT_CLUSTER = "starling";
 
@@ -78,7 +81,41 @@ public record NodeSettings(
     joins = List.copyOf(joins);
   }
 
-  /** Of a node alone, for one run: nobody joins it. */
+  /** Creates the settings of a node that redacts its errors. */
+  public NodeSettings(
+      String cluster,
+      String name,
+      String host,
+      int port,
+      int dataPort,
+      int lanes,
+      Optional<Path> data,
+      Path aeronDirectory,
+      int mtu,
+      boolean standing,
+      List<HostPort> joins,
+      OnSplit onSplit,
+      Optional<TlsSettings> tls,
+      Config overrides) {
+    this(
+        cluster,
+        name,
+        host,
+        port,
+        dataPort,
+        lanes,
+        data,
+        aeronDirectory,
+        mtu,
+        standing,
+        joins,
+        onSplit,
+        tls,
+        overrides,
+        true);
+  }
+
+  /** Creates the settings of a single node for one run of its own user, who gets full errors. */
   public NodeSettings(
       String cluster, String host, int port, int lanes, Path aeronDirectory, Config overrides) {
     this(
@@ -95,7 +132,8 @@ public record NodeSettings(
         List.of(),
         OnSplit.STOP,
         Optional.empty(),
-        overrides);
+        overrides,
+        false);
   }
 
   /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */
@@ -119,7 +157,28 @@ public record NodeSettings(
         nodes,
         onSplit,
         tls,
-        overrides);
+        overrides,
+        redactsErrors);
+  }
+
+  /** Returns a copy that sends full error messages to other machines if {@code isFull}. */
+  public NodeSettings withFullErrors(boolean isFull) {
+    return new NodeSettings(
+        cluster,
+        name,
+        host,
+        port,
+        dataPort,
+        lanes,
+        data,
+        aeronDirectory,
+        mtu,
+        standing,
+        joins,
+        onSplit,
+        tls,
+        overrides,
+        !isFull);
   }
 
   private static void requireFolder(Path data) {

@@ -143,6 +143,7 @@ final class NodeStart {
                   directory,
                   SystemNanoClock.INSTANCE,
                   new NodeData(settings.name(), settings.data(), opened),
+                  settings.redactsErrors(),
                   inputLogs,
                   membership,
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),

@@ -1,8 +1,11 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.MissingDataException;
+import dev.starling.data.ShareableText;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Says what went wrong in one line, for people. */
@@ -22,6 +25,15 @@ final class ErrorLine {
     return cause;
   }
 
+  /** Returns the text that other machines may be told; empty if {@code fault} declares none. */
+  static Optional<String> shareable(Throwable fault) {
+    Throwable cause = unwrapped(fault);
+    // The JVM and the transport write these messages, and neither reads the files of a run.
+    boolean isOfMachine = cause instanceof OutOfMemoryError || cause instanceof DataPlaneException;
+    return isOfMachine ? Optional.of(of(cause)) : ShareableText.of(cause);
+  }
+
+  /** Returns the full text, which may quote the node's files. */
   static String of(Throwable fault) {
     Throwable cause = unwrapped(fault);
     if (cause instanceof OutOfMemoryError full) {

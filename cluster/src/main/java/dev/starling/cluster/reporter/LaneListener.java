@@ -7,7 +7,12 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 
 /** Forwards events of the lanes to the node's reporter, or to the log. */
-record LaneListener(IntConsumer whenFinished, Consumer<ResumedLearner> whenResumed, Logger log)
+record LaneListener(
+    String runId,
+    IntConsumer whenFinished,
+    Consumer<ResumedLearner> whenResumed,
+    ErrorReports errors,
+    Logger log)
     implements PreparedRun.Listener {
   @Override
   public void onFinished(int learner) {
@@ -17,6 +22,11 @@ record LaneListener(IntConsumer whenFinished, Consumer<ResumedLearner> whenResum
   @Override
   public void onResumed(ResumedLearner learner) {
     whenResumed.accept(learner);
+  }
+
+  @Override
+  public String onFailed(int learner, Throwable fault) {
+    return errors.ofLearner(runId, learner, fault);
   }
 
   @Override

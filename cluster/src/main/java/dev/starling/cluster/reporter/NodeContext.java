@@ -23,6 +23,7 @@ import org.agrona.concurrent.NanoClock;
  *
  * @param name of the node, unique in the cluster
  * @param data where it finds data
+ * @param redactsErrors whether the messages of exceptions stay in the node's own log
  * @param inputLogs whose inputs the lanes log
  * @param membership who came and went, as this node has it
  * @param leave takes the node out of the cluster, which goes on; it returns at once
@@ -36,6 +37,7 @@ public record NodeContext(
     Directory directory,
     NanoClock clock,
     NodeData data,
+    boolean redactsErrors,
     InputLogs inputLogs,
     Membership membership,
     Runnable leave,

@@ -54,6 +54,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private final Executor blocking;
   private final SerialExecutor openingRoutes;
   private final Logger log;
+  private final ErrorReports errors;
   private final MessageParts parts;
   private final StalenessExchange exchange;
 
@@ -82,6 +83,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     this.node = node;
     tasks = new RunTasks(context, timers, this::giveUp);
     this.log = context.getLog();
+    errors = new ErrorReports(node.name(), node.redactsErrors(), log);
     parts = MessageParts.of(context.getSystem());
     exchange = new StalenessExchange(context.getSelf(), parts);
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
@@ -144,8 +146,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     Consumer<Runnable> asReporter = tasks.asReporter();
     PreparedRun.Listener listener =
         new LaneListener(
+            asked.id(),
             learner -> asReporter.accept(() -> onFinished(learner)),
             back -> asReporter.accept(() -> onResumed(back)),
+            errors,
             log);
     tasks.whenDone(
         CompletableFuture.supplyAsync(
@@ -388,8 +392,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private void giveUp(Throwable fault) {
-    String cause = ErrorLine.of(fault);
-    log.warn("run {}: this node cannot do its part: {}", tasks.runId(), cause);
+    String cause = errors.ofNode(tasks.runId(), fault);
     keeper.tell(
         new KeeperMessage.NodeFailed(
             tasks.runId(), getContext().getSelf(), node.name(), cause, ErrorLine.isOfData(fault)));

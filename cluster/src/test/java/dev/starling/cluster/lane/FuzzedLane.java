@@ -222,6 +222,11 @@ final class FuzzedLane implements AutoCloseable {
     public void onAlone(int learner) {}
 
     @Override
+    public String onFailed(int learner, Throwable fault) {
+      return fault.toString();
+    }
+
+    @Override
     public void onUnfit(int learner, String reason) {}
 
     @Override

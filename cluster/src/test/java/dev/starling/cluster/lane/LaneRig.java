@@ -320,6 +320,11 @@ public final class LaneRig implements AutoCloseable {
     public void onAlone(int learner) {}
 
     @Override
+    public String onFailed(int learner, Throwable fault) {
+      return fault.toString();
+    }
+
+    @Override
     public void onUnfit(int learner, String reason) {
       unfit.add(learner + ": " + reason);
     }

@@ -148,8 +148,8 @@ class RunOverOwnDataTest {
       assertThat(run.awaitEnd())
           .isEqualTo(
               new RunEvent.Refused(
-                  "node b has no data of its own, which data.placement = local asks for: start it"
-                      + " with --data DIR",
+                  "node b: it has no data of its own, which data.placement = local asks for: start it"
+                      + " with --data DIR (details: error empty-handed#1 in the log of node b)",
                   true));
       assertThat(second.others()).isNotEmpty();
     }
@@ -164,9 +164,7 @@ class RunOverOwnDataTest {
       assertThat(run.awaitEnd())
           .isEqualTo(
               new RunEvent.Refused(
-                  "node a: "
-                      + place.resolve("a/own.csv")
-                      + " has 64 columns beside the target, and 196 are needed",
+                  "node a: its own data (node --data): the table has 64 feature columns, and the run needs 196 (details: error unlike#1 in the log of node a)",
                   true));
     }
   }

@@ -75,7 +75,8 @@ class UnfitNodeTest {
               RunEvent.Refused.class,
               refused ->
                   assertThat(refused.cause())
-                      .startsWith("node only: own.csv does not exist on this machine")
+                      .startsWith(
+                          "node only: data.source = csv:own.csv: the file does not exist on this node")
                       .contains("--data"));
     }
   }
@@ -97,7 +98,7 @@ class UnfitNodeTest {
               refused ->
                   assertThat(refused.cause())
                       .startsWith("node second: the data are not those of the run: ")
-                      .endsWith(opened.data().print() + " where it was submitted"));
+                      .endsWith("(details: error two-files#1 in the log of node second)"));
     }
   }
 

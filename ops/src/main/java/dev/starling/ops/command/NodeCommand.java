@@ -124,11 +124,18 @@ public final class NodeCommand implements Callable<Integer> {
       description =
           "Where this node finds data. For runs with data.placement = local: a folder with one"
               + " labelled set (train-images-idx3-ubyte and train-labels-idx1-ubyte, or one .csv,"
-              + " .libsvm or .svm file) that this node alone trains on; of it only models and the"
-              + " number of its samples leave. For all runs: where the file or folder that"
+              + " .libsvm or .svm file) that only this node trains on. This trusts whoever"
+              + " submits runs: the models can reveal single rows. For all runs: where the file or folder that"
               + " data.source names is looked for, by its own name, when it is not where the run"
               + " says.")
   private Path data;
+
+  @Option(
+      names = "--full-errors",
+      description =
+          "Sends error messages in full to the submitter and other nodes, although they can quote"
+              + " this node's files. Without it, they stay in this node's log.")
+  private boolean fullErrors;
 
   @Option(
       names = "--on-split",
@@ -268,19 +275,21 @@ public final class NodeCommand implements Callable<Integer> {
     List<HostPort> ways = new ArrayList<>(JoinList.parse(joins, host, port));
     ways.addAll(found);
     return new NodeSettings(
-        clusterName,
-        Optional.ofNullable(name).orElseGet(() -> new HostPort(host, Math.max(1, port)).toString()),
-        host,
-        port,
-        Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port)),
-        lanes == null ? defaultLanes(clusterName, host) : lanes,
-        Optional.ofNullable(data),
-        driverParent(),
-        mtu,
-        true,
-        ways,
-        onSplit,
-        tls.settings(),
-        ConfigFactory.empty());
+            clusterName,
+            Optional.ofNullable(name)
+                .orElseGet(() -> new HostPort(host, Math.max(1, port)).toString()),
+            host,
+            port,
+            Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port)),
+            lanes == null ? defaultLanes(clusterName, host) : lanes,
+            Optional.ofNullable(data),
+            driverParent(),
+            mtu,
+            true,
+            ways,
+            onSplit,
+            tls.settings(),
+            ConfigFactory.empty())
+        .withFullErrors(fullErrors);
   }
 }

@@ -135,6 +135,8 @@ public final class LocalCluster implements AutoCloseable {
     arguments.addAll(List.of("--bind", HOST, "--port", "0", "--data-port", "0"));
     arguments.addAll(List.of("--lanes", Integer.toString(plan.lanes()), "--ends-with-input"));
     arguments.addAll(List.of("--aeron-directory", plan.driverParent().toString()));
+    // The user who submits the run owns these JVMs and their files.
+    arguments.add("--full-errors");
     if (first != null) {
       arguments.addAll(List.of("--join", first.toString()));
     }

@@ -77,8 +77,8 @@ public enum TrainKeyOption {
       Group.TRAINED,
       "data.placement",
       "shared|local",
-      "Where the training data lie: with all nodes, or with each node its own, which it shows to"
-          + " nobody (train --cluster only; --data then names held-out data to judge by)."),
+      "Where the training data lie: with all nodes, or with each node its own, which trusts the"
+          + " submitter (train --cluster only; --data then names held-out data to judge by)."),
   MODEL(
       Group.TRAINED,
       "run.model",
