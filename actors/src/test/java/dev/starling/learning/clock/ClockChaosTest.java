@@ -27,17 +27,22 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ClockChaosTest {
   /** For each algorithm: six are every graph with three learners and with four. */
-  private static final int SCHEDULES = 200;
+  static final int SCHEDULES = 200;
 
   private static final int PARAMETERS = 4;
   private static final int UPDATES = 80;
   private static final long SECOND = LossyNetwork.SECOND;
   private static final List<String> GRAPHS = List.of("ring", "exponential", "complete");
 
+  /** Returns how many seeds to try: a tenth here, and all in {@link LongClockChaosTest}. */
+  int schedules() {
+    return SCHEDULES / 10;
+  }
+
   @ParameterizedTest
   @MethodSource("names")
   void shouldLearnFromEachOtherWhateverBecomesOfFrames(String algorithm) {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (int seed = 0; seed < schedules(); seed++) {
       int count = 3 + seed % 2;
       boolean isForAll = algorithm.equals("noloco");
       String graph = isForAll ? "complete" : GRAPHS.get(seed / 2 % GRAPHS.size());
@@ -84,7 +89,7 @@ class ClockChaosTest {
     }
   }
 
-  private static List<String> names() {
+  static List<String> names() {
     return ClockAlgorithms.names();
   }
 

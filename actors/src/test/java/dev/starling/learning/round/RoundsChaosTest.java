@@ -24,16 +24,21 @@ import org.junit.jupiter.api.Test;
  * and many graphs: the models come out as if nothing had happened.
  */
 class RoundsChaosTest {
-  private static final int SCHEDULES = 1_000;
+  static final int SCHEDULES = 1_000;
   private static final int PARAMETERS = 9;
   private static final int UPDATES = 12;
   private static final long SECOND = LossyNetwork.SECOND;
   private static final List<String> GRAPHS =
       List.of("ring", "exponential", "one-peer-exponential", "base-graph", "complete", "star");
 
+  /** Returns how many seeds to try: a tenth here, and all in {@link LongRoundsChaosTest}. */
+  int schedules() {
+    return SCHEDULES / 10;
+  }
+
   @Test
   void shouldMixExactlyWhateverBecomesOfTheFrames() {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (int seed = 0; seed < schedules(); seed++) {
       try (Group rough = new Group(seed);
           Group smooth = new Group(seed)) {
         smooth.network.heal();
@@ -46,7 +51,7 @@ class RoundsChaosTest {
 
   @Test
   void shouldGoOnAmongThoseWhoAreLeft() {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (int seed = 0; seed < schedules(); seed++) {
       try (Group group = new Group(seed)) {
         group.network.runUntil(3 * SECOND);
         int lost = seed % group.network.learners.length;
@@ -58,7 +63,7 @@ class RoundsChaosTest {
 
   @Test
   void shouldWaitForOneThatComesBackWithoutItsModel() {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (int seed = 0; seed < schedules(); seed++) {
       try (Group group = new Group(seed)) {
         group.network.runUntil(3 * SECOND);
         int lost = seed % group.network.learners.length;
@@ -75,7 +80,7 @@ class RoundsChaosTest {
 
   @Test
   void shouldTakeBackOneWhoseAbsenceNobodySaw() {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (int seed = 0; seed < schedules(); seed++) {
       try (Group group = new Group(seed)) {
         group.network.runUntil(3 * SECOND);
         int moved = seed % group.network.learners.length;
