@@ -11,8 +11,8 @@ import dev.starling.params.StateWriter;
  * <pre>
  *   e = s_i − x̂_i,   u ← β·u + (1 − β)·e²,   x_i ← x_i + min(Γ, γ / √(u / (1 − β^t)))·e</pre>
  *
- * <p>γ is {@code algorithm.outer-size}, and about as large as models differ in one parameter; β is
- * {@value #MEMORY}. Γ, 1 at the source, is the step of {@link ChocoSgd}'s that its compressor
+ * <p>γ is {@code algorithm.consensus-lr}, and about as large as models differ in one parameter; β
+ * is {@value #MEMORY}. Γ, 1 at the source, is the step of {@link ChocoSgd}'s that its compressor
  * bears. Steps differ between learners, so that the mean of all models moves a little. Source:
  * aparna-aketi/AdaG_SGD, gossip_choco/distributed.py; arXiv 2404.05919. Memory: four vectors.
  */
@@ -28,7 +28,7 @@ public final class AdaGossip extends ChocoSgd {
 
   public AdaGossip(RoundSetup setup) {
     super(setup, 1);
-    size = setup.settings().outerSize();
+    size = setup.settings().getDouble(CONSENSUS_LR);
   }
 
   @Override

@@ -10,9 +10,9 @@ import java.util.List;
  *
  * <pre>  H ← ⌈H₀·F₀/F⌉</pre>
  *
- * <p>with H₀ as {@code algorithm.every}, F the learners' mean loss since the last mean of models,
- * and F₀ that of the first period. The first learner works it out and tells all by a mean of
- * numbers, since means are equal to rounding only and all must count alike. H is at most {@value
+ * <p>with H₀ as {@code algorithm.sync-period}, F the learners' mean loss since the last mean of
+ * models, and F₀ that of the first period. The first learner works it out and tells all by a mean
+ * of numbers, since means are equal to rounding only and all must count alike. H is at most {@value
  * #LONGEST}·H₀. Source: Chen et al. (arXiv 2105.09080).
  */
 public final class AdaptivePga extends RoundAlgorithm {
@@ -35,7 +35,7 @@ public final class AdaptivePga extends RoundAlgorithm {
 
   public AdaptivePga(RoundSetup setup) {
     super(setup);
-    first = setup.settings().every();
+    first = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
     restart(true);
   }
 

@@ -23,11 +23,19 @@ import java.util.Optional;
  *
  * <p>x̂_i is what all neighbours know of x_i, and s_i = Σ_j w_ij·x̂_j. C is {@code
  * algorithm.compression}; with none and γ = 1 this is {@link Dsgd}. The more C leaves out, the
- * smaller γ has to be, or models diverge: it is {@code algorithm.outer-size}, times what C says of
- * itself. Source: Koloskova, Stich and Jaggi, "Decentralized stochastic optimization and gossip
+ * smaller γ has to be, or models diverge: it is {@code algorithm.consensus-lr}, times what C says
+ * of itself. Source: Koloskova, Stich and Jaggi, "Decentralized stochastic optimization and gossip
  * algorithms with compressed communication".
  */
 public class ChocoSgd extends RoundAlgorithm {
+  public static final Setting CONSENSUS_LR =
+      Setting.ofDouble(
+              "consensus-lr",
+              1,
+              "(0, inf)",
+              "γ: size of the step towards the neighbours' models. Lower it if models diverge.")
+          .withAlias("outer-size");
+
   private final ParameterVector known = vector();
   private final ParameterVector neighbours = vector();
   private final double size;
@@ -38,7 +46,7 @@ public class ChocoSgd extends RoundAlgorithm {
   private int draw;
 
   public ChocoSgd(RoundSetup setup) {
-    this(setup, setup.settings().outerSize());
+    this(setup, setup.settings().getDouble(CONSENSUS_LR));
   }
 
   /**
@@ -56,11 +64,6 @@ public class ChocoSgd extends RoundAlgorithm {
     values = new float[setup.parameters()];
     RoundMixing plain = new RoundMixing(RoundMixing.Among.NEIGHBOURS, this::offer, this::take);
     mixings = List.of(compressor.isPresent() ? plain.packedInto(words.length) : plain);
-  }
-
-  @Override
-  public boolean canPack() {
-    return true;
   }
 
   /** s_i holds for one W alone: when learners are lost, those who are left take a ring. */

@@ -15,7 +15,7 @@ import java.util.List;
  *  D = (1/n)·Σ_j (G − x_j)      m ← μ·m + D      G ← G − η·(D + μ·m)      x_i ← G
  * </pre>
  *
- * <p>η is {@code algorithm.outer-size} and μ {@code algorithm.outer-momentum}; with η = 1 and μ = 0
+ * <p>η is {@code algorithm.outer-lr} and μ {@code algorithm.outer-momentum}; with η = 1 and μ = 0
  * this is {@link LocalSgd}. Learners begin with one model. When some have come or gone, G may not
  * be the same for all: then the next mean becomes G, and m begins anew. Source: OpenDiLoCo
  * (PrimeIntellect-ai/OpenDiloco).
@@ -23,15 +23,35 @@ import java.util.List;
  * <p>Streaming DiLoCo cuts the model into P parts, each due every H updates, one after the other,
  * so that less is sent at a time. Source: pytorch/torchft.
  *
- * <p>With an {@linkplain AlgorithmSettings.Overlap overlap} of τ updates, x_j is sent τ updates
- * before it is due, and updates go on meanwhile: x_i ← (1 − α)·G + α·x_i. With α = 0 those τ
- * updates are lost.
+ * <p>With {@code algorithm.overlap-updates} of τ updates, x_j is sent τ updates before it is due,
+ * and updates go on meanwhile: x_i ← (1 − α)·G + α·x_i. With α = 0 those τ updates are lost.
  */
 public final class DiLoCo extends RoundAlgorithm {
+  public static final Setting OUTER_LR =
+      Setting.ofDouble("outer-lr", 0.7, "(0, inf)", "η: learning rate of the outer step.")
+          .withAlias("outer-size");
+
+  public static final Setting OUTER_MOMENTUM =
+      Setting.ofDouble("outer-momentum", 0.9, "[0, 1)", "μ: Nesterov momentum of the outer step.");
+
+  public static final Setting LOCAL_WEIGHT =
+      Setting.ofDouble(
+              "local-weight",
+              0,
+              "[0, 1)",
+              "α: weight of the learner's own model when it takes the global one. At 0 the updates of an overlap are lost.")
+          .withAlias("own-share");
+
+  public static final Setting FRAGMENT_FRACTION =
+      Setting.ofDouble(
+              "fragment-fraction", 0.25, "(0, 1]", "Fraction of the model that is sent at a time.")
+          .withAlias("share");
+
   private final int every;
   private final float size;
   private final float momentum;
-  private final AlgorithmSettings.Overlap overlap;
+  private final int overlap;
+  private final float localWeight;
   private final ParameterVector common = vector();
   private final ParameterVector velocity = vector();
   private final List<List<RoundMixing>> parts = new ArrayList<>();
@@ -44,10 +64,11 @@ public final class DiLoCo extends RoundAlgorithm {
 
   private DiLoCo(RoundSetup setup, int count) {
     super(setup);
-    every = Math.max(1, setup.settings().every() / count);
-    size = (float) setup.settings().outerSize();
-    momentum = (float) setup.settings().outerMomentum();
-    overlap = setup.settings().overlap().requireBelow(every);
+    every = period(setup.settings(), count);
+    size = (float) setup.settings().getDouble(OUTER_LR);
+    momentum = (float) setup.settings().getDouble(OUTER_MOMENTUM);
+    overlap = overlap(setup.settings(), count);
+    localWeight = (float) setup.settings().getDouble(LOCAL_WEIGHT);
     isCommon = new boolean[count];
     Arrays.fill(isCommon, true);
     for (int part = 0; part < count; part++) {
@@ -70,22 +91,39 @@ public final class DiLoCo extends RoundAlgorithm {
     return new DiLoCo(setup, 1);
   }
 
-  /** The share of the model at a time that {@code algorithm.share} says. */
+  /** The share of the model at a time that {@code algorithm.fragment-fraction} says. */
   public static DiLoCo streaming(RoundSetup setup) {
-    long count = Math.round(1 / setup.settings().share());
-    return new DiLoCo(setup, (int) Math.min(count, setup.parameters()));
+    return new DiLoCo(setup, Math.min(fragments(setup.settings()), setup.parameters()));
+  }
+
+  /** Returns the number of fragments of Streaming DiLoCo. */
+  public static int fragments(AlgorithmSettings settings) {
+    return (int) Math.min(Integer.MAX_VALUE, Math.round(1 / settings.getDouble(FRAGMENT_FRACTION)));
+  }
+
+  /**
+   * Returns the overlap in updates.
+   *
+   * @throws IllegalArgumentException if the overlap would reach the next fragment's turn
+   */
+  public static int overlap(AlgorithmSettings settings, int fragments) {
+    return LocalSgd.overlap(settings, period(settings, fragments));
+  }
+
+  private static int period(AlgorithmSettings settings, int fragments) {
+    return Math.max(1, settings.getInt(LocalSgd.SYNC_PERIOD) / fragments);
   }
 
   @Override
   public List<RoundMixing> mixings(long round) {
-    long due = round + 1 + overlap.updates();
+    long due = round + 1 + overlap;
     long period = due / every;
     return due % every == 0 ? parts.get((int) ((period - 1) % parts.size())) : List.of();
   }
 
   @Override
   public int overlap() {
-    return overlap.updates();
+    return overlap;
   }
 
   @Override
@@ -97,7 +135,7 @@ public final class DiLoCo extends RoundAlgorithm {
   }
 
   private void take(ParameterVector theta, ParameterVector mixed, int part, int from, int to) {
-    float own = (float) overlap.own();
+    float own = localWeight;
     for (int i = from; i < to; i++) {
       float g = mixed.get(i);
       float m = 0;

@@ -16,9 +16,4 @@ public final class Dsgd extends RoundAlgorithm {
   public Dsgd(RoundSetup setup) {
     super(setup);
   }
-
-  @Override
-  public boolean takesRules() {
-    return true;
-  }
 }

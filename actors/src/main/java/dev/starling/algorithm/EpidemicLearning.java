@@ -10,31 +10,40 @@ import java.util.BitSet;
  *
  * <pre>  R_i = those who drew i      x_i ← (x_i + Σ_{j∈R_i} x_j) / (1 + |R_i|)</pre>
  *
- * <p>s is {@code algorithm.share} of the others, and at least 1. Some learners get more models than
- * others, so that the mean of all models stays where it is only in expectation. Source:
+ * <p>s is {@code algorithm.fanout-fraction} of the others, and at least 1. Some learners get more
+ * models than others, so that the mean of all models stays where it is only in expectation. Source:
  * decentralizepy, node/EpidemicLearning; arXiv 2310.01972. There, learners tell all others whether
  * a model will come; here everyone works out from the seed who sends to whom.
  */
 public final class EpidemicLearning extends RoundAlgorithm {
-  private final double share;
+  public static final Setting FANOUT_FRACTION =
+      Setting.ofDouble(
+              "fanout-fraction",
+              0.1,
+              "(0, 1]",
+              "Fraction of the other learners that get the model in a round; at least one does.")
+          .withAlias("share");
+
+  private final AlgorithmSettings settings;
   private final long seed;
 
   public EpidemicLearning(RoundSetup setup) {
     super(setup);
-    share = setup.settings().share();
+    settings = setup.settings();
     seed = setup.seed();
   }
 
   @Override
-  public boolean takesRules() {
-    return true;
+  public MixingRounds graph(MixingRounds chosen, int place) {
+    return drawGraph(chosen.size(), settings, seed);
   }
 
-  @Override
-  public MixingRounds graph(MixingRounds chosen, int place) {
-    int others = chosen.size() - 1;
+  /** Returns the random graph of a run with that seed. */
+  public static MixingRounds drawGraph(int learners, AlgorithmSettings settings, long seed) {
+    double share = settings.getDouble(FANOUT_FRACTION);
+    int others = learners - 1;
     int targets = (int) Math.min(others, Math.max(1, Math.round(share * others)));
-    return new SendingRounds(chosen.size(), new Draw(chosen.size(), targets, seed));
+    return new SendingRounds(learners, new Draw(learners, targets, seed));
   }
 
   /**

@@ -18,7 +18,7 @@ public final class GossipPga extends RoundAlgorithm {
 
   public GossipPga(RoundSetup setup) {
     super(setup);
-    every = setup.settings().every();
+    every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
   }
 
   @Override

@@ -14,11 +14,25 @@ import java.util.stream.IntStream;
  *
  * <p>The mean of all models stays where it is, however seldom some are reached; a server that sends
  * its mean to everyone would draw it to those who are reached often. Who is reached is drawn anew
- * each round: the last learner with the probability {@code algorithm.share}, the first with {@code
- * algorithm.least-share}, and those between with what lies evenly between. Source:
+ * each round: the last learner with the probability {@code algorithm.participation}, the first with
+ * {@code algorithm.min-participation}, and those between with what lies evenly between. Source:
  * mingxiang12/FedPBC. There is no server here: those in A mix with one another.
  */
 public final class ImplicitGossip extends RoundAlgorithm {
+  public static final Setting PARTICIPATION =
+      Setting.ofDouble(
+              "participation", 0.5, "(0, 1]", "Probability that a learner takes part in a round.")
+          .withAlias("share");
+
+  public static final Setting MIN_PARTICIPATION =
+      Setting.ofDouble(
+              "min-participation",
+              0.5,
+              "(0, 1]",
+              "That probability for the first learner; it changes linearly to participation for the last.")
+          .withAlias("least-share")
+          .withFallback(PARTICIPATION);
+
   private static final SharedDraws<int[]> DRAWN = new SharedDraws<>();
 
   private final AlgorithmSettings settings;
@@ -32,7 +46,11 @@ public final class ImplicitGossip extends RoundAlgorithm {
 
   @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
-    return new Reached(chosen.size(), settings.leastShare(), settings.share(), seed);
+    return new Reached(
+        chosen.size(),
+        settings.getDouble(MIN_PARTICIPATION),
+        settings.getDouble(PARTICIPATION),
+        seed);
   }
 
   private record Reached(int size, double first, double last, long seed) implements MixingRounds {

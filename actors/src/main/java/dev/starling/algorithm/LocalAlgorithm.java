@@ -1,6 +1,5 @@
 package dev.starling.algorithm;
 
-import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.robust.Attack;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
@@ -44,39 +43,11 @@ public abstract class LocalAlgorithm implements Optimizer {
   }
 
   /**
-   * Whether models of others are mixed at once, and nothing but models, so that a {@link
-   * dev.starling.algorithm.robust.RobustRule} can do it.
+   * Returns whether a robust rule mixes, which does nothing where a learner reads one other at a
+   * time.
    */
-  public boolean takesRules() {
-    return false;
-  }
-
-  /** Whether such a rule mixes: it does nothing where a learner reads one other at a time. */
   public final boolean isRobust() {
     return isRobust;
-  }
-
-  /** Whether all that is sent are whole models for neighbours, so that it can be compressed. */
-  public boolean canPack() {
-    return false;
-  }
-
-  /**
-   * @throws IllegalArgumentException when {@code settings} ask for parts that do not go with this
-   */
-  public final void requireParts(AlgorithmSettings settings) {
-    if (settings.robustRule().isPresent() && !takesRules()) {
-      throw new IllegalArgumentException(
-          "algorithm.mixing = %s needs models that are mixed at once, as with swift or dsgd; %s"
-                  .formatted(settings.mixing(), settings.name())
-              + " does something else with what comes");
-    }
-    if (!settings.compression().equals(Compressors.NONE) && !canPack()) {
-      throw new IllegalArgumentException(
-          "algorithm.compression = %s goes with swift, wait-free-epidemic or, in rounds, choco; %s"
-                  .formatted(settings.compression(), settings.name())
-              + " needs what it sends as it is");
-    }
   }
 
   /** What this learner sends where others send models; an honest one changes nothing. */

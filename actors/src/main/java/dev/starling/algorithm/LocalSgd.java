@@ -15,8 +15,8 @@ import java.util.List;
  * The mean is found by the rounds of a Base-2 graph and not by a ring of chunks, so it is equal to
  * rounding, in ⌈log₂ n⌉ steps or a few more.
  *
- * <p>With an {@linkplain AlgorithmSettings.Overlap overlap} of τ updates a learner sends its model
- * y_i that much earlier, trains on, and then corrects the mean by what it learnt meanwhile:
+ * <p>With {@code algorithm.overlap-updates} of τ updates a learner sends its model y_i that much
+ * earlier, trains on, and then corrects the mean by what it learnt meanwhile:
  *
  * <pre>  x_i ← (1/n)·Σ_j y_j + (x_i − y_i)</pre>
  *
@@ -24,6 +24,18 @@ import java.util.List;
  * Source: LOSCAR-SGD, arXiv 2605.20866. For two learners on own clocks, {@code ad-psgd} does that.
  */
 public final class LocalSgd extends RoundAlgorithm {
+  public static final Setting SYNC_PERIOD =
+      Setting.ofInt("sync-period", 6, "[1, inf)", "H: updates between two global averages.")
+          .withAlias("every");
+
+  public static final Setting OVERLAP =
+      Setting.ofInt(
+              "overlap-updates",
+              0,
+              "[0, inf)",
+              "Updates made while models are in transit; below the updates between two averages. 0 waits for the average.")
+          .withAlias("overlap");
+
   private final int every;
   private final int overlap;
 
@@ -35,7 +47,7 @@ public final class LocalSgd extends RoundAlgorithm {
   private LocalSgd(RoundSetup setup, int every) {
     super(setup);
     this.every = every;
-    overlap = setup.settings().overlap().requireBelow(every).updates();
+    overlap = overlap(setup.settings(), every);
     sent = overlap > 0 ? vector() : null;
     mean =
         List.of(
@@ -44,9 +56,25 @@ public final class LocalSgd extends RoundAlgorithm {
                 : RoundMixing.ofModels(RoundMixing.Among.EVERYBODY));
   }
 
+  /**
+   * Returns the overlap in updates.
+   *
+   * @param period updates between two averages
+   * @throws IllegalArgumentException if the overlap would reach the next average
+   */
+  public static int overlap(AlgorithmSettings settings, int period) {
+    int updates = settings.getInt(OVERLAP);
+    if (updates >= period) {
+      throw new IllegalArgumentException(
+          "algorithm.overlap-updates must be below %d, the updates between two averages, was %d"
+              .formatted(period, updates));
+    }
+    return updates;
+  }
+
   /** With H as the user chose it. */
   public static LocalSgd of(RoundSetup setup) {
-    return new LocalSgd(setup, setup.settings().every());
+    return new LocalSgd(setup, setup.settings().getInt(SYNC_PERIOD));
   }
 
   /** H = 1. */

@@ -15,11 +15,14 @@ import java.util.List;
  *  m_i ← β·m_i + (1 − β)·(x_i − x_i⁺)/γ
  * </pre>
  *
- * <p>β is {@code algorithm.outer-momentum}. With several steps in an update, γ in the last line is
- * the sum of their sizes. Source: Lin et al., "Quasi-global momentum"
- * (epfml/quasi-global-momentum).
+ * <p>β is {@code algorithm.momentum}. With several steps in an update, γ in the last line is the
+ * sum of their sizes. Source: Lin et al., "Quasi-global momentum" (epfml/quasi-global-momentum).
  */
 public final class QuasiGlobalMomentum extends RoundAlgorithm {
+  public static final Setting MOMENTUM =
+      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β of the quasi-global momentum.")
+          .withAlias("outer-momentum");
+
   private final float momentum;
   private final ParameterVector way = vector();
   private final ParameterVector start = vector();
@@ -33,12 +36,7 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
 
   public QuasiGlobalMomentum(RoundSetup setup) {
     super(setup);
-    momentum = (float) setup.settings().outerMomentum();
-  }
-
-  @Override
-  public boolean takesRules() {
-    return true;
+    momentum = (float) setup.settings().getDouble(MOMENTUM);
   }
 
   @Override

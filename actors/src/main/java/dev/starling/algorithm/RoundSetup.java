@@ -1,11 +1,19 @@
 package dev.starling.algorithm;
 
+import dev.starling.topology.Topology;
+
 /**
- * What an algorithm in rounds is made with.
+ * The arguments for creating one learner's instance of a synchronous algorithm.
  *
- * @param settings what the user chose
- * @param local the learner's optimizer; becomes the algorithm's
+ * @param local the learner's optimizer; the algorithm takes ownership
  * @param parameters length of θ
  * @param seed of the run, the same for all learners
+ * @param self the learner's number in {@code topology}
  */
-public record RoundSetup(AlgorithmSettings settings, Optimizer local, int parameters, long seed) {}
+public record RoundSetup(
+    AlgorithmSettings settings,
+    Optimizer local,
+    int parameters,
+    long seed,
+    int self,
+    Topology topology) {}

@@ -43,7 +43,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
 
   public ScaledLocalSgd(RoundSetup setup) {
     super(setup);
-    every = setup.settings().every();
+    every = setup.settings().getInt(LocalSgd.SYNC_PERIOD);
     scale = new float[setup.parameters()];
     gradient = new float[setup.parameters()];
     Arrays.fill(scale, 1);

@@ -12,19 +12,27 @@ import java.util.List;
  *
  * <pre>  x_i ← x_i − γ·g_i      x_i[c] ← (1/n)·Σ_j x_j[c]   for c in the part of this round</pre>
  *
- * <p>A model has H parts, {@code algorithm.every}, so that each parameter is mixed every H updates
- * on average, as with {@link LocalSgd}, but never all at once: traffic is even. Source:
+ * <p>A model has H parts, {@code algorithm.fragments}, so that each parameter is mixed every H
+ * updates on average, as with {@link LocalSgd}, but never all at once: traffic is even. Source:
  * exo-explore/gym, sparta.py. There each parameter is drawn by itself; here a part is a stretch of
  * the model, which all know by the seed, and so no places are sent.
  */
 public final class SparseAveraging extends RoundAlgorithm {
+  public static final Setting FRAGMENTS =
+      Setting.ofInt(
+              "fragments",
+              20,
+              "[1, inf)",
+              "Fragments into which the model is cut; one is averaged after each update.")
+          .withAlias("every");
+
   private final List<List<RoundMixing>> parts = new ArrayList<>();
   private final long seed;
 
   public SparseAveraging(RoundSetup setup) {
     super(setup);
     seed = setup.seed();
-    int count = Math.min(setup.settings().every(), setup.parameters());
+    int count = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
     for (int part = 0; part < count; part++) {
       int from = (int) ((long) part * setup.parameters() / count);
       int to = (int) ((part + 1L) * setup.parameters() / count);

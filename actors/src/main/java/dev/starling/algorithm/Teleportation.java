@@ -16,13 +16,21 @@ import java.util.function.UnaryOperator;
  *  y_s = x_s − γ·g(x_s) on the data of a(t)[s]      x_s ← Σ_r w_sr·y_r, at a(t + 1)[s]
  * </pre>
  *
- * <p>On a ring of k, mixing does not slow down as n grows. k is {@code algorithm.share} of n;
- * {@link TeleportationSearch} finds one. A learner that holds no model keeps the last one that it
- * had; with step sizes that end at 0 that is hardly another. Source: DASKLearn,
+ * <p>On a ring of k, mixing does not slow down as n grows. k is {@code algorithm.active-fraction}
+ * of n; {@link TeleportationSearch} finds one. A learner that holds no model keeps the last one
+ * that it had; with step sizes that end at 0 that is hardly another. Source: DASKLearn,
  * dasklearn/simulation/teleportation, with one hop in the place of two: the new holder reads all it
  * mixes from the former ones. Momentum stays with the learner.
  */
 public final class Teleportation extends RoundAlgorithm {
+  public static final Setting ACTIVE_FRACTION =
+      Setting.ofDouble(
+              "active-fraction",
+              0.5,
+              "(0, 1]",
+              "Fraction of the learners that hold a model in a round.")
+          .withAlias("share");
+
   private final double share;
   private final long seed;
 
@@ -40,7 +48,7 @@ public final class Teleportation extends RoundAlgorithm {
 
   public Teleportation(RoundSetup setup) {
     super(setup);
-    share = setup.settings().share();
+    share = setup.settings().getDouble(ACTIVE_FRACTION);
     seed = setup.seed();
   }
 

@@ -19,12 +19,17 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>For any number of models below n, one of those tried is as large or smaller, and more than a
- * quarter of it. T is {@code algorithm.every}; the loss is that of the mini-batches in the last
- * quarter of T. All begin at the mean of their models after one update, and search anew when
+ * quarter of it. T is {@code algorithm.search-rounds}; the loss is that of the mini-batches in the
+ * last quarter of T. All begin at the mean of their models after one update, and search anew when
  * learners have come or gone. Theory says k = R^(1/7) on a ring, with R = T·(σ² + ζ²)/(L·r₀), of
  * which nobody knows anything but T beforehand. Source: a talk on Teleportation (arXiv 2501.15259).
  */
 public final class TeleportationSearch extends RoundAlgorithm {
+  public static final Setting SEARCH_ROUNDS =
+      Setting.ofInt(
+              "search-rounds", 50, "[1, inf)", "T: rounds of each of the two phases of the search.")
+          .withAlias("every");
+
   private final int length;
   private final long seed;
   private final ParameterVector start = vector();
@@ -63,7 +68,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
 
   public TeleportationSearch(RoundSetup setup) {
     super(setup);
-    length = setup.settings().every();
+    length = setup.settings().getInt(SEARCH_ROUNDS);
     seed = setup.seed();
   }
 

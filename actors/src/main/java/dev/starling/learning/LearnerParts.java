@@ -2,10 +2,11 @@ package dev.starling.learning;
 
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.clock.ClockAlgorithm;
-import dev.starling.algorithm.clock.ClockAlgorithms;
 import dev.starling.algorithm.clock.ClockSetup;
 import dev.starling.algorithm.clock.PackedPush;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.learning.clock.ClockProtocol;
 import dev.starling.learning.clock.PackedPushProtocol;
@@ -34,6 +35,7 @@ import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
+import java.util.function.Function;
 
 /**
  * What a learner is made of, put together and saved: θ and what it contains, the two processes with
@@ -93,16 +95,8 @@ record LearnerParts(
             streams.named("gossip-window"),
             topology.isComplete(),
             readers);
-    Optimizer optimizer =
-        switch (settings.gossip().protocol()) {
-          case OWN_CLOCKS ->
-              ClockAlgorithms.make(
-                  clockSetup(settings, task.parameters(), seed, incarnation, topology, versions));
-          case PACKED_PUSH ->
-              new PackedPush(
-                  clockSetup(settings, task.parameters(), seed, incarnation, topology, versions));
-          case PUSH, EXCHANGE, ROUNDS -> Optimizers.of(settings, task.parameters(), seed);
-        };
+    Method method =
+        method(settings, task.parameters(), seed, incarnation, topology, versions, peers, shared);
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
     UpdateProcess updates =
@@ -112,12 +106,12 @@ record LearnerParts(
             new LocalTraining(
                 task,
                 settings.optimizer(),
-                optimizer,
+                method.optimizer(),
                 new ObjectiveScale(
                     settings.objective(),
                     task.samples(),
                     settings.updates().lead() > 0,
-                    isFairToSpeeds(optimizer) ? new UpdateRateEstimator() : rates,
+                    method.isFairToSpeeds() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,
                 streams.named("data-order")),
@@ -131,19 +125,7 @@ record LearnerParts(
     MixedModel model =
         new MixedModel(
             theta, versions, settings.mixing(), firstModels, guard, check, rates, gossip, counters);
-    GossipProtocol protocol;
-    if (optimizer instanceof RoundAlgorithm algorithm) {
-      protocol = new RoundsProtocol(settings.gossip(), algorithm, topology, peers, model);
-    } else if (optimizer instanceof PackedPush algorithm) {
-      protocol = new PackedPushProtocol(settings, algorithm, peers, model, incarnation);
-    } else if (optimizer instanceof ClockAlgorithm algorithm) {
-      protocol = new ClockProtocol(settings, algorithm, peers, model, incarnation);
-    } else if (settings.gossip().protocol() == GossipSettings.Protocol.EXCHANGE) {
-      protocol = new ExchangeProtocol(settings.gossip(), model, incarnation);
-    } else {
-      protocol = new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation);
-    }
-    GossipProtocol speech = protocol;
+    GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
         versions,
@@ -155,8 +137,8 @@ record LearnerParts(
         peers,
         firstModels,
         task.passes()
-            .<GossipProtocol>map(passes -> new StageProtocol(speech, passes, model))
-            .orElse(speech));
+            .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
+            .orElse(protocol));
   }
 
   void save(StateWriter out, long nowNs) {
@@ -206,27 +188,80 @@ record LearnerParts(
     theta.close();
   }
 
-  private static ClockSetup clockSetup(
+  /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
+  private static Method method(
       LearnerSettings settings,
+      int parameters,
+      long seed,
+      int incarnation,
+      Topology topology,
+      VersionVector versions,
+      LivePeers peers,
+      SharedParts shared) {
+    GossipSettings gossip = settings.gossip();
+    Optimizer local = Optimizers.of(settings.optimizer(), parameters);
+    return switch (gossip.protocol()) {
+      case PUSH ->
+          new Method(
+              local,
+              false,
+              model ->
+                  new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation));
+      case EXCHANGE ->
+          new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
+      case PACKED_PUSH -> {
+        PackedPush push =
+            new PackedPush(
+                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+        yield new Method(
+            push,
+            false,
+            model -> new PackedPushProtocol(settings, push, peers, model, incarnation));
+      }
+      case OWN_CLOCKS -> {
+        ClockAlgorithm algorithm =
+            AlgorithmRegistry.create(
+                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+        yield new Method(
+            algorithm,
+            algorithm.isFairToSpeeds(),
+            model -> new ClockProtocol(settings, algorithm, peers, model, incarnation));
+      }
+      case ROUNDS -> {
+        RoundAlgorithm algorithm =
+            AlgorithmRegistry.create(
+                new RoundSetup(
+                    gossip.algorithm().orElseThrow(),
+                    local,
+                    parameters,
+                    seed,
+                    versions.owner(),
+                    topology));
+        yield new Method(
+            algorithm,
+            false,
+            model -> new RoundsProtocol(gossip, algorithm, topology, peers, model));
+      }
+    };
+  }
+
+  private static ClockSetup clockSetup(
+      GossipSettings gossip,
+      Optimizer local,
       int parameters,
       long seed,
       int incarnation,
       Topology topology,
       VersionVector versions) {
     return new ClockSetup(
-        settings.gossip().algorithm().orElseThrow(),
-        Optimizers.of(settings.optimizer(), parameters),
+        gossip.algorithm().orElseThrow(),
+        local,
         parameters,
         seed,
         versions.owner(),
         incarnation,
         topology,
         (learner, version) -> Version.behind(version, versions.of(learner)));
-  }
-
-  /** Whether no step has to make up for the speed of its learner. */
-  private static boolean isFairToSpeeds(Optimizer optimizer) {
-    return optimizer instanceof ClockAlgorithm algorithm && algorithm.isFairToSpeeds();
   }
 
   private static ParameterVector initialised(LocalTask task, RandomStream random) {
@@ -239,6 +274,14 @@ record LearnerParts(
       throw fault;
     }
   }
+
+  /**
+   * How a learner steps and communicates.
+   *
+   * @param isFairToSpeeds whether no step has to make up for the speed of its learner
+   */
+  private record Method(
+      Optimizer optimizer, boolean isFairToSpeeds, Function<MixedModel, GossipProtocol> protocol) {}
 
   /** The random streams of one incarnation of a learner. */
   private record Streams(long seed, long id) {

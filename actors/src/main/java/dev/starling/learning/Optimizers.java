@@ -1,33 +1,14 @@
 package dev.starling.learning;
 
 import dev.starling.algorithm.AdamOptimizer;
-import dev.starling.algorithm.Algorithms;
 import dev.starling.algorithm.MomentumOptimizer;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.SgdOptimizer;
-import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.OptimizerSettings;
 
 /** Makes the optimizer that a learner's settings ask for. */
 public final class Optimizers {
   private Optimizers() {}
-
-  /**
-   * The way of stepping of a whole learner: its optimizer, inside its algorithm where that works in
-   * rounds.
-   *
-   * @param parameters length of θ
-   * @param seed of the run
-   * @return to be closed by the caller
-   */
-  static Optimizer of(LearnerSettings settings, int parameters, long seed) {
-    Optimizer local = of(settings.optimizer(), parameters);
-    return settings
-        .gossip()
-        .algorithm()
-        .map(chosen -> (Optimizer) Algorithms.make(chosen, local, parameters, seed))
-        .orElse(local);
-  }
 
   /**
    * @param parameters length of θ

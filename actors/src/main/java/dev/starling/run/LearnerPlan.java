@@ -1,6 +1,8 @@
 package dev.starling.run;
 
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -52,16 +54,17 @@ final class LearnerPlan {
   }
 
   private static GossipSettings gossip(RunDescription.Gossip gossip, String attack) {
-    if (gossip.isInRounds()) {
-      return GossipSettings.rounds(gossip.algorithm().attacking(attack));
-    }
-    if (gossip.isByUpdates()) {
-      return GossipSettings.ownClocks(gossip.algorithm().attacking(attack));
-    }
-    if (gossip.isPackedPush()) {
-      return GossipSettings.packedPush(gossip.algorithm());
-    }
-    return gossip.isExchange() ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
+    AlgorithmSettings algorithm = gossip.algorithm();
+    return switch (algorithm.timing()) {
+      case SYNCHRONOUS -> GossipSettings.rounds(algorithm.attacking(attack));
+      case ASYNCHRONOUS -> GossipSettings.ownClocks(algorithm.attacking(attack));
+      case GOSSIP -> {
+        if (gossip.isPackedPush()) {
+          yield GossipSettings.packedPush(algorithm);
+        }
+        yield gossip.isExchange() ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
+      }
+    };
   }
 
   /** By how much a learner may be ahead: the more, the older is what is known of others. */
@@ -79,13 +82,13 @@ final class LearnerPlan {
     if (gossip.hasTarget()) {
       return Math.max(1, gossip.stalenessTarget());
     }
+    AlgorithmSettings algorithm = gossip.algorithm();
+    if (algorithm.timing() != Timing.ASYNCHRONOUS) {
+      return 0;
+    }
     // As with pushes: H(n − 1) over those that leave per update, of which there is at least one.
-    return ClockAlgorithms.find(gossip.algorithmName())
-        .map(
-            kind ->
-                Math.max(1, StalenessLaw.harmonic(run.learners() - 1))
-                    * kind.gap(gossip.algorithm()))
-        .orElse(0.0);
+    return Math.max(1, StalenessLaw.harmonic(run.learners() - 1))
+        * AlgorithmRegistry.get(algorithm.name()).mixingPeriod(algorithm);
   }
 
   private static UpdatePace pace(RunDescription run, int learner) {

@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.data.DataException;
 import dev.starling.data.DataPrint;
 import dev.starling.data.DataSchema;
@@ -63,6 +64,8 @@ public final class RunAssembly {
     partitions = share.partitions();
     meanSamples = share.meanSamples();
     model = RunInput.MODEL.open(description, () -> Models.parse(description.model()));
+    // A node that lacks the user's class says so before any learner is created.
+    AlgorithmRegistry.get(description.gossip().algorithm().name());
     topology =
         RunInput.TOPOLOGY.open(
             description,

@@ -1,7 +1,7 @@
 package dev.starling.run;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import java.util.List;
 
@@ -496,17 +496,17 @@ public record RunDescription(
 
     /** Whether learners turn to others after each update, and not at random times of rate λ. */
     public boolean isByUpdates() {
-      return !algorithm.isGossip();
+      return algorithm.timing() != Timing.GOSSIP;
     }
 
     /** Whether learners push at random times, and compress what they push. */
     public boolean isPackedPush() {
-      return algorithm.isGossip() && !algorithm.compression().equals(Compressors.NONE);
+      return !isByUpdates() && !algorithm.compression().equals(Compressors.NONE);
     }
 
     /** Whether they wait for each other then. */
     public boolean isInRounds() {
-      return isByUpdates() && ClockAlgorithms.find(algorithm.name()).isEmpty();
+      return algorithm.timing() == Timing.SYNCHRONOUS;
     }
 
     /** Whether λ follows the staleness target. */

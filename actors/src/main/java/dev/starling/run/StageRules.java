@@ -1,6 +1,6 @@
 package dev.starling.run;
 
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
 import java.util.List;
 
 /** What a run cannot have whose learners hold stages of a model. Stateless. */
@@ -36,7 +36,7 @@ final class StageRules {
         stages,
         "learners that stay: no churn.events and churn.trace");
     require(
-        ClockAlgorithms.find(gossip.algorithmName()).isEmpty(),
+        gossip.algorithm().timing() != Timing.ASYNCHRONOUS,
         stages,
         "--algorithm gossip, or one in rounds such as local-sgd");
   }

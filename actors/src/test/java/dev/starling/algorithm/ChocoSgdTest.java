@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.topology.Topologies;
@@ -47,8 +49,9 @@ class ChocoSgdTest {
   /** In the first round √u = |e|: the step is γ, or Γ·e where that is less. */
   @Test
   void shouldStepAsFarForLargeAsForSmallDifferences() {
-    AlgorithmSettings settings = new AlgorithmSettings("adagossip", 1, 0.1, 0);
-    try (AdaGossip algorithm = new AdaGossip(new RoundSetup(settings, new SgdOptimizer(0), 3, 1));
+    AlgorithmSettings settings = TestSettings.of("adagossip", 1, 0.1, 0);
+    try (AdaGossip algorithm =
+            new AdaGossip(TestSettings.roundSetup(settings, new SgdOptimizer(0), 3, 1));
         ParameterVector theta = ParameterVector.allocate(3);
         ParameterVector neighbours = ParameterVector.allocate(3);
         ParameterVector known = ParameterVector.allocate(3)) {
@@ -63,17 +66,17 @@ class ChocoSgdTest {
 
   @Test
   void shouldMixOnAGraphThatStaysWhenLearnersAreLost() {
-    AlgorithmSettings usual = Algorithms.named("choco").usual();
-    try (ChocoSgd choco = new ChocoSgd(new RoundSetup(usual, new SgdOptimizer(0), 9, 1))) {
+    AlgorithmSettings usual = AlgorithmRegistry.get("choco").defaults();
+    try (ChocoSgd choco = new ChocoSgd(TestSettings.roundSetup(usual, new SgdOptimizer(0), 9, 1))) {
       assertThat(choco.graph(Topologies.exactMean(6), 0).period()).isEqualTo(1);
     }
   }
 
   @Test
   void shouldRefuseMoreNeighboursThanModelsCanBeKeptOf() {
-    RoundKind choco = Algorithms.named("choco");
+    AlgorithmSpec choco = AlgorithmRegistry.get("choco");
     assertThatThrownBy(
-            () -> choco.requireFits(Topologies.parse("complete", 99, 0).rounds(), choco.usual()))
+            () -> choco.requireFits(Topologies.parse("complete", 99, 0), choco.defaults()))
         .hasMessageStartingWith("choco needs at most 64 neighbours each")
         .hasMessageEndingWith("; random-regular:6 would do");
   }
@@ -86,10 +89,11 @@ class ChocoSgdTest {
 
     Ring(double size, String compression) {
       AlgorithmSettings settings =
-          new AlgorithmSettings("choco", 1, size / BOLDNESS, 0).packedBy(compression);
+          TestSettings.of("choco", 1, size / BOLDNESS, 0).packedBy(compression);
       RandomStream random = RandomStream.named(1, "models", 0);
       for (int i = 0; i < LEARNERS; i++) {
-        algorithms.add(new ChocoSgd(new RoundSetup(settings, new SgdOptimizer(0), PARAMETERS, 1)));
+        algorithms.add(
+            new ChocoSgd(TestSettings.roundSetup(settings, new SgdOptimizer(0), PARAMETERS, 1)));
         models.add(ParameterVector.allocate(PARAMETERS));
         offers.add(ParameterVector.allocate(PARAMETERS));
         for (int at = 0; at < PARAMETERS; at++) {

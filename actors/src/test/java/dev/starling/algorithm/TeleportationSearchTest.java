@@ -56,9 +56,9 @@ class TeleportationSearchTest {
   }
 
   private void begin() {
-    AlgorithmSettings settings = new AlgorithmSettings("teleportation-search", LENGTH, 1, 0);
+    AlgorithmSettings settings = TestSettings.of("teleportation-search", LENGTH, 1, 0);
     for (int learner = 0; learner < LEARNERS; learner++) {
-      RoundSetup setup = new RoundSetup(settings, new SgdOptimizer(0), 1, SEED);
+      RoundSetup setup = TestSettings.roundSetup(settings, new SgdOptimizer(0), 1, SEED);
       TeleportationSearch algorithm = new TeleportationSearch(setup);
       algorithm.restart(true);
       algorithm.graph(Topologies.exactMean(LEARNERS), learner);

@@ -86,7 +86,7 @@ class TeleportationTest {
   }
 
   private static Teleportation algorithm() {
-    AlgorithmSettings quarter = new AlgorithmSettings("teleportation", 1, 1, 0, 0.25);
-    return new Teleportation(new RoundSetup(quarter, new SgdOptimizer(0), 1, SEED));
+    AlgorithmSettings quarter = TestSettings.of("teleportation", 1, 1, 0, 0.25);
+    return new Teleportation(TestSettings.roundSetup(quarter, new SgdOptimizer(0), 1, SEED));
   }
 }

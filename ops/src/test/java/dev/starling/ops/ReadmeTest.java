@@ -65,7 +65,8 @@ class ReadmeTest {
     Path algorithms = Path.of("../actors/src/main/java/dev/starling/algorithm");
     List<String> blocks = ManualPage.named("algorithms").blocks("java");
     assertThat(Files.readString(algorithms.resolve("GossipPga.java"))).endsWith(blocks.get(0));
-    assertThat(Files.readString(algorithms.resolve("Algorithms.java"))).contains(blocks.get(1));
+    assertThat(Files.readString(algorithms.resolve("registry/BuiltInAlgorithms.java")))
+        .contains(blocks.get(1));
   }
 
   @Test

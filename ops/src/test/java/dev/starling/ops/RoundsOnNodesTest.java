@@ -1,10 +1,11 @@
 package dev.starling.ops;
 
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.ConfigFactory;
-import dev.starling.algorithm.Algorithms;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;
@@ -52,7 +53,7 @@ class RoundsOnNodesTest {
   @Test
   @Tag("system")
   void shouldGiveTheModelsOfVirtualTimeWithEveryAlgorithm() throws Exception {
-    assertSameModelsAsSimulated(Algorithms.names());
+    assertSameModelsAsSimulated(AlgorithmRegistry.names(Timing.SYNCHRONOUS));
   }
 
   private void assertSameModelsAsSimulated(List<String> algorithms) throws Exception {

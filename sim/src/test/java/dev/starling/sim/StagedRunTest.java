@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.Learner;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
@@ -39,7 +39,7 @@ class StagedRunTest {
     train(
         3 * STAGES,
         STAGES,
-        Algorithms.named("local-sgd").usual().named("local-sgd"),
+        AlgorithmRegistry.get("local-sgd").defaults(),
         new VirtualRunListener() {
           @Override
           public void onStopped(Learner learner) {

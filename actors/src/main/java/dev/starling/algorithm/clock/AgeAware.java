@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -9,22 +10,25 @@ import dev.starling.params.ParameterVector;
  *
  * <p>over the models that have come since the last update. a_j is the age of a model in updates: as
  * many as its learner is known to have made since, by way of others too. T is {@code
- * algorithm.every}; without end it would be {@link WaitFreeEpidemic}. Source: arXiv 2606.10774,
+ * algorithm.age-scale}; without end it would be {@link WaitFreeEpidemic}. Source: arXiv 2606.10774,
  * where ages are in seconds, which take clocks that agree, and where a model of which only a part
  * has come is mixed with a lower weight; here it comes whole or not at all.
  */
 public final class AgeAware extends ClockAlgorithm {
+  public static final Setting AGE_SCALE =
+      Setting.ofInt(
+              "age-scale",
+              4,
+              "[1, inf)",
+              "T: the age, in updates, at which a model has 1/e of the weight of a new one.")
+          .withAlias("every");
+
   private final RunningMean mean = saved(new RunningMean());
   private final double lifetime;
 
   public AgeAware(ClockSetup setup) {
     super(setup);
-    lifetime = setup.settings().every();
-  }
-
-  @Override
-  public boolean canPack() {
-    return true;
+    lifetime = setup.settings().getInt(AGE_SCALE);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -10,12 +11,16 @@ import dev.starling.params.StateWriter;
  *
  * <pre>  x_i ← (x_i + Σ_j s_j·x_j) / (1 + Σ_j s_j)      s_j = 1/√(1 + a_j)</pre>
  *
- * <p>a_j is the age of a model in updates of its learner. K is {@code algorithm.every}; at K = 1
- * each model is mixed as it comes, with weight ½ if it is fresh. Fewer passes over θ are bought
+ * <p>a_j is the age of a model in updates of its learner. K is {@code algorithm.buffer-size}; at K
+ * = 1 each model is mixed as it comes, with weight ½ if it is fresh. Fewer passes over θ are bought
  * with staleness. Once something has waited for {@value #LONGEST_WAIT} own updates all is mixed,
  * however little is there. After FedBuff, which has a server; the rule is ours. Memory: K models.
  */
 public final class BufferedGossip extends ClockAlgorithm {
+  public static final Setting BUFFER_SIZE =
+      Setting.ofInt("buffer-size", 2, "[1, inf)", "K: models that are mixed at once.")
+          .withAlias("every");
+
   static final int LONGEST_WAIT = 8;
 
   private final PeerVectors buffer = peerVectors();
@@ -28,12 +33,7 @@ public final class BufferedGossip extends ClockAlgorithm {
   public BufferedGossip(ClockSetup setup) {
     super(setup);
     // Of each neighbour one model is kept: more slots would never be full.
-    slots = Math.min(setup.settings().every(), Math.max(1, topology().degree(self())));
-  }
-
-  @Override
-  public boolean canPack() {
-    return true;
+    slots = Math.min(setup.settings().getInt(BUFFER_SIZE), Math.max(1, topology().degree(self())));
   }
 
   @Override

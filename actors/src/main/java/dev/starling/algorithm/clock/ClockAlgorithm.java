@@ -1,18 +1,17 @@
 package dev.starling.algorithm.clock;
 
 import dev.starling.algorithm.LocalAlgorithm;
+import dev.starling.algorithm.NeighbourDraw;
+import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
-import dev.starling.random.RandomStream;
 import dev.starling.topology.Topology;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * An algorithm on clocks of its own: what one learner decides without waiting for anybody. A
@@ -24,6 +23,14 @@ import java.util.stream.IntStream;
  * never taken after a newer one, and none twice. One object a learner; used by one thread.
  */
 public abstract class ClockAlgorithm extends LocalAlgorithm {
+  public static final Setting FANOUT_FRACTION =
+      Setting.ofDouble(
+              "fanout-fraction",
+              1,
+              "(0, 1]",
+              "Fraction of the neighbours that get a message after an update; at least one does.")
+          .withAlias("share");
+
   private final Topology topology;
   private final int self;
   private final long seed;
@@ -39,7 +46,7 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
     topology = setup.topology();
     self = setup.self();
     seed = setup.seed();
-    share = setup.settings().share();
+    share = setup.settings().getDouble(FANOUT_FRACTION);
     ages = setup.ages();
     copies =
         Compressors.parse(setup.settings().compression())
@@ -106,7 +113,7 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
     return drawn(update, fanOut());
   }
 
-  /** {@code algorithm.share} of the neighbours, at least one if there is any. */
+  /** {@code algorithm.fanout-fraction} of the neighbours, at least one if there is any. */
   protected final int fanOut() {
     int degree = topology.degree(self);
     return (int) Math.min(degree, Math.max(1, Math.round(share * degree)));
@@ -114,23 +121,7 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
 
   /** {@code count} neighbours, drawn anew for each {@code draw}. */
   protected final int[] drawn(long draw, int count) {
-    int degree = topology.degree(self);
-    BitSet drawn = new BitSet(degree);
-    if (count == degree) {
-      drawn.set(0, degree);
-    }
-    RandomStream random = RandomStream.named(seed, "targets", draw * topology.size() + self);
-    // Floyd's way to draw a set: all sets of that size are equally likely, and none is retried.
-    for (int last = degree - count; drawn.cardinality() < count; last++) {
-      int index = random.nextInt(last + 1);
-      drawn.set(drawn.get(index) ? last : index);
-    }
-    int[] targets = drawn.stream().map(index -> topology.neighbour(self, index)).toArray();
-    // Where all begin with the lowest number, that learner hears from all at once.
-    return IntStream.concat(
-            Arrays.stream(targets).filter(target -> target > self),
-            Arrays.stream(targets).filter(target -> target < self))
-        .toArray();
+    return NeighbourDraw.of(topology, self, seed, draw, count);
   }
 
   /** Puts what {@code target} is to get into {@code parcel}, which leaves now; θ may change. */
@@ -176,11 +167,6 @@ public abstract class ClockAlgorithm extends LocalAlgorithm {
    * sent and taken.
    */
   public void onReturned() {}
-
-  /** Updates from one mixing to the next. */
-  protected int gap() {
-    return 1;
-  }
 
   /**
    * Whether a learner that makes more updates than others counts for no more by itself. Elsewhere

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
@@ -13,13 +14,17 @@ import java.util.List;
  * <pre>  x_i[c] ← (x_i[c] + Σ_{j∈R(c)} x_j[c]) / (1 + |R(c)|)</pre>
  *
  * <p>for each parameter c, over the parts with c that have come since the last update. F is {@code
- * algorithm.every}, and J {@code algorithm.share} of the neighbours. What has not left when the
- * next update is made is not sent. Of whom a part has come counts as known.
+ * algorithm.fragments}, and J {@code algorithm.fanout-fraction} of the neighbours. What has not
+ * left when the next update is made is not sent. Of whom a part has come counts as known.
  *
  * <p>Source: sacs-epfl/divshare, async-dp/src/asyncNodes/node/DivShare.py; arXiv 2410.12918. There,
  * parts are drawn parameter by parameter; here one is a stretch of the model.
  */
 public final class DivShare extends ClockAlgorithm {
+  public static final Setting FRAGMENTS =
+      Setting.ofInt("fragments", 10, "[1, inf)", "F: fragments in which the model is sent.")
+          .withAlias("every");
+
   private final List<RunningMean> means = new ArrayList<>();
   private final int parts;
   private final long seed;
@@ -27,7 +32,7 @@ public final class DivShare extends ClockAlgorithm {
   public DivShare(ClockSetup setup) {
     super(setup);
     seed = setup.seed();
-    parts = Math.min(setup.settings().every(), setup.parameters());
+    parts = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
     for (int part = 0; part < parts; part++) {
       means.add(saved(new RunningMean()));
     }

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -11,15 +12,23 @@ import dev.starling.params.StateWriter;
  * <pre>  x_i ← x_i + (1/m)·Σ_j Δ_j</pre>
  *
  * <p>over the first m parcels since the last update, of which at most Ψ are taken: as many as a
- * learner sends, {@code algorithm.share} of its neighbours. So x_i is where it began, with its own
- * steps and the weighted Δ that it took. A Δ reaches neighbours alone. So after every H updates,
- * {@code algorithm.every}, one learner sends its model, and those who get it take it for theirs;
- * each has its turn.
+ * learner sends, {@code algorithm.fanout-fraction} of its neighbours. So x_i is where it began,
+ * with its own steps and the weighted Δ that it took. A Δ reaches neighbours alone. So after every
+ * H updates, {@code algorithm.broadcast-period}, one learner sends its model, and those who get it
+ * take it for theirs; each has its turn.
  *
  * <p>Where data differ much this ends well below algorithms that mix models. After the abstract
  * (OJCOMS 2025); the rule is ours. Memory: four vectors.
  */
 public final class Draco extends ClockAlgorithm {
+  public static final Setting BROADCAST_PERIOD =
+      Setting.ofInt(
+              "broadcast-period",
+              3,
+              "[1, inf)",
+              "Updates after which one learner sends its model, which the receivers adopt.")
+          .withAlias("every");
+
   /** The other kind, 0, are steps. */
   private static final int MODEL = 1;
 
@@ -33,7 +42,7 @@ public final class Draco extends ClockAlgorithm {
 
   public Draco(ClockSetup setup) {
     super(setup);
-    every = setup.settings().every();
+    every = setup.settings().getInt(BROADCAST_PERIOD);
   }
 
   @Override

@@ -26,11 +26,6 @@ public final class FreshGradient extends ClockAlgorithm {
   }
 
   @Override
-  public boolean canPack() {
-    return true;
-  }
-
-  @Override
   protected void begin(ParameterVector theta) {
     newest.mixInto(theta, this::mixed);
   }
@@ -44,11 +39,6 @@ public final class FreshGradient extends ClockAlgorithm {
   public void forget(int learner) {
     newest.forget(learner);
     dropped(learner);
-  }
-
-  @Override
-  public boolean takesRules() {
-    return true;
   }
 
   @Override

@@ -23,11 +23,6 @@ public final class GossipLearning extends ClockAlgorithm {
   }
 
   @Override
-  public boolean canPack() {
-    return true;
-  }
-
-  @Override
   protected int[] targets(long update) {
     return drawn(update, Math.min(1, topology().degree(self())));
   }

@@ -1,5 +1,7 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -15,16 +17,31 @@ import java.util.Locale;
  * </pre>
  *
  * <p>y_i is x_i as it was sent: what was learnt since is kept. γ and β are {@code
- * algorithm.outer-size} and {@code algorithm.outer-momentum}, H is {@code algorithm.every}. Who is
- * with whom the seed decides for each H updates. A learner to which no model has come by the next
- * time goes on alone, and one that comes too early is kept. Where learners are in step the mean of
- * all φ goes the way of {@code diloco} with plain momentum. Differences between learners die out
- * only while γ &lt; 2·(1 − β²) (our derivation). Memory: four models.
+ * algorithm.outer-lr} and {@code algorithm.outer-momentum}, H is {@code algorithm.sync-period}. Who
+ * is with whom the seed decides for each H updates. A learner to which no model has come by the
+ * next time goes on alone, and one that comes too early is kept. Where learners are in step the
+ * mean of all φ goes the way of {@code diloco} with plain momentum. Differences between learners
+ * die out only while γ &lt; 2·(1 − β²) (our derivation). Memory: four models.
  *
  * <p>Source: gensyn-ai/noloco, sparse_optimizer_c.py. There, φ travels as well; it cancels out
  * where its weight is γ, as it is there.
  */
 public final class NoLoCo extends ClockAlgorithm {
+  public static final Setting SYNC_PERIOD =
+      Setting.ofInt("sync-period", 10, "[1, inf)", "H: updates between two outer steps.")
+          .withAlias("every");
+
+  public static final Setting OUTER_LR =
+      Setting.ofDouble(
+              "outer-lr",
+              0.7,
+              "(0, inf)",
+              "γ: learning rate of the outer step; must be below 2·(1 − β²).")
+          .withAlias("outer-size");
+
+  public static final Setting OUTER_MOMENTUM =
+      Setting.ofDouble("outer-momentum", 0.5, "[0, 1)", "β: momentum of the outer step.");
+
   private final ParameterVector common = vector();
   private final ParameterVector momentum = vector();
   private final ParameterVector sent = vector();
@@ -41,17 +58,22 @@ public final class NoLoCo extends ClockAlgorithm {
 
   public NoLoCo(ClockSetup setup) {
     super(setup);
-    every = setup.settings().every();
-    size = setup.settings().outerSize();
-    kept = setup.settings().outerMomentum();
+    every = setup.settings().getInt(SYNC_PERIOD);
+    size = setup.settings().getDouble(OUTER_LR);
+    kept = setup.settings().getDouble(OUTER_MOMENTUM);
     seed = setup.seed();
+  }
+
+  /** Refuses an outer step with which the differences between learners would grow. */
+  public static void requireStable(AlgorithmSettings settings) {
+    double size = settings.getDouble(OUTER_LR);
+    double kept = settings.getDouble(OUTER_MOMENTUM);
     double limit = 2 * (1 - kept * kept);
     if (size >= limit) {
-      close();
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "learners drift apart with a momentum of %.2f unless algorithm.outer-size is below"
+              "learners drift apart with a momentum of %.2f unless algorithm.outer-lr is below"
                   + " %.2f; it was %.2f",
               kept,
               limit,
@@ -114,11 +136,6 @@ public final class NoLoCo extends ClockAlgorithm {
       early.clear();
       early.of(source).set(parcel);
     }
-  }
-
-  @Override
-  protected int gap() {
-    return every;
   }
 
   @Override

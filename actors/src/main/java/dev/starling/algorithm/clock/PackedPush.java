@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.compress.Compressor;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.params.Kernels;
@@ -65,7 +66,7 @@ public final class PackedPush extends ClockAlgorithm {
    */
   public static String requireFits(Topology graph, String compression) {
     if (!Compressors.choices(compression).isEmpty()) {
-      ClockKind.requireFits(graph, compression, ClockKind.Need.FEW_NEIGHBOURS);
+      GraphRequirement.BOUNDED_DEGREE.check(graph, compression);
     }
     if (!compression.matches("adaptive|half|rotated.*")) {
       throw new IllegalArgumentException(

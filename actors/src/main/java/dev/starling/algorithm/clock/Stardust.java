@@ -1,5 +1,6 @@
 package dev.starling.algorithm.clock;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
@@ -17,15 +18,35 @@ import java.util.List;
  *   x_i ← x_i − γ·m_i / (1 + κ·v_i), Δ steps later</pre>
  *
  * <p>u_j is how the newest model of neighbour j differs from the one before, and ū the mean of
- * those; v_i is smoothed. κ and β are {@code algorithm.outer-size} and {@code
- * algorithm.outer-momentum}, and Δ is {@code algorithm.every} − 1. A {@link DelayGuard} keeps late
- * steps short enough. With κ near 0 it ends where {@link FreshGradient} does; else those whose
- * neighbours disagree count for less. Memory: two models of each neighbour, and Δ + 3 vectors.
+ * those; v_i is smoothed. κ and β are {@code algorithm.damping} and {@code algorithm.momentum}, and
+ * Δ is {@code algorithm.pipeline-depth} − 1. A {@link DelayGuard} keeps late steps short enough.
+ * With κ near 0 it ends where {@link FreshGradient} does; else those whose neighbours disagree
+ * count for less. Memory: two models of each neighbour, and Δ + 3 vectors.
  *
  * <p>A summary that a machine wrote of the work of Mitra and Ulukus speaks of such a method. They
  * have not published one: the rule is ours, and nothing that it does speaks for or against them.
  */
 public final class Stardust extends ClockAlgorithm {
+  public static final Setting PIPELINE_DEPTH =
+      Setting.ofInt(
+              "pipeline-depth",
+              2,
+              "[1, inf)",
+              "A gradient moves the model this many steps later, less one; 1 applies it at once.")
+          .withAlias("every");
+
+  public static final Setting DAMPING =
+      Setting.ofDouble(
+              "damping",
+              0.5,
+              "(0, inf)",
+              "κ: how much disagreement among the neighbours shortens a step.")
+          .withAlias("outer-size");
+
+  public static final Setting MOMENTUM =
+      Setting.ofDouble("momentum", 0.9, "[0, 1)", "β: momentum of the gradient.")
+          .withAlias("outer-momentum");
+
   private static final double EPSILON = 1e-12;
   private static final double SMOOTHING = 0.9;
 
@@ -45,17 +66,12 @@ public final class Stardust extends ClockAlgorithm {
     super(setup);
     newest = saved(new NeighbourModels(setup));
     guard = saved(new DelayGuard(setup.parameters()));
-    kappa = setup.settings().outerSize();
-    kept = setup.settings().outerMomentum();
-    sizes = new double[setup.settings().every() - 1];
+    kappa = setup.settings().getDouble(DAMPING);
+    kept = setup.settings().getDouble(MOMENTUM);
+    sizes = new double[setup.settings().getInt(PIPELINE_DEPTH) - 1];
     while (late.size() < sizes.length) {
       late.add(vector());
     }
-  }
-
-  @Override
-  public boolean canPack() {
-    return true;
   }
 
   @Override
@@ -98,11 +114,6 @@ public final class Stardust extends ClockAlgorithm {
     newest.forget(learner);
     moves.forget(learner);
     dropped(learner);
-  }
-
-  @Override
-  public boolean takesRules() {
-    return true;
   }
 
   @Override

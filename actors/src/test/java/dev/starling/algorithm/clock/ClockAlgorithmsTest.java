@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
@@ -34,8 +38,8 @@ class ClockAlgorithmsTest {
 
   @Test
   void shouldRefuseGraphsOnWhichAnAlgorithmWouldNotDoWhatItIsFor() {
-    ClockKind fresh = ClockAlgorithms.find("fresh-gradient").orElseThrow();
-    AlgorithmSettings usual = fresh.usual();
+    AlgorithmSpec fresh = AlgorithmRegistry.get("fresh-gradient");
+    AlgorithmSettings usual = fresh.defaults();
     assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("directed-ring", 9, SEED), usual))
         .hasMessageContaining("has a direction; ring");
     assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("complete", 100, SEED), usual))
@@ -45,29 +49,30 @@ class ClockAlgorithmsTest {
 
   @Test
   void shouldRefuseMomentumWithWhichLearnersDriftApart() {
-    ClockKind noloco = ClockAlgorithms.find("noloco").orElseThrow();
+    AlgorithmSpec noloco = AlgorithmRegistry.get("noloco");
     Topology complete = Topologies.parse("complete", 8, SEED);
-    assertThat(noloco.requireFits(complete, noloco.usual())).isSameAs(noloco);
-    AlgorithmSettings ofDiLoCo = new AlgorithmSettings("noloco", 50, 0.7, 0.9);
+    assertThat(noloco.requireFits(complete, noloco.defaults())).isSameAs(noloco);
+    AlgorithmSettings ofDiLoCo = TestSettings.of("noloco", 50, 0.7, 0.9);
     assertThatThrownBy(() -> noloco.requireFits(complete, ofDiLoCo))
-        .hasMessageContaining("outer-size is below 0.38");
-    assertThatThrownBy(() -> noloco.requireFits(Topologies.parse("ring", 8, SEED), noloco.usual()))
+        .hasMessageContaining("outer-lr is below 0.38");
+    assertThatThrownBy(
+            () -> noloco.requireFits(Topologies.parse("ring", 8, SEED), noloco.defaults()))
         .hasMessageContaining("the complete graph");
   }
 
   /** By it, learners with natural clocks know how far ahead of the others they may be. */
   @Test
   void shouldSayHowSeldomLearnersHearOfEachOther() {
-    ClockKind swift = ClockAlgorithms.find("swift").orElseThrow();
-    assertThat(swift.gap(swift.usual())).isEqualTo(1);
-    assertThat(swift.gap(new AlgorithmSettings("swift", 20, 1, 0, 1).mixedBy("krum")))
+    AlgorithmSpec swift = AlgorithmRegistry.get("swift");
+    assertThat(swift.mixingPeriod(swift.defaults())).isEqualTo(1);
+    assertThat(swift.mixingPeriod(TestSettings.of("swift", 20, 1, 0, 1).mixedBy("krum")))
         .isEqualTo(20);
   }
 
   /** What it has left out is not in θ, and learners are not to know its versions. */
   @Test
   void shouldTellOnlyOfModelsThatARobustRuleUsed() {
-    AlgorithmSettings krum = new AlgorithmSettings("swift", 1, 1, 0, 1).mixedBy("krum");
+    AlgorithmSettings krum = TestSettings.of("swift", 1, 1, 0, 1).mixedBy("krum");
     Topology complete = Topologies.parse("complete", 5, SEED);
     try (ClockLab lab = new ClockLab(krum, complete, new double[5], 0, SEED)) {
       lab.hand(1, 0, 0.1f, 0);
@@ -82,6 +87,6 @@ class ClockAlgorithmsTest {
   }
 
   private static List<String> names() {
-    return ClockAlgorithms.names();
+    return AlgorithmRegistry.names(Timing.ASYNCHRONOUS);
   }
 }

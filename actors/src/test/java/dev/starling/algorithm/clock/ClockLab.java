@@ -2,6 +2,8 @@ package dev.starling.algorithm.clock;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.SgdOptimizer;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.StateBuffer;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
@@ -84,7 +86,7 @@ final class ClockLab implements AutoCloseable {
   /** Five learners with optima 0 to 4 on a ring. */
   static ClockLab ofRing(String name, double size, long seed) {
     return new ClockLab(
-        new AlgorithmSettings(name, 1, 1, 0, 1),
+        TestSettings.of(name, 1, 1, 0, 1),
         Topologies.parse("ring", 5, seed),
         new double[] {0, 1, 2, 3, 4},
         size,
@@ -219,7 +221,7 @@ final class ClockLab implements AutoCloseable {
   }
 
   private ClockAlgorithm make(int learner, int incarnation) {
-    return ClockAlgorithms.make(
+    return AlgorithmRegistry.create(
         new ClockSetup(
             settings,
             new SgdOptimizer(0),

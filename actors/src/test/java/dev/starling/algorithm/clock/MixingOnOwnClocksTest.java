@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.SgdOptimizer;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ class MixingOnOwnClocksTest {
   @Test
   void shouldCutTheModelIntoPartsThatMakeUpTheWhole() {
     for (int parameters = 1; parameters < 40; parameters++) {
-      AlgorithmSettings tenth = new AlgorithmSettings("divshare", 10, 1, 0, 1);
+      AlgorithmSettings tenth = TestSettings.of("divshare", 10, 1, 0, 1);
       ClockSetup setup =
           new ClockSetup(
               tenth,
@@ -48,7 +50,7 @@ class MixingOnOwnClocksTest {
               0,
               Topologies.parse("ring", 3, 0),
               (learner, version) -> 0);
-      try (ClockAlgorithm algorithm = ClockAlgorithms.make(setup)) {
+      try (ClockAlgorithm algorithm = AlgorithmRegistry.create(setup)) {
         int end = 0;
         for (int part = 0; part < algorithm.kinds(); part++) {
           assertThat(algorithm.firstOf(part)).isEqualTo(end);
@@ -74,7 +76,7 @@ class MixingOnOwnClocksTest {
   @Test
   void shouldSendThePartsInAnotherOrderEachTime() {
     int learners = 9;
-    AlgorithmSettings all = new AlgorithmSettings("divshare", 3, 1, 0, 1);
+    AlgorithmSettings all = TestSettings.of("divshare", 3, 1, 0, 1);
     int[] first = new int[learners];
     try (ClockLab lab =
         new ClockLab(
@@ -94,7 +96,7 @@ class MixingOnOwnClocksTest {
   /** Own steps in full, and the mean of the first two of three; the third is one too many. */
   @Test
   void shouldAddStepsOfOthersUpToALimit() {
-    AlgorithmSettings half = new AlgorithmSettings("draco", 100, 1, 0, 0.5);
+    AlgorithmSettings half = TestSettings.of("draco", 100, 1, 0, 0.5);
     try (ClockLab lab =
         new ClockLab(
             half, Topologies.parse("complete", 5, 0), new double[] {8, 0, 0, 0, 0}, 0.5, 0)) {
@@ -111,7 +113,7 @@ class MixingOnOwnClocksTest {
   /** Of 3 updates and of 1: (1·0 + 3·8)/4. */
   @Test
   void shouldWeighModelsByTheUpdatesThatMadeThem() {
-    AlgorithmSettings settings = new AlgorithmSettings("gossip-learning", 1, 1, 0, 1);
+    AlgorithmSettings settings = TestSettings.of("gossip-learning", 1, 1, 0, 1);
     try (ClockLab lab =
         new ClockLab(settings, Topologies.parse("complete", 2, 0), new double[] {0, 8}, 1, 0)) {
       lab.rough(1, 0).update(1);
@@ -127,7 +129,7 @@ class MixingOnOwnClocksTest {
   private static ClockLab still(String name, int every, double share, int learners, int seed) {
     ClockLab lab =
         new ClockLab(
-            new AlgorithmSettings(name, every, 1, 0, share),
+            TestSettings.of(name, every, 1, 0, share),
             Topologies.parse("ring", learners, seed),
             new double[learners],
             0,

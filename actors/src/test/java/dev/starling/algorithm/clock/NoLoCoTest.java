@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ class NoLoCoTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void shouldTakeTheMeanOnTheWayOfAHeavyBallWhoeverMeets(long seed) {
-    try (ClockLab lab = lab(new AlgorithmSettings("noloco", 4, 0.7, 0.5), 0.1, seed)) {
+    try (ClockLab lab = lab(TestSettings.of("noloco", 4, 0.7, 0.5), 0.1, seed)) {
       for (double mean : MEANS) {
         for (int update = 0; update < 4; update++) {
           lab.updateAll(0);
@@ -30,7 +31,7 @@ class NoLoCoTest {
 
   @Test
   void shouldAverageInPairsWithoutMomentum() {
-    try (ClockLab lab = lab(new AlgorithmSettings("noloco", 1, 1, 0), 1, 3)) {
+    try (ClockLab lab = lab(TestSettings.of("noloco", 1, 1, 0), 1, 3)) {
       lab.updateAll(0);
       // A whole step takes each to its own optimum; then i and s − i, modulo 5, take their mean.
       List<double[]> pairings = new ArrayList<>();
@@ -47,7 +48,7 @@ class NoLoCoTest {
 
   @Test
   void shouldSendNothingBeforeItHasSteppedItself() {
-    try (ClockLab lab = lab(new AlgorithmSettings("noloco", 1, 0.7, 0.5), 0, 0)) {
+    try (ClockLab lab = lab(TestSettings.of("noloco", 1, 0.7, 0.5), 0, 0)) {
       List<Integer> targets = new ArrayList<>();
       Outbox out = ClockLab.noting(targets);
       for (int update = 1; update < 9; update++) {

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
 import org.junit.jupiter.api.Test;
 
 class PairAveragingTest {
-  private static final AlgorithmSettings PAIRS = new AlgorithmSettings("ad-psgd", 1, 1, 0, 1);
+  private static final AlgorithmSettings PAIRS = TestSettings.of("ad-psgd", 1, 1, 0, 1);
 
   @Test
   void shouldKeepTheSumWhateverBecomesOfParcels() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.learning.StateBuffer;
 import dev.starling.params.ParameterVector;
 import dev.starling.topology.Topologies;
@@ -12,7 +13,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class PushSumTest {
-  private static final AlgorithmSettings TO_ALL = new AlgorithmSettings("push-sum", 1, 1, 0, 1);
+  private static final AlgorithmSettings TO_ALL = TestSettings.of("push-sum", 1, 1, 0, 1);
 
   /** Plain averaging along the same edges would end at (3.33, 2.5, 1.67, 3.33, 2.5, 1.67). */
   @Test

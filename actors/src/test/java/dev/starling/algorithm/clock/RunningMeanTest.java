@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +17,7 @@ class RunningMeanTest {
   void shouldDrawModelsTogetherAsFastAsAnEpidemic(int targets, double factor) {
     // (1 − (1 − s/(n − 1))^n)/s − 1/(n − 1), the mean over all draws, for n = 16. A whole step
     // takes each learner to its own optimum: 0 to 15, whose squares about their mean sum to 340.
-    AlgorithmSettings epidemic =
-        new AlgorithmSettings("wait-free-epidemic", 1, 1, 0, targets / 15.0);
+    AlgorithmSettings epidemic = TestSettings.of("wait-free-epidemic", 1, 1, 0, targets / 15.0);
     double[] optima = new double[16];
     for (int i = 0; i < optima.length; i++) {
       optima[i] = i;
@@ -53,7 +53,7 @@ class RunningMeanTest {
   /** Of three neighbours one sends, again and again: K = 3 are never there. */
   @Test
   void shouldNotWaitForeverForABufferToFill() {
-    AlgorithmSettings three = new AlgorithmSettings("buffered", 3, 1, 0, 1);
+    AlgorithmSettings three = TestSettings.of("buffered", 3, 1, 0, 1);
     try (ClockLab lab =
         new ClockLab(three, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
       for (int update = 0; update < BufferedGossip.LONGEST_WAIT; update++) {
@@ -68,7 +68,7 @@ class RunningMeanTest {
   /** With one slot each model is mixed as it comes, half and half. */
   @Test
   void shouldPushWithAWeightOfOneHalfWhereNothingIsBuffered() {
-    AlgorithmSettings one = new AlgorithmSettings("buffered", 1, 1, 0, 1);
+    AlgorithmSettings one = TestSettings.of("buffered", 1, 1, 0, 1);
     try (ClockLab lab =
         new ClockLab(one, Topologies.parse("complete", 2, 0), new double[2], 0, 0)) {
       lab.models[0].fill(1);
@@ -81,7 +81,7 @@ class RunningMeanTest {
   @Test
   void shouldDrawModelsTogetherAsFastAsPushesDo() {
     int learners = 16;
-    AlgorithmSettings one = new AlgorithmSettings("buffered", 1, 1, 0, 1.0 / (learners - 1));
+    AlgorithmSettings one = TestSettings.of("buffered", 1, 1, 0, 1.0 / (learners - 1));
     double left = 0;
     int runs = 2_000;
     for (int seed = 0; seed < runs; seed++) {
@@ -104,7 +104,7 @@ class RunningMeanTest {
   }
 
   private static double meanOf(String name, int every) {
-    AlgorithmSettings settings = new AlgorithmSettings(name, every, 1, 0, 1);
+    AlgorithmSettings settings = TestSettings.of(name, every, 1, 0, 1);
     try (ClockLab lab =
         new ClockLab(settings, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
       for (int source = 1; source < 4; source++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,8 +16,7 @@ class SentCopiesTest {
   @ParameterizedTest
   @ValueSource(strings = {"top-k:0.1", "random-k:0.1", "qsgd:4", "rotated:2", "sign", "half"})
   void shouldSettleWhereWholeModelsDo(String compression) {
-    AlgorithmSettings packed =
-        new AlgorithmSettings("fresh-gradient", 1, 1, 0, 1).packedBy(compression);
+    AlgorithmSettings packed = TestSettings.of("fresh-gradient", 1, 1, 0, 1).packedBy(compression);
     double[] optima = {0, 1, 2, 3, 4};
     try (ClockLab lab =
         new ClockLab(packed, Topologies.parse("ring", 5, 0), optima, 0.1, 4, PARAMETERS)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.topology.Topologies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ class StardustTest {
   @ParameterizedTest
   @CsvSource({"1, 0", "1, 0.9", "3, 0.9"})
   void shouldSettleWherePlainStepsDo(int every, double momentum) {
-    AlgorithmSettings settings = new AlgorithmSettings("stardust", every, 1e-9, momentum, 1);
+    AlgorithmSettings settings = TestSettings.of("stardust", every, 1e-9, momentum, 1);
     double[] optima = {0, 1, 2, 3, 4};
     try (ClockLab lab =
         new ClockLab(settings, Topologies.parse("ring", 5, 1), optima, 0.1, 1).rough(0.2, 20)) {
@@ -36,7 +37,7 @@ class StardustTest {
   /** γ = 1.5 would be stable without a delay, and is far from it with four steps. */
   @Test
   void shouldShortenStepsThatComeTooLate() {
-    AlgorithmSettings settings = new AlgorithmSettings("stardust", 5, 0.5, 0, 1);
+    AlgorithmSettings settings = TestSettings.of("stardust", 5, 0.5, 0, 1);
     try (ClockLab lab =
         new ClockLab(settings, Topologies.parse("complete", 1, 1), new double[] {3}, 1.5, 1)) {
       for (int update = 0; update < 300; update++) {

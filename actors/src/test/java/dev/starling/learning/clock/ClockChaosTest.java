@@ -3,7 +3,11 @@ package dev.starling.learning.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.LossyNetwork;
@@ -47,14 +51,9 @@ class ClockChaosTest {
       boolean isForAll = algorithm.equals("noloco");
       String graph = isForAll ? "complete" : GRAPHS.get(seed / 2 % GRAPHS.size());
       String name = "seed " + seed + ": " + algorithm + " among " + count + " on " + graph;
-      AlgorithmSettings usual = ClockAlgorithms.find(algorithm).orElseThrow().usual();
-      AlgorithmSettings chosen =
-          new AlgorithmSettings(
-              algorithm,
-              Math.min(2, usual.every()),
-              usual.outerSize(),
-              usual.outerMomentum(),
-              usual.share());
+      AlgorithmSpec spec = AlgorithmRegistry.get(algorithm);
+      double every = spec.setting("every").map(Setting::defaultValue).orElse(1.0);
+      AlgorithmSettings chosen = TestSettings.with(spec.defaults(), "every", Math.min(2, every));
       LearnerSettings settings =
           LearnerSettings.defaults()
               .withUpdates(new UpdateSettings(1, UPDATES, false, UpdatePace.poisson(3)))
@@ -90,7 +89,7 @@ class ClockChaosTest {
   }
 
   static List<String> names() {
-    return ClockAlgorithms.names();
+    return AlgorithmRegistry.names(Timing.ASYNCHRONOUS);
   }
 
   private static void loseAndBringBack(int lost, LossyNetwork network, BitSet live) {

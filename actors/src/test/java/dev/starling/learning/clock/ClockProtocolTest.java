@@ -3,7 +3,7 @@ package dev.starling.learning.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.TestSettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.QuadraticTask;
@@ -29,8 +29,7 @@ class ClockProtocolTest {
   private static final int PARAMETERS = 6;
   private static final LearnerSettings SETTINGS =
       LearnerSettings.defaults()
-          .withGossip(
-              GossipSettings.ownClocks(new AlgorithmSettings("wait-free-epidemic", 1, 1, 0, 1)));
+          .withGossip(GossipSettings.ownClocks(TestSettings.of("wait-free-epidemic", 1, 1, 0, 1)));
 
   private final QuadraticTask task = new QuadraticTask(0, 1, PARAMETERS);
   private final TestFrame frame = new TestFrame();
@@ -113,8 +112,7 @@ class ClockProtocolTest {
     LearnerSettings settings =
         SETTINGS
             .withUpdates(new UpdateSettings(2, 9, false, UpdatePace.poisson(3)))
-            .withGossip(
-                GossipSettings.ownClocks(new AlgorithmSettings("fresh-gradient", 1, 1, 0, 1)));
+            .withGossip(GossipSettings.ownClocks(TestSettings.of("fresh-gradient", 1, 1, 0, 1)));
     make(0, settings, 0);
     learners[0].start(0, effects[0]);
     bring(1);

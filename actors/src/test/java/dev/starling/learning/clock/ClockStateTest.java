@@ -2,7 +2,8 @@ package dev.starling.learning.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.VirtualHost;
 import dev.starling.learning.settings.GossipSettings;
@@ -51,9 +52,7 @@ class ClockStateTest {
   private static LearnerSettings settings(String algorithm, int updates) {
     return LearnerSettings.defaults()
         .withUpdates(new UpdateSettings(1, updates, false, UpdatePace.poisson(10)))
-        .withGossip(
-            GossipSettings.ownClocks(
-                ClockAlgorithms.find(algorithm).orElseThrow().usual().named(algorithm)));
+        .withGossip(GossipSettings.ownClocks(AlgorithmRegistry.get(algorithm).defaults()));
   }
 
   private static float[][] models(String algorithm, boolean isInterrupted) {
@@ -75,6 +74,6 @@ class ClockStateTest {
   }
 
   private static List<String> names() {
-    return ClockAlgorithms.names();
+    return AlgorithmRegistry.names(Timing.ASYNCHRONOUS);
   }
 }

@@ -3,10 +3,11 @@ package dev.starling.learning.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundMixing;
 import dev.starling.algorithm.SgdOptimizer;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.TestFrame;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.params.ParameterVector;
@@ -21,8 +22,9 @@ import org.junit.jupiter.api.Test;
 class RobustRoundsTest {
   private static final int LEARNERS = 5;
 
-  private final AlgorithmSettings krum = new AlgorithmSettings("dsgd", 1, 1, 0).mixedBy("krum");
-  private final RoundAlgorithm algorithm = Algorithms.make(krum, new SgdOptimizer(0), 1, 0);
+  private final AlgorithmSettings krum = TestSettings.of("dsgd", 1, 1, 0).mixedBy("krum");
+  private final RoundAlgorithm algorithm =
+      AlgorithmRegistry.create(TestSettings.roundSetup(krum, new SgdOptimizer(0), 1, 0));
   private final Topology complete = Topologies.parse("complete", LEARNERS, 0);
   private final LivePeers peers = new LivePeers(0, complete, RandomStream.named(1, "peers", 0));
 

@@ -3,8 +3,9 @@ package dev.starling.learning.round;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.LossyNetwork;
 import dev.starling.learning.QuadraticTask;
@@ -100,7 +101,9 @@ class RoundsChaosTest {
 
     Group(int seed) {
       int count = 1 + seed % 7;
-      String algorithm = Algorithms.names().get(seed % Algorithms.names().size());
+      String algorithm =
+          AlgorithmRegistry.names(Timing.SYNCHRONOUS)
+              .get(seed % AlgorithmRegistry.names(Timing.SYNCHRONOUS).size());
       String graph = GRAPHS.get(seed / 7 % GRAPHS.size());
       int overlap = List.of("local-sgd", "diloco").contains(algorithm) ? seed / 2 % 3 : 0;
       name =
@@ -112,8 +115,8 @@ class RoundsChaosTest {
               .withUpdates(new UpdateSettings(1 + seed % 2, UPDATES, false, UpdatePace.poisson(3)))
               .withGossip(
                   GossipSettings.rounds(
-                      new AlgorithmSettings(algorithm, 3, 0.7, 0.5, 0.5)
-                          .overlapping(overlap, 0.25)));
+                      TestSettings.overlapping(
+                          TestSettings.of(algorithm, 3, 0.7, 0.5, 0.5), overlap, 0.25)));
       for (int i = 0; i < count; i++) {
         tasks.add(new QuadraticTask(i, 1, PARAMETERS));
         live.set(i);

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
-import dev.starling.algorithm.RoundKind;
+import dev.starling.algorithm.TestSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.DataSet;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.KnownProblem;
-import dev.starling.topology.MixingRounds;
 import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class RoundsTest {
     assertThat(
             KnownProblem.FIVE
                 .withOptima(learner -> learner - 2)
-                .after(1, new AlgorithmSettings("dsgd", 1, 1, 0), 0.1, 0))
+                .after(1, TestSettings.of("dsgd", 1, 1, 0), 0.1, 0))
         .containsExactly(new double[] {-1 / 30.0, -0.1, 0, 0.1, 1 / 30.0}, ROUNDING);
   }
 
@@ -71,7 +72,7 @@ class RoundsTest {
 
   @Test
   void shouldDriftApartBetweenTwoMeansAndMeetInEach() {
-    AlgorithmSettings fifth = new AlgorithmSettings("local-sgd", 5, 1, 0);
+    AlgorithmSettings fifth = TestSettings.of("local-sgd", 5, 1, 0);
     // Four steps after a mean: (1 − 0.9⁴)·max|c_i − 2|.
     assertThat(farthest(after(204, fifth, 0.1, 0))).isCloseTo(0.6878, ROUNDING);
     assertThat(farthest(after(205, fifth, 0.1, 0))).isCloseTo(0, ROUNDING);
@@ -80,17 +81,17 @@ class RoundsTest {
   @ParameterizedTest
   @CsvSource({"401, 0.1", "402, 0.14", "403, 0.161", "404, 0"})
   void shouldStrayALittleBetweenTwoMeansWithGossip(int updates, double farthest) {
-    AlgorithmSettings fourth = new AlgorithmSettings("gossip-pga", 4, 1, 0);
+    AlgorithmSettings fourth = TestSettings.of("gossip-pga", 4, 1, 0);
     assertThat(farthest(after(updates, fourth, 0.1, 0))).isCloseTo(farthest, within(5e-4));
   }
 
   @Test
   void shouldBeParallelSgdWhenAllAreNeighbours() {
-    AlgorithmSettings every = new AlgorithmSettings("gossip-pga", 1, 1, 0);
+    AlgorithmSettings every = TestSettings.of("gossip-pga", 1, 1, 0);
     double[] parallel = after(30, "psgd", 0.1, 0);
     assertThat(parallel[0]).isCloseTo(2 * (1 - StrictMath.pow(0.9, 30)), ROUNDING);
     assertThat(after(30, every, 0.1, 0)).containsExactly(parallel, ROUNDING);
-    assertThat(after(30, new AlgorithmSettings("local-sgd", 1, 1, 0), 0.1, 0))
+    assertThat(after(30, TestSettings.of("local-sgd", 1, 1, 0), 0.1, 0))
         .containsExactly(parallel, ROUNDING);
   }
 
@@ -114,7 +115,7 @@ class RoundsTest {
   void shouldMeetTheCommonOptimumWithCorrection(String algorithm, int updates, double error) {
     double worst = 0;
     // Counted from the optimum, near which float32 is finest: what these take back adds up.
-    AlgorithmSettings corrected = new AlgorithmSettings(algorithm, 1, 1, 0);
+    AlgorithmSettings corrected = TestSettings.of(algorithm, 1, 1, 0);
     for (double x : KnownProblem.FIVE.about2().after(updates, corrected, 0.1, 0)) {
       worst = Math.max(worst, Math.abs(x));
     }
@@ -131,7 +132,7 @@ class RoundsTest {
     "400, 2"
   })
   void shouldCarryTheCommonModelOnWithNesterovsMomentum(int updates, double common) {
-    assertThat(after(updates, new AlgorithmSettings("diloco", 4, 0.7, 0.9), 0.1, 0))
+    assertThat(after(updates, TestSettings.of("diloco", 4, 0.7, 0.9), 0.1, 0))
         .containsExactly(new double[] {common, common, common, common, common}, ROUNDING);
   }
 
@@ -141,7 +142,7 @@ class RoundsTest {
   void shouldGoOnWithUpdatesWhileModelsAreOnTheirWay(
       double own, double first, double second, double third) {
     AlgorithmSettings overlapping =
-        new AlgorithmSettings("diloco", 4, 0.7, 0.9).overlapping(2, own);
+        TestSettings.overlapping(TestSettings.of("diloco", 4, 0.7, 0.9), 2, own);
     int updates = 0;
     double mean = 0;
     for (double common : new double[] {first, second, third}) {
@@ -157,7 +158,8 @@ class RoundsTest {
   @ParameterizedTest
   @CsvSource({"4, 0.687800", "8, 1.139066", "12, 1.435141", "400, 2"})
   void shouldLoseNoUpdateThatIsMadeWhileModelsTravel(int updates, double mean) {
-    AlgorithmSettings overlapping = new AlgorithmSettings("local-sgd", 4, 1, 0).overlapping(2, 0);
+    AlgorithmSettings overlapping =
+        TestSettings.overlapping(TestSettings.of("local-sgd", 4, 1, 0), 2, 0);
     double[] models = after(updates, overlapping, 0.1, 0);
     assertThat(Arrays.stream(models).average().orElseThrow()).isCloseTo(mean, within(3e-6));
     if (updates == 400) {
@@ -169,7 +171,7 @@ class RoundsTest {
   @Test
   void shouldKeepTheMeanOfAllModelsWhoeverIsReached() {
     // Gradients of this problem sum to 0 where the mean of all models is 2, wherever each is.
-    double[] models = after(600, new AlgorithmSettings("fedpbc", 1, 1, 0, 0.4), 0.1, 0);
+    double[] models = after(600, TestSettings.of("fedpbc", 1, 1, 0, 0.4), 0.1, 0);
     assertThat(Arrays.stream(models).average().orElseThrow()).isCloseTo(2, ROUNDING);
     assertThat(models[0]).isLessThan(models[4]);
   }
@@ -178,7 +180,8 @@ class RoundsTest {
   void shouldFindTheCommonOptimumHoweverSeldomSomeAreReached() {
     // Reached with p_i = 0.1 + 0.08·i, so that a server's mean ends at 6.04: the mean of p_i·i is
     // 5.93.
-    AlgorithmSettings uneven = new AlgorithmSettings("fedpbc", 1, 1, 0, 0.82, 0.1);
+    AlgorithmSettings uneven =
+        TestSettings.with(TestSettings.of("fedpbc", 1, 1, 0, 0.82), "min-participation", 0.1);
     double[] models = KnownProblem.FIVE.of(10).stepping(5).after(100, uneven, 0.05, 0);
     assertThat(Arrays.stream(models).average().orElseThrow()).isCloseTo(4.5, within(1e-4));
   }
@@ -202,7 +205,7 @@ class RoundsTest {
       })
   void shouldMoveTheMeanAsOneModelWithAllDataMoves(String algorithm) {
     for (int updates : new int[] {1, 2, 7, 30}) {
-      double[] models = after(updates, new AlgorithmSettings(algorithm, 4, 1, 0, 0.5), 0.1, 0);
+      double[] models = after(updates, TestSettings.of(algorithm, 4, 1, 0, 0.5), 0.1, 0);
       assertThat(Arrays.stream(models).average().orElseThrow())
           .as("after %d updates", updates)
           .isCloseTo(2 * (1 - StrictMath.pow(0.9, updates)), within(3e-6));
@@ -218,8 +221,8 @@ class RoundsTest {
     "streaming-diloco, 4, ring, diloco, 4"
   })
   void shouldBecomeAnother(String first, int every, String graph, String second, int itsEvery) {
-    AlgorithmSettings one = new AlgorithmSettings(first, every, 1, 0);
-    AlgorithmSettings other = new AlgorithmSettings(second, itsEvery, 1, 0);
+    AlgorithmSettings one = TestSettings.of(first, every, 1, 0);
+    AlgorithmSettings other = TestSettings.of(second, itsEvery, 1, 0);
     assertThat(KnownProblem.FIVE.on(graph).after(30, one, 0.1, 0))
         .containsExactly(after(30, other, 0.1, 0), ROUNDING);
   }
@@ -232,7 +235,7 @@ class RoundsTest {
     KnownProblem shared =
         KnownProblem.FIVE.withOptima(
             learner -> Arrays.stream(parts.rows(learner)).average().orElseThrow());
-    AlgorithmSettings fifth = new AlgorithmSettings("local-sgd", 5, 1, 0);
+    AlgorithmSettings fifth = TestSettings.of("local-sgd", 5, 1, 0);
     assertThat(farthest(shared.after(204, fifth, 0.1, 0))).isCloseTo(farthest, ROUNDING);
   }
 
@@ -243,7 +246,7 @@ class RoundsTest {
    */
   @Test
   void shouldDriftApartUntilAPartIsDrawn() {
-    AlgorithmSettings sparse = new AlgorithmSettings("sparta", 4, 1, 0);
+    AlgorithmSettings sparse = TestSettings.of("sparta", 4, 1, 0);
     KnownProblem rested = KnownProblem.FIVE.withOptima(learner -> learner - 2);
     int runs = 150;
     double sum = 0;
@@ -256,7 +259,7 @@ class RoundsTest {
   /** With nothing left out and γ = 1 it is decentralised SGD. */
   @Test
   void shouldSettleAsDecentralisedSgdWhereNothingIsLeftOut() {
-    assertThat(after(30, new AlgorithmSettings("choco", 1, 1, 0), 0.1, 0))
+    assertThat(after(30, TestSettings.of("choco", 1, 1, 0), 0.1, 0))
         .containsExactly(after(30, "dsgd", 0.1, 0), ROUNDING);
   }
 
@@ -264,7 +267,7 @@ class RoundsTest {
   @ParameterizedTest
   @ValueSource(strings = {"top-k:0.15", "random-k:0.15"})
   void shouldKeepTheMeanWithCompressedDifferences(String compression) {
-    AlgorithmSettings packed = new AlgorithmSettings("choco", 1, 0.1, 0).packedBy(compression);
+    AlgorithmSettings packed = TestSettings.of("choco", 1, 0.1, 0).packedBy(compression);
     double[] models = after(300, packed, 0.1, 0);
     assertThat(Arrays.stream(models).average().orElseThrow()).isCloseTo(2, within(1e-3));
     assertThat(farthest(models)).isBetween(0.1, 1.9);
@@ -273,7 +276,7 @@ class RoundsTest {
   /** Clipping at the farthest model clips nothing. */
   @Test
   void shouldMixAsEverWhereNobodyIsHeldToLie() {
-    AlgorithmSettings plain = new AlgorithmSettings("dsgd", 1, 1, 0);
+    AlgorithmSettings plain = TestSettings.of("dsgd", 1, 1, 0);
     assertThat(after(30, plain.mixedBy("clipped:0"), 0.1, 0))
         .containsExactly(after(30, plain, 0.1, 0), ROUNDING);
   }
@@ -281,34 +284,37 @@ class RoundsTest {
   @Test
   void shouldRefuseAnOverlapThatReachesTheNextMixing() {
     assertThatThrownBy(
-            () -> after(8, new AlgorithmSettings("diloco", 4, 1, 0).overlapping(4, 0), 0.1, 0))
+            () ->
+                after(
+                    8, TestSettings.overlapping(TestSettings.of("diloco", 4, 1, 0), 4, 0), 0.1, 0))
         .hasMessage(
-            "algorithm.overlap must be below 4, the updates from one mixing to the next, was 4");
+            "algorithm.overlap-updates must be below 4, the updates between two averages, was 4");
   }
 
   @Test
   void shouldRefuseAnOverlapOfPartsBeforeALearnerIsMade() {
     AlgorithmSettings quarters =
-        new AlgorithmSettings("streaming-diloco", 50, 1, 0, 0.25).overlapping(20, 0);
+        TestSettings.overlapping(TestSettings.of("streaming-diloco", 50, 1, 0, 0.25), 20, 0);
     assertThatThrownBy(
             () ->
-                Algorithms.named("streaming-diloco").requireFits(Topologies.exactMean(4), quarters))
-        .hasMessageStartingWith("algorithm.overlap must be below 12");
+                AlgorithmRegistry.get("streaming-diloco")
+                    .requireFits(Topologies.parse("complete", 4, 0), quarters))
+        .hasMessageStartingWith("algorithm.overlap-updates must be below 12");
   }
 
   @Test
   void shouldRefuseMoreNeighboursThanModelsCanBeKeptOf() {
-    AlgorithmSettings dsgd = new AlgorithmSettings("dsgd", 1, 1, 0).mixedBy("trimmed");
-    AlgorithmSettings epidemic = new AlgorithmSettings("epidemic", 1, 1, 0, 0.9).mixedBy("krum");
-    MixingRounds complete = Topologies.parse("complete", 100, 1).rounds();
-    MixingRounds ring = Topologies.parse("ring", 100, 1).rounds();
-    RoundKind kind = Algorithms.named("dsgd");
+    AlgorithmSettings dsgd = TestSettings.of("dsgd", 1, 1, 0).mixedBy("trimmed");
+    AlgorithmSettings epidemic = TestSettings.of("epidemic", 1, 1, 0, 0.9).mixedBy("krum");
+    Topology complete = Topologies.parse("complete", 100, 1);
+    Topology ring = Topologies.parse("ring", 100, 1);
+    AlgorithmSpec kind = AlgorithmRegistry.get("dsgd");
     assertThat(kind.requireFits(ring, dsgd)).isSameAs(kind);
     assertThat(kind.requireFits(complete, dsgd.mixedBy("mean"))).isSameAs(kind);
     assertThatThrownBy(() -> kind.requireFits(complete, dsgd))
         .hasMessageContaining("at most 64 neighbours each, and learner 0 has 99; exponential");
-    assertThatThrownBy(() -> Algorithms.named("epidemic").requireFits(ring, epidemic))
-        .hasMessageContaining("a smaller algorithm.share would do");
+    assertThatThrownBy(() -> AlgorithmRegistry.get("epidemic").requireFits(ring, epidemic))
+        .hasMessageContaining("a smaller algorithm.fanout-fraction would do");
   }
 
   @Test
@@ -316,14 +322,14 @@ class RoundsTest {
     Path ring = directory.resolve("ring.edges");
     Files.write(ring, List.of("0 1 0.4", "1 2 0.4", "2 3 0.4", "3 0 0.4"));
     KnownProblem four = KnownProblem.FIVE.of(4).on("edges:" + ring);
-    AlgorithmSettings d2 = new AlgorithmSettings("d2", 1, 1, 0);
-    AlgorithmSettings halved = new AlgorithmSettings("exact-diffusion", 1, 1, 0);
+    AlgorithmSettings d2 = TestSettings.of("d2", 1, 1, 0);
+    AlgorithmSettings halved = TestSettings.of("exact-diffusion", 1, 1, 0);
 
     assertThat(Math.abs(four.after(60, d2, 0.1, 0)[0])).isGreaterThan(1e8);
     assertThat(four.after(200, halved, 0.1, 0))
         .containsExactly(new double[] {1.5, 1.5, 1.5, 1.5}, ROUNDING);
-    MixingRounds graph = Topologies.parse("edges:" + ring, 4, 1).rounds();
-    assertThatThrownBy(() -> Algorithms.named("d2").requireFits(graph, d2))
+    Topology graph = Topologies.parse("edges:" + ring, 4, 1);
+    assertThatThrownBy(() -> AlgorithmRegistry.get("d2").requireFits(graph, d2))
         .hasMessageContaining("λ_min = -0.600");
   }
 
@@ -333,13 +339,13 @@ class RoundsTest {
     double first = 0.2;
     double scale = Math.sqrt(6);
     double second = first - 0.1 * (first - 2) / scale;
-    assertThat(after(2, new AlgorithmSettings("savic", 1, 1, 0), 0.1, 0))
+    assertThat(after(2, TestSettings.of("savic", 1, 1, 0), 0.1, 0))
         .containsExactly(new double[] {second, second, second, second, second}, ROUNDING);
   }
 
   @Test
   void shouldLetOnlySomeTrainAndStillMeetNearTheOptimum() {
-    AlgorithmSettings half = new AlgorithmSettings("teleportation", 1, 1, 0, 0.4);
+    AlgorithmSettings half = TestSettings.of("teleportation", 1, 1, 0, 0.4);
     for (double model : after(3_000, half, 0.002, 0)) {
       assertThat(model).isCloseTo(2, within(0.2));
     }
@@ -351,7 +357,7 @@ class RoundsTest {
     // (1 − (1 − s/(n − 1))^n)/s − 1/(n − 1), the mean over all draws, for n = 16. A whole step
     // takes each learner to its own optimum, so that what is mixed is 0 to 15, whose squares about
     // their mean sum to 340. The standard error of so many runs is 0.007 at s = 1.
-    AlgorithmSettings epidemic = new AlgorithmSettings("epidemic", 1, 1, 0, targets / 15.0);
+    AlgorithmSettings epidemic = TestSettings.of("epidemic", 1, 1, 0, targets / 15.0);
     int runs = 400;
     double left = 0;
     for (int seed = 0; seed < runs; seed++) {
@@ -372,7 +378,7 @@ class RoundsTest {
   }
 
   private static double[] after(int updates, String algorithm, double size, double momentum) {
-    return after(updates, new AlgorithmSettings(algorithm, 1, 1, 0.9), size, momentum);
+    return after(updates, TestSettings.of(algorithm, 1, 1, 0.9), size, momentum);
   }
 
   private static double[] after(

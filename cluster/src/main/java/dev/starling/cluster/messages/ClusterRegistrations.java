@@ -84,7 +84,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(124, RunDescription.Clock.class)
         .record(125, RunDescription.Gossip.class)
         .record(133, AlgorithmSettings.class)
-        .record(252, AlgorithmSettings.Overlap.class)
+        .record(252, AlgorithmSettings.Value.class)
         .record(126, RunDescription.Versions.class)
         .record(127, RunDescription.Divergence.class)
         .record(128, RunDescription.Measuring.class)

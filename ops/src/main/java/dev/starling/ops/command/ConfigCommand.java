@@ -4,6 +4,7 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.VersionLines;
 import dev.starling.ops.terminal.Console;
 import dev.starling.sim.configuration.RunConfig;
+import dev.starling.sim.text.AlgorithmsText;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,7 @@ public final class ConfigCommand implements Callable<Integer> {
         throw new FileNotFoundException("no resource " + REFERENCE + " in this installation");
       }
       console.result().print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      console.result().print(AlgorithmsText.configComments());
       console.result().flush();
     }
     return ExitCode.OK.number();

@@ -142,8 +142,8 @@ public enum TrainKeyOption {
       Group.GOSSIP,
       "algorithm.name",
       "NAME",
-      "gossip, exchange, or one in which learners mix in rounds, such as dsgd or psgd; 'starling"
-          + " algorithms' lists them."),
+      "gossip, exchange, another that 'starling algorithms' lists, such as dsgd or swift, or"
+          + " class:NAME for your own."),
   CLOCK(
       Group.GOSSIP,
       "clock.kind",

@@ -2,19 +2,12 @@ package dev.starling.sim.configuration;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
-import dev.starling.algorithm.clock.ClockAlgorithms;
-import dev.starling.algorithm.clock.ClockKind;
-import dev.starling.algorithm.compress.Compressors;
-import dev.starling.algorithm.robust.RobustRules;
-import dev.starling.data.NearestName;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.data.source.DataSources;
 import dev.starling.run.RunDescription;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Puts values in the place of {@code auto} where other keys decide them. It looks at settings
@@ -31,15 +24,6 @@ final class AutoValues {
   static final String AUTO = "auto";
   private static final String ORIGIN = "decided by other keys";
 
-  /** The algorithms that have no numbers of their own. */
-  private static final List<String> AT_RANDOM_TIMES = List.of("gossip", "exchange");
-
-  /**
-   * Updates from one robust mixing to the next. After one alone models differ by little but the
-   * noise of their last steps, and rules then leave out what was learnt.
-   */
-  private static final int ROBUST_EVERY = 20;
-
   /**
    * Among so few learners a third of the others is one, of whom news is often old by chance: with
    * the usual lead, learners of one speed would take a fifth longer or more.
@@ -50,7 +34,6 @@ final class AutoValues {
   private static final int LEADS_OF_FEW = 32;
 
   private static final String LEAD = "clock.lead";
-  private static final String COMPRESSION = "algorithm.compression";
   private static final String SOURCE = "data.source";
   private static final String LEARNERS = "run.learners";
   private static final String SPLIT = "data.split";
@@ -78,24 +61,25 @@ final class AutoValues {
           "2");
 
   private final Settings settings;
+  private final AlgorithmSpec algorithm;
   private final boolean isTable;
   private final boolean isLocal;
   private Config config;
 
-  private AutoValues(Settings settings) {
+  private AutoValues(Settings settings, AlgorithmKeys algorithm) {
+    this.algorithm = algorithm.spec();
     this.settings = settings;
-    config = settings.config();
+    config = algorithm.resolve(settings.config());
     isTable = settings.checked(SOURCE, () -> DataSources.isTable(settings.text(SOURCE)));
     isLocal = settings.text("data.placement").equals("local");
   }
 
   /** The settings, with every {@code auto} replaced that stands for a value of this class. */
-  static Config in(Settings settings) {
-    AutoValues values = new AutoValues(settings);
+  static Config in(Settings settings, AlgorithmKeys algorithm) {
+    AutoValues values = new AutoValues(settings, algorithm);
     values.decideLearners();
     values.decideLead();
     values.decideSteps();
-    values.decideAlgorithm();
     return values.config;
   }
 
@@ -121,51 +105,15 @@ final class AutoValues {
         learners <= FEW_LEARNERS
             && stages() == 1
             && settings.text("clock.kind").equals("natural")
-            && AT_RANDOM_TIMES.contains(settings.text("algorithm.name"));
+            && algorithm.timing() == Timing.GOSSIP;
     decide(LEAD, areFew ? Integer.toString(LEADS_OF_FEW / learners) : USUAL.get(LEAD));
-  }
-
-  private void decideAlgorithm() {
-    String name = settings.text("algorithm.name");
-    if (AT_RANDOM_TIMES.contains(name)) {
-      decide(COMPRESSION, Compressors.NONE);
-      return;
-    }
-    AlgorithmSettings usual = settings.checked("algorithm.name", () -> usualOf(name));
-    // For stardust it is no time between two mixings, but by how much steps come late.
-    boolean isRobust =
-        RobustRules.isWary(settings.text("algorithm.mixing")) && !name.equals("stardust");
-    decide(
-        "algorithm.every",
-        Integer.toString(isRobust ? Math.max(ROBUST_EVERY, usual.every()) : usual.every()));
-    decide("algorithm.outer-size", Double.toString(usual.outerSize()));
-    decide("algorithm.outer-momentum", Double.toString(usual.outerMomentum()));
-    decide(COMPRESSION, usual.compression());
-    decide("algorithm.share", Double.toString(usual.share()));
-  }
-
-  private static AlgorithmSettings usualOf(String name) {
-    Optional<ClockKind> onOwnClock = ClockAlgorithms.find(name);
-    if (onOwnClock.isPresent()) {
-      return onOwnClock.get().usual();
-    }
-    if (!Algorithms.names().contains(name)) {
-      List<String> all =
-          Stream.of(AT_RANDOM_TIMES, ClockAlgorithms.names(), Algorithms.names())
-              .flatMap(List::stream)
-              .toList();
-      throw new IllegalArgumentException(
-          "there is no algorithm '%s'%s; choose %s"
-              .formatted(name, NearestName.question(name, all), String.join(", ", all)));
-    }
-    return Algorithms.named(name).usual();
   }
 
   private void decideSteps() {
     boolean isOfSgd = !isAuto(SIZE) || !isAuto(MOMENTUM);
     boolean hasMomentum = !isAuto(MOMENTUM) && settings.number(MOMENTUM) > 0;
     boolean isNamed = !isAuto(OPTIMIZER);
-    if (settings.text("algorithm.name").equals("dmsgd")) {
+    if (algorithm.has(Capability.MOMENTUM_BY_DEFAULT)) {
       decide(OPTIMIZER, "momentum");
     } else if (isOfSgd) {
       decide(OPTIMIZER, hasMomentum ? "momentum" : "sgd");

@@ -1,11 +1,10 @@
 package dev.starling.sim.configuration;
 
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.Algorithms;
-import dev.starling.algorithm.clock.ClockAlgorithms;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.clock.PackedPush;
 import dev.starling.algorithm.compress.Compressors;
-import dev.starling.algorithm.robust.Attacks;
+import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
@@ -30,8 +29,10 @@ final class DescriptionReader {
   private static final String UNNAMED = "unnamed";
 
   private final Settings settings;
+  private final AlgorithmKeys algorithm;
 
-  DescriptionReader(Settings settings) {
+  DescriptionReader(Settings settings, AlgorithmKeys algorithm) {
+    this.algorithm = algorithm;
     this.settings = settings;
   }
 
@@ -95,18 +96,10 @@ final class DescriptionReader {
     Topology topology =
         settings.checked(
             "run.topology", () -> NamedTopology.open(run.topology(), run.learners(), run.seed()));
-    if (run.gossip().isInRounds()) {
+    if (run.gossip().isByUpdates()) {
       settings.checked(
-          "algorithm.name",
-          () ->
-              Algorithms.named(run.gossip().algorithm().name())
-                  .requireFits(topology.rounds(), run.gossip().algorithm()));
+          AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));
     }
-    ClockAlgorithms.find(run.gossip().algorithmName())
-        .ifPresent(
-            kind ->
-                settings.checked(
-                    "algorithm.name", () -> kind.requireFits(topology, run.gossip().algorithm())));
     if (run.gossip().isPackedPush()) {
       settings.checked(
           "algorithm.compression",
@@ -186,9 +179,7 @@ final class DescriptionReader {
 
   private RunDescription.Gossip gossip() {
     return new RunDescription.Gossip(
-        settings.text("algorithm.name").equals(EXCHANGE)
-            ? EXCHANGE
-            : settings.text("gossip.protocol"),
+        protocol(),
         settings.text("gossip.capacity"),
         settings.number("gossip.rate"),
         settings.number("gossip.staleness-target"),
@@ -199,24 +190,20 @@ final class DescriptionReader {
         algorithm());
   }
 
+  private String protocol() {
+    return algorithm.spec().has(Capability.PAIRWISE_EXCHANGE)
+        ? EXCHANGE
+        : settings.text("gossip.protocol");
+  }
+
   private AlgorithmSettings algorithm() {
-    String name = settings.text("algorithm.name");
-    if (name.equals(EXCHANGE) || name.equals(AlgorithmSettings.GOSSIP.name())) {
-      // They mean nothing there, and are refused all the same where they are no text.
-      List.of(
-              "every",
-              "outer-size",
-              "outer-momentum",
-              "share",
-              "least-share",
-              "overlap",
-              "own-share")
-          .forEach(key -> settings.text("algorithm." + key));
+    String name = algorithm.spec().name();
+    if (algorithm.spec().timing() == Timing.GOSSIP) {
       requireUsual(
           "algorithm.mixing",
           RobustRules.NONE,
           "needs the models of several learners at once, and " + name + " mixes each as it comes");
-      if (name.equals(EXCHANGE) || settings.text("gossip.protocol").equals(EXCHANGE)) {
+      if (protocol().equals(EXCHANGE)) {
         requireUsual(
             "algorithm.compression",
             Compressors.NONE,
@@ -230,20 +217,7 @@ final class DescriptionReader {
       }
       return AlgorithmSettings.GOSSIP.packedBy(settings.text("algorithm.compression"));
     }
-    boolean areAllAlike = settings.text("algorithm.least-share").equals(AutoValues.AUTO);
-    return new AlgorithmSettings(
-        name,
-        settings.wholeWithin("algorithm.every", 1, MANY),
-        settings.number("algorithm.outer-size"),
-        settings.number("algorithm.outer-momentum"),
-        settings.number("algorithm.share"),
-        settings.number(areAllAlike ? "algorithm.share" : "algorithm.least-share"),
-        settings.text("algorithm.mixing"),
-        settings.text("algorithm.compression"),
-        Attacks.NONE,
-        new AlgorithmSettings.Overlap(
-            settings.wholeWithin("algorithm.overlap", 0, MANY),
-            settings.number("algorithm.own-share")));
+    return algorithm.values();
   }
 
   private void requireUsual(String key, String usual, String reason) {

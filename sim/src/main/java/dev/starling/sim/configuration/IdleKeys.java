@@ -1,16 +1,11 @@
 package dev.starling.sim.configuration;
 
-import dev.starling.algorithm.Algorithms;
-import dev.starling.algorithm.clock.ClockAlgorithms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds keys that were set but that another key keeps from having an effect. */
 final class IdleKeys {
-  private static final List<String> BY_UPDATES =
-      Stream.of(Algorithms.names(), ClockAlgorithms.names()).flatMap(List::stream).toList();
-
   private static final List<Rule> RULES =
       List.of(
           new Rule(
@@ -33,14 +28,6 @@ final class IdleKeys {
           new Rule("gossip.staleness-target", "algorithm.name", "gossip", "exchange"),
           new Rule("gossip.mixing", "algorithm.name", "gossip"),
           new Rule("gossip.protocol", "algorithm.name", "gossip", "exchange"),
-          new Rule("algorithm.every", "algorithm.name", BY_UPDATES),
-          new Rule("algorithm.outer-size", "algorithm.name", BY_UPDATES),
-          new Rule("algorithm.share", "algorithm.name", BY_UPDATES),
-          new Rule("algorithm.least-share", "algorithm.name", "fedpbc"),
-          new Rule(
-              "algorithm.overlap", "algorithm.name", "local-sgd", "diloco", "streaming-diloco"),
-          new Rule("algorithm.own-share", "algorithm.name", "diloco", "streaming-diloco"),
-          new Rule("algorithm.outer-momentum", "algorithm.name", BY_UPDATES),
           new Rule("data.validation", "data.placement", "shared"),
           new Rule("data.test", "data.placement", "shared"),
           new Rule("bounds.cache", "bounds.enabled", "true"));

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.Setting;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.bounds.BoundsCache;
 import java.nio.file.InvalidPathException;
@@ -28,14 +30,16 @@ public final class RunConfig {
 
   private final RunKeys keys;
   private final Settings settings;
+  private final AlgorithmKeys algorithm;
 
   /** Read once; it has its name from who makes a run of it. */
   private final RunDescription run;
 
-  private RunConfig(RunKeys keys, Settings settings) {
+  private RunConfig(RunKeys keys, Settings settings, AlgorithmKeys algorithm) {
+    this.algorithm = algorithm;
     this.keys = keys;
     this.settings = settings;
-    run = new DescriptionReader(settings).read();
+    run = new DescriptionReader(settings, algorithm).read();
   }
 
   /**
@@ -47,9 +51,12 @@ public final class RunConfig {
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     RunKeys keys = RunKeys.load();
-    Settings typed = new Settings(keys, SettingLayers.read(keys, file, overrides));
+    List<Config> layers = SettingLayers.read(keys, file, overrides);
+    Settings typed = new Settings(keys, SettingLayers.merge(keys, layers));
     Settings given = new Settings(keys, ModelBefore.in(typed, keys));
-    RunConfig config = new RunConfig(keys, new Settings(keys, AutoValues.in(given)));
+    AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
+    RunConfig config =
+        new RunConfig(keys, new Settings(keys, AutoValues.in(given, algorithm)), algorithm);
     config.requireValid();
     return config;
   }
@@ -155,7 +162,8 @@ public final class RunConfig {
 
   /** One line for each key that was set but has no effect, because another key rules it out. */
   public List<String> warnings() {
-    return IdleKeys.warnings(settings, keys);
+    return Stream.concat(IdleKeys.warnings(settings, keys).stream(), algorithm.warnings().stream())
+        .toList();
   }
 
   /**
@@ -219,6 +227,11 @@ public final class RunConfig {
       }
       text.append("  ").append(key, dot + 1, key.length()).append(" = ");
       text.append(rendered(key)).append('\n');
+      if (key.equals(AlgorithmKeys.NAME)) {
+        for (AlgorithmSettings.Value value : algorithm.values().values()) {
+          text.append("  %s = %s\n".formatted(value.name(), Setting.format(value.number())));
+        }
+      }
     }
     return text.append("}\n").append(renderedAkka()).toString();
   }

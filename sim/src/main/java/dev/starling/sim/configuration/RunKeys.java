@@ -69,7 +69,9 @@ public final class RunKeys {
 
   /** A value that a key may have: its default, or what that stands for. */
   public String exampleOf(String key) {
-    return AutoValues.exampleOf(key, defaultOf(key));
+    return AlgorithmKeys.isSetting(key)
+        ? AutoValues.AUTO
+        : AutoValues.exampleOf(key, defaultOf(key));
   }
 
   String defaultOf(String key) {

@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +39,22 @@ final class SettingLayers {
     this.keys = keys;
   }
 
-  static Config read(RunKeys keys, Optional<Path> file, List<String> overrides) {
-    SettingLayers layers = new SettingLayers(keys);
-    Config config = file.map(SettingLayers::readFile).orElse(ConfigFactory.empty());
-    for (String override : overrides) {
-      config = layers.override(override).withFallback(config);
+  /** Returns the user's file and each override, in ascending priority. */
+  static List<Config> read(RunKeys keys, Optional<Path> file, List<String> overrides) {
+    List<Config> layers = new ArrayList<>();
+    layers.add(file.map(SettingLayers::readFile).orElse(ConfigFactory.empty()));
+    overrides.stream().map(new SettingLayers(keys)::override).forEach(layers::add);
+    return layers;
+  }
+
+  /** Merges the layers over the defaults. */
+  static Config merge(RunKeys keys, List<Config> layers) {
+    Config config = keys.defaults();
+    for (Config layer : layers) {
+      config = layer.withFallback(config);
     }
-    config = resolved(config.withFallback(keys.defaults()));
-    layers.requireKnown(config.root(), "");
+    config = resolved(config);
+    new SettingLayers(keys).requireKnown(config.root(), "");
     return config;
   }
 
@@ -127,7 +136,7 @@ final class SettingLayers {
       if (!key.equals(AKKA)) {
         requireKnown((ConfigObject) value, key);
       }
-    } else if (!keys.contains(key)) {
+    } else if (!keys.contains(key) && !AlgorithmKeys.isSetting(key)) {
       throw new RunConfigException(
           place + "unknown key " + key + "; did you mean " + NearestKey.of(key, keys.all()) + "?");
     } else if (branches || value.valueType() == ConfigValueType.NULL) {

@@ -4,6 +4,10 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.sim.configuration.AlgorithmKeys;
 import dev.starling.sim.configuration.RunConfigException;
 import dev.starling.sim.configuration.RunKeys;
 import java.util.ArrayList;
@@ -18,6 +22,15 @@ import java.util.function.Function;
  * place and key. Used by one thread.
  */
 final class LearnerReader {
+  /** Stored results identify their rows by these keys' values as typed, such as 0.50. */
+  private static final Set<String> VERBATIM =
+      Set.of(
+          "algorithm.every",
+          "algorithm.outer-size",
+          "algorithm.outer-momentum",
+          "algorithm.share",
+          "algorithm.least-share");
+
   private final RunKeys keys;
   private final Map<String, ConfigValue> settings;
   private final Function<ConfigOrigin, String> place;
@@ -40,10 +53,11 @@ final class LearnerReader {
   LearnerTrial trial(TrialHost host, List<LearnerFigure> wanted, long seed) {
     Map<String, String> texts = new LinkedHashMap<>();
     settings.forEach((key, value) -> texts.put(key, text(key, value)));
+    requireOneNamePerSetting(texts);
     List<String> overrides = new ArrayList<>();
     texts.forEach(
         (key, text) -> {
-          if (keys.contains(key)) {
+          if (keys.contains(key) || AlgorithmKeys.isSetting(key)) {
             overrides.add(key + "=" + text);
           }
         });
@@ -66,6 +80,24 @@ final class LearnerReader {
       return trial;
     } catch (IllegalArgumentException e) {
       throw placed(e);
+    }
+  }
+
+  /** Refuses a setting given by its name and its alias, since neither is known to override. */
+  private void requireOneNamePerSetting(Map<String, String> texts) {
+    String algorithm = texts.getOrDefault("algorithm.name", "");
+    for (AlgorithmSpec spec : AlgorithmRegistry.all()) {
+      if (spec.name().equals(algorithm) || spec.aliases().contains(algorithm)) {
+        for (Setting setting : spec.settings()) {
+          String key = "algorithm." + setting.name();
+          String alias = "algorithm." + setting.alias().orElse("");
+          if (texts.containsKey(key) && texts.containsKey(alias)) {
+            throw refused(
+                alias,
+                new IllegalArgumentException("is an alias of " + key + ", which is set too"));
+          }
+        }
+      }
     }
   }
 
@@ -102,13 +134,20 @@ final class LearnerReader {
     if (value.valueType() == ConfigValueType.LIST) {
       return value.render(ConfigRenderOptions.concise());
     }
-    if (!keys.contains(key) || keys.typeOf(key) != ConfigValueType.NUMBER) {
+    if (!isFormula(key, value)) {
       return ExperimentText.text(value);
     }
     double number = number(key, learners, lambda);
     return number == Math.rint(number) && Math.abs(number) < 1e15
         ? Long.toString((long) number)
         : Double.toString(number);
+  }
+
+  private boolean isFormula(String key, ConfigValue value) {
+    if (AlgorithmKeys.isSetting(key)) {
+      return !VERBATIM.contains(key) && !ExperimentText.text(value).equals(AlgorithmSpec.AUTO);
+    }
+    return keys.contains(key) && keys.typeOf(key) == ConfigValueType.NUMBER;
   }
 
   private double number(String key, int n, double rate, double fallback) {

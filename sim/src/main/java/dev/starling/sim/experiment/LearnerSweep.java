@@ -4,6 +4,8 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.sim.configuration.AlgorithmKeys;
 import dev.starling.sim.configuration.RunKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Sweeps over any key of a run's configuration, with the learners themselves in virtual time; the
@@ -51,9 +54,25 @@ final class LearnerSweep implements SweepEngine {
     return known;
   }
 
+  /** Legacy keys keep their former order, which is that of the columns of stored results. */
+  @Override
+  public List<String> known(Set<String> written) {
+    List<String> settings =
+        Stream.concat(
+                AlgorithmSpec.LEGACY_KEYS.stream()
+                    .map(key -> "algorithm." + key)
+                    .filter(written::contains),
+                written.stream().filter(AlgorithmKeys::isSetting).sorted())
+            .distinct()
+            .toList();
+    List<String> known = known();
+    known.addAll(known.indexOf("algorithm.name") + 1, settings);
+    return known;
+  }
+
   @Override
   public List<SweepKey> keys(Set<String> mentioned) {
-    return known().stream()
+    return known(mentioned).stream()
         .filter(key -> mentioned.contains(key) || key.equals(LEARNERS))
         .<SweepKey>map(key -> new RunKey(key, meaning(key)))
         .toList();
@@ -103,6 +122,9 @@ final class LearnerSweep implements SweepEngine {
   }
 
   private String meaning(String key) {
+    if (AlgorithmKeys.isSetting(key)) {
+      return key;
+    }
     return OWN.containsKey(key)
         ? OWN.get(key)
         : keys.docs().stream()

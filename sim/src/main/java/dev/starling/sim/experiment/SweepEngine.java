@@ -13,6 +13,11 @@ public interface SweepEngine {
   /** All keys that an experiment may set, in the order in which lists are gone through. */
   List<String> known();
 
+  /** Returns {@link #known()} with those of a file's keys that only the run itself can check. */
+  default List<String> known(Set<String> written) {
+    return known();
+  }
+
   /** The keys of the tables of an experiment that sets those of {@code mentioned}. */
   List<SweepKey> keys(Set<String> mentioned);
 

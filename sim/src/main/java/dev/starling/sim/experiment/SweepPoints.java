@@ -57,13 +57,13 @@ final class SweepPoints {
   List<SweepPoint> all() {
     ConfigObject sweepBlock = file.object(file.optional("sweep"), "sweep");
     Map<String, ConfigValue> sweep = ExperimentText.leaves(sweepBlock, "");
-    file.requireKnown(sweep, engine.known(), "sweep.");
+    file.requireKnown(sweep, engine.known(sweep.keySet()), "sweep.");
     List<Map<String, ConfigValue>> rules = rules();
     List<SweepPoint> points = new ArrayList<>();
     for (ConfigObject armBlock :
         file.blocks("arms", List.of(ConfigValueFactory.fromMap(Map.of())))) {
       Map<String, ConfigValue> arm = ExperimentText.leaves(armBlock, "");
-      file.requireKnown(arm, plus(plus(engine.known(), SEEDS), LABEL), "arms.");
+      file.requireKnown(arm, plus(plus(engine.known(arm.keySet()), SEEDS), LABEL), "arms.");
       String label = arm.containsKey(LABEL) ? ExperimentText.text(arm.get(LABEL)) : "measured";
       int seeds = file.whole(arm, SEEDS, file.whole(file.root(), SEEDS, 20, 1), 0);
       for (Map<String, ConfigValue> settings : product(sweep, arm)) {
@@ -104,7 +104,7 @@ final class SweepPoints {
     List<Map<String, ConfigValue>> rules = new ArrayList<>();
     for (ConfigObject block : file.blocks("from", List.of())) {
       Map<String, ConfigValue> rule = ExperimentText.leaves(block, "");
-      file.requireKnown(rule, plus(engine.known(), SEEDS), "from.");
+      file.requireKnown(rule, plus(engine.known(rule.keySet()), SEEDS), "from.");
       if (!rule.containsKey(engine.learnersKey())) {
         throw new RunConfigException(
             file.place(block.origin())
@@ -147,7 +147,9 @@ final class SweepPoints {
   private List<Map<String, ConfigValue>> product(
       Map<String, ConfigValue> sweep, Map<String, ConfigValue> arm) {
     List<Map<String, ConfigValue>> all = List.of(Map.of());
-    for (String key : engine.known()) {
+    Set<String> written = new HashSet<>(sweep.keySet());
+    written.addAll(arm.keySet());
+    for (String key : engine.known(written)) {
       ConfigValue values = arm.containsKey(key) ? arm.get(key) : sweep.get(key);
       if (values == null && engine.fallbacks().containsKey(key)) {
         values = ConfigValueFactory.fromAnyRef(engine.fallbacks().get(key));

@@ -19,7 +19,7 @@ record SynchronousAveraging(RunDescription run) {
   TrialPlan inRounds(TrialPlan gossip) {
     return gossip
         .with("algorithm.name=local-sgd")
-        .with("algorithm.every=" + batchesPerRound())
+        .with("algorithm.sync-period=" + batchesPerRound())
         .with("steps.tau=1")
         .with("run.updates=" + batches())
         .with("clock.update-rate=" + run.clock().updateRate() * run.steps().perUpdate());

@@ -1,0 +1,105 @@
+package dev.starling.algorithm;
+
+import dev.starling.topology.MixingRounds;
+import dev.starling.topology.SpectralGap;
+import dev.starling.topology.Topology;
+import java.util.Locale;
+
+/** What an algorithm requires of the communication graph and its mixing matrix W. */
+public enum GraphRequirement {
+  ANY("any graph"),
+  /** The algorithm averages globally, or draws a graph of its own. */
+  UNUSED("nothing of the graph"),
+  /** W is doubly stochastic. */
+  DOUBLY_STOCHASTIC("a graph that keeps the mean"),
+  /** W is symmetric and the same in every round. */
+  SYMMETRIC("a graph that stays the same, with edges both ways"),
+  /** As {@link #SYMMETRIC}, with no eigenvalue of −1/3 or below. */
+  NO_LOW_EIGENVALUE("a graph that stays the same, with λ_min above −1/3"),
+  /** The algorithm stores a vector for each neighbour. */
+  BOUNDED_DEGREE("at most " + GraphRequirement.MAX_DEGREE + " neighbours each"),
+  /** Both {@link #BOUNDED_DEGREE} and {@link #SYMMETRIC}. */
+  BOUNDED_SYMMETRIC("at most " + GraphRequirement.MAX_DEGREE + " neighbours each, both ways"),
+  COMPLETE("the complete graph");
+
+  /** The most neighbours for which a learner stores a model each. */
+  public static final int MAX_DEGREE = 64;
+
+  /** −1/3 with a margin, since convergence is too slow next to the limit. */
+  private static final double MIN_EIGENVALUE = -1.0 / 3 + 1e-4;
+
+  private static final String NOT_STATIC = "this one changes with the round or has a direction; ";
+
+  private final String text;
+
+  GraphRequirement(String text) {
+    this.text = text;
+  }
+
+  /**
+   * Checks a graph.
+   *
+   * @param subject the algorithm or key that has this requirement, for the message
+   * @throws IllegalArgumentException with the reason and a graph that would fit
+   */
+  public void check(Topology graph, String subject) {
+    String violation = graph.size() == 1 ? "" : violation(graph);
+    if (!violation.isEmpty()) {
+      throw new IllegalArgumentException(subject + " needs " + text + ", and " + violation);
+    }
+  }
+
+  /** Returns what is wrong with the graph; empty if nothing is. */
+  private String violation(Topology graph) {
+    return switch (this) {
+      case ANY, UNUSED -> "";
+      case COMPLETE -> graph.isComplete() ? "" : "this is another";
+      case DOUBLY_STOCHASTIC ->
+          graph.rounds().keepsMean()
+              ? ""
+              : "on this one learners that are read by many would count for more; ring,"
+                  + " exponential or base-graph would do";
+      case SYMMETRIC -> isStatic(graph.rounds()) ? "" : NOT_STATIC + "ring or torus would do";
+      case NO_LOW_EIGENVALUE -> lowEigenvalue(graph.rounds());
+      case BOUNDED_DEGREE -> highDegree(graph);
+      case BOUNDED_SYMMETRIC -> {
+        String highDegree = highDegree(graph);
+        yield !highDegree.isEmpty() || isStatic(graph.rounds())
+            ? highDegree
+            : NOT_STATIC + "ring or random-regular:6 would do";
+      }
+    };
+  }
+
+  private static boolean isStatic(MixingRounds graph) {
+    return graph.isSymmetric() && graph.period() == 1;
+  }
+
+  private static String highDegree(Topology graph) {
+    for (int learner = 0; learner < graph.size(); learner++) {
+      if (graph.degree(learner) > MAX_DEGREE) {
+        return "on this one learner %d has %,d; exponential or random-regular:6 would do"
+            .formatted(learner, graph.degree(learner));
+      }
+    }
+    return "";
+  }
+
+  private static String lowEigenvalue(MixingRounds graph) {
+    if (!isStatic(graph)) {
+      return NOT_STATIC + "a ring of odd length would do";
+    }
+    double lowest = SpectralGap.lowest(graph);
+    return lowest > MIN_EIGENVALUE
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "this one has λ_min = %.3f, with which it would diverge; exact-diffusion would do",
+            lowest);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,37 @@
+package dev.starling.algorithm;
+
+import dev.starling.random.RandomStream;
+import dev.starling.topology.Topology;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.IntStream;
+
+/** Samples a learner's neighbours without replacement, as a pure function of the run's seed. */
+public final class NeighbourDraw {
+  private NeighbourDraw() {}
+
+  /**
+   * Returns {@code count} distinct neighbours, drawn anew for each value of {@code draw}.
+   *
+   * @param count from 0 to the learner's degree
+   */
+  public static int[] of(Topology topology, int self, long seed, long draw, int count) {
+    int degree = topology.degree(self);
+    BitSet drawn = new BitSet(degree);
+    if (count == degree) {
+      drawn.set(0, degree);
+    }
+    RandomStream random = RandomStream.named(seed, "targets", draw * topology.size() + self);
+    // Floyd's way to draw a set: all sets of that size are equally likely, and none is retried.
+    for (int last = degree - count; drawn.cardinality() < count; last++) {
+      int index = random.nextInt(last + 1);
+      drawn.set(drawn.get(index) ? last : index);
+    }
+    int[] targets = drawn.stream().map(index -> topology.neighbour(self, index)).toArray();
+    // Where all begin with the lowest number, that learner hears from all at once.
+    return IntStream.concat(
+            Arrays.stream(targets).filter(target -> target > self),
+            Arrays.stream(targets).filter(target -> target < self))
+        .toArray();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.starling.algorithm.custom;
+
+import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.Setting;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+
+/**
+ * The methods that {@link AsynchronousAlgorithm} and {@link SynchronousAlgorithm} share; implement
+ * one of those two.
+ *
+ * <p>The class must be public, with a public constructor that takes an {@link AlgorithmContext}.
+ * Each of its {@code public static final} {@link Setting} fields becomes a configuration key. Every
+ * learner has its own instance, which one thread at a time calls. Vectors passed to a method are
+ * valid only during the call.
+ *
+ * <p><b>Experimental:</b> may change between releases.
+ */
+public interface CustomAlgorithm {
+  /**
+   * Applies the gradient of one mini-batch to the model, in place.
+   *
+   * @param gradient must not be changed
+   * @param learningRate the current value of the schedule
+   * @param optimizer the learner's optimizer, as chosen by {@code steps.optimizer}
+   */
+  default void step(
+      ParameterVector model, ParameterVector gradient, double learningRate, Optimizer optimizer) {
+    optimizer.step(model, gradient, learningRate);
+  }
+
+  /**
+   * Writes the state for a checkpoint, apart from {@linkplain AlgorithmContext#newVector vectors}.
+   */
+  default void save(StateWriter out) {}
+
+  /** Reads what {@link #save} wrote, in the same order. */
+  default void restore(StateReader in) {}
+}

@@ -1,0 +1,97 @@
+package dev.starling.algorithm.registry;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.NeighbourDraw;
+import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.params.ParameterVector;
+import dev.starling.topology.Topology;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The {@link AlgorithmContext} of one learner. Used by one thread. */
+final class LearnerContext implements AlgorithmContext {
+  private final AlgorithmSettings settings;
+  private final Topology topology;
+  private final int learner;
+  private final long seed;
+
+  /** Null outside the user's constructor: a checkpoint's layout depends on the vectors. */
+  private Supplier<ParameterVector> allocator;
+
+  LearnerContext(AlgorithmSettings settings, Topology topology, int learner, long seed) {
+    this.settings = settings;
+    this.topology = topology;
+    this.learner = learner;
+    this.seed = seed;
+  }
+
+  /** Runs the user's constructor, which may allocate from {@code vectors}. */
+  <T> T construct(Function<AlgorithmContext, T> constructor, Supplier<ParameterVector> vectors) {
+    allocator = vectors;
+    try {
+      return constructor.apply(this);
+    } finally {
+      allocator = null;
+    }
+  }
+
+  @Override
+  public int getInt(Setting setting) {
+    double value = getDouble(setting);
+    if (value != (int) value) {
+      throw new IllegalArgumentException(
+          "algorithm.%s is %s; read it with getDouble".formatted(setting.name(), value));
+    }
+    return (int) value;
+  }
+
+  @Override
+  public double getDouble(Setting setting) {
+    if (AlgorithmRegistry.get(settings.name()).setting(setting.name()).isEmpty()) {
+      throw new IllegalArgumentException(
+          "the setting " + setting.name() + " must be a public static final field of the class");
+    }
+    return settings.getDouble(setting);
+  }
+
+  @Override
+  public int learner() {
+    return learner;
+  }
+
+  @Override
+  public int learners() {
+    return topology.size();
+  }
+
+  @Override
+  public long seed() {
+    return seed;
+  }
+
+  @Override
+  public int[] neighbours() {
+    return IntStream.range(0, topology.degree(learner))
+        .map(index -> topology.neighbour(learner, index))
+        .toArray();
+  }
+
+  @Override
+  public int[] randomNeighbours(int count, long update) {
+    if (count < 0) {
+      throw new IllegalArgumentException("cannot draw " + count + " neighbours");
+    }
+    int available = Math.min(count, topology.degree(learner));
+    return NeighbourDraw.of(topology, learner, seed, update, available);
+  }
+
+  @Override
+  public ParameterVector newVector() {
+    if (allocator == null) {
+      throw new IllegalStateException("newVector() may be called only in the constructor");
+    }
+    return allocator.get();
+  }
+}

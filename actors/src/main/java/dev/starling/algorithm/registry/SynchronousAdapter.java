@@ -1,0 +1,71 @@
+package dev.starling.algorithm.registry;
+
+import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.algorithm.RoundMixing;
+import dev.starling.algorithm.RoundSetup;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.SynchronousAlgorithm;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import java.util.List;
+import java.util.function.Function;
+
+/** Runs a user's {@link SynchronousAlgorithm} like a built-in one. */
+final class SynchronousAdapter extends RoundAlgorithm {
+  private final SynchronousAlgorithm delegate;
+  private final int period;
+  private final List<RoundMixing> withNeighbours = mixingAmong(RoundMixing.Among.NEIGHBOURS);
+  private final List<RoundMixing> withAll = mixingAmong(RoundMixing.Among.EVERYBODY);
+
+  SynchronousAdapter(
+      RoundSetup setup, Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
+    super(setup);
+    try {
+      delegate =
+          new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
+              .construct(constructor, this::vector);
+      period = delegate.syncPeriod();
+      if (period < 1) {
+        throw new IllegalArgumentException(
+            delegate.getClass().getName() + ".syncPeriod must be at least 1, was " + period);
+      }
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private List<RoundMixing> mixingAmong(RoundMixing.Among among) {
+    return List.of(
+        new RoundMixing(
+            among,
+            (theta, message) -> delegate.writeMessage(theta, message),
+            (theta, message, average) -> delegate.onAverage(theta, average)));
+  }
+
+  @Override
+  public List<RoundMixing> mixings(long round) {
+    if ((round + 1) % period != 0) {
+      return List.of();
+    }
+    return delegate.averagesGlobally(round / period) ? withAll : withNeighbours;
+  }
+
+  @Override
+  protected void move(ParameterVector theta, ParameterVector gradient, double size) {
+    delegate.step(theta, gradient, size, local());
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    super.save(out);
+    delegate.save(out);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    super.restore(in);
+    delegate.restore(in);
+  }
+}

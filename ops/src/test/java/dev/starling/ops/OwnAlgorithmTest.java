@@ -1,0 +1,135 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.custom.AlgorithmContext;
+import dev.starling.algorithm.custom.SynchronousAlgorithm;
+import dev.starling.ops.process.ExitCode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs users' algorithms as docs/own-algorithm.md describes them. */
+class OwnAlgorithmTest {
+  @TempDir Path folder;
+
+  @Test
+  void shouldCompileTheExampleAndRunItsExperiment() throws Exception {
+    ManualPage page = ManualPage.named("own-algorithm");
+    Path source = Files.writeString(folder.resolve("RandomPush.java"), page.blocks("java").get(0));
+    Path file = Files.writeString(folder.resolve("random-push.conf"), page.blocks("hocon").get(0));
+    String classPath = System.getProperty("java.class.path");
+    String classes = folder.resolve("my-classes").toString();
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(
+                    null,
+                    null,
+                    null,
+                    "-proc:none",
+                    "-cp",
+                    classPath,
+                    "-d",
+                    classes,
+                    source.toString()))
+        .isZero();
+
+    Path out = folder.resolve("out");
+    Path log = folder.resolve("log.txt");
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-cp",
+                classPath + File.pathSeparator + classes,
+                Starling.class.getName(),
+                "experiment",
+                file.toString(),
+                "--out",
+                out.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      int exit = process.waitFor();
+      assertThat(exit).as(Files.readString(log)).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
+
+    List<List<String>> rows =
+        Files.readAllLines(out.resolve("rows.csv")).stream()
+            .map(line -> Arrays.asList(line.split(",", -1)))
+            .toList();
+    assertThat(worstAccuracy(rows, "0.5")).isGreaterThan(worstAccuracy(rows, "0") + 0.1);
+  }
+
+  @Test
+  void shouldGiveTheModelsOfTheBuiltInAlgorithmThatAClassImitates() throws IOException {
+    assertThat(model("own", "class:" + OwnLocalSgd.class.getName(), "algorithm.period=4"))
+        .isEqualTo(model("built-in", "local-sgd", "algorithm.sync-period=4"))
+        .isNotEqualTo(
+            model("default", "class:" + OwnLocalSgd.class.getName(), "algorithm.period=auto"));
+  }
+
+  private static double worstAccuracy(List<List<String>> rows, String weight) {
+    int key = rows.get(0).indexOf("algorithm.mixing-weight");
+    int accuracy = rows.get(0).indexOf("worst-accuracy");
+    return rows.stream()
+        .filter(row -> row.get(key).equals(weight))
+        .mapToDouble(row -> Double.parseDouble(row.get(accuracy)))
+        .average()
+        .orElseThrow();
+  }
+
+  private byte[] model(String name, String algorithm, String setting) throws IOException {
+    Path out = folder.resolve(name);
+    Capture run =
+        Capture.of(
+            "simulate",
+            "--algorithm",
+            algorithm,
+            "--set",
+            setting,
+            "--learners",
+            "3",
+            "--data",
+            "digits",
+            "--model",
+            "softmax",
+            "--updates",
+            "22",
+            "--set",
+            "output.report=false",
+            "--no-bounds",
+            "--quiet",
+            "--out",
+            out.toString());
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return Files.readAllBytes(out.resolve("models/0.npy"));
+  }
+
+  /** Local SGD as a user would write it. */
+  public record OwnLocalSgd(AlgorithmContext context) implements SynchronousAlgorithm {
+    public static final Setting PERIOD =
+        Setting.ofInt("period", 1, "[1, inf)", "Updates between two averages.");
+
+    @Override
+    public int syncPeriod() {
+      return context.getInt(PERIOD);
+    }
+
+    @Override
+    public boolean averagesGlobally(long round) {
+      return true;
+    }
+  }
+}
