@@ -131,9 +131,7 @@ public final class Learner implements AutoCloseable {
     if (state == LearnerState.RUNNING) {
       updates.resume(nowNs, effects);
     }
-    if (!protocol.isByUpdates()) {
-      gossip.resume(nowNs, effects);
-    }
+    protocol.resumeGossipClock(gossip, nowNs, effects);
   }
 
   /**
@@ -513,16 +511,13 @@ public final class Learner implements AutoCloseable {
     return updates.isThrough() ? LearnerState.FINISHED : LearnerState.RUNNING;
   }
 
-  /** Those in step need no mean over others: the own count says how far all are. */
   private void countHeard() {
-    if (!protocol.isInRounds()) {
-      rates.heard(peers.countHeard(versions));
-    }
+    protocol.countHeard(rates, peers, versions);
   }
 
   private void armGossip(long nowNs, LearnerEffects effects) {
-    if (state.isActive() && !protocol.isByUpdates()) {
-      gossip.arm(nowNs, effects);
+    if (state.isActive()) {
+      protocol.armGossipClock(gossip, nowNs, effects);
     }
   }
 }

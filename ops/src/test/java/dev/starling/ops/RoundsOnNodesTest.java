@@ -1,11 +1,11 @@
 package dev.starling.ops;
 
-import dev.starling.algorithm.AlgorithmSettings.Timing;
-import dev.starling.algorithm.registry.AlgorithmRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.ConfigFactory;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;

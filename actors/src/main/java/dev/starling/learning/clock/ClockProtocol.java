@@ -3,10 +3,10 @@ package dev.starling.learning.clock;
 import dev.starling.algorithm.clock.ClockAlgorithm;
 import dev.starling.algorithm.clock.Contents;
 import dev.starling.algorithm.clock.ToldSums;
-import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.RoundPatience;
+import dev.starling.learning.mixing.UpdateDrivenProtocol;
 import dev.starling.learning.mixing.WholeModel;
 import dev.starling.learning.parcel.FrameContentCheck;
 import dev.starling.learning.parcel.FrameKind;
@@ -29,7 +29,7 @@ import dev.starling.version.Version;
  * theirs, or the slowest would end alone. A learner that has lost its model asks any other for the
  * whole of it. Used by one thread.
  */
-public final class ClockProtocol implements GossipProtocol {
+public final class ClockProtocol implements UpdateDrivenProtocol {
   private static final double SHORTEST_REST_NS = 1e6;
   private static final double LONGEST_REST_NS = 1e9;
 
@@ -68,11 +68,6 @@ public final class ClockProtocol implements GossipProtocol {
     whole = new WholeModel(model, contents.vector());
     ParcelOutbox outbox = new ParcelOutbox(counters.exchanges(), outboxLimit());
     post = new ClockPost(model, algorithm, peers, whole, outbox, contents, incarnation);
-  }
-
-  @Override
-  public boolean isByUpdates() {
-    return true;
   }
 
   @Override

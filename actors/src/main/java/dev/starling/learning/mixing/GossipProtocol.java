@@ -5,6 +5,7 @@ import dev.starling.learning.parcel.LearnerEffects;
 import dev.starling.learning.parcel.Offer;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.version.VersionVector;
 
 /**
  * What a learner says to a peer when its gossip clock ticks, and what it does with what peers say:
@@ -36,14 +37,24 @@ public interface GossipProtocol extends AutoCloseable {
    */
   Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects);
 
-  /** Whether the learner mixes after each update, with others who have made theirs. */
-  default boolean isInRounds() {
-    return false;
+  /** Schedules the next tick of the gossip clock, if this protocol uses that clock. */
+  default void armGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    clock.arm(nowNs, effects);
+  }
+
+  /** Resumes the gossip clock of a restored learner, if this protocol uses that clock. */
+  default void resumeGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    clock.resume(nowNs, effects);
+  }
+
+  /** Tells the update-rate estimate how many learners it averages over. */
+  default void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {
+    rates.heard(peers.countHeard(versions));
   }
 
   /** Whether the learner turns to others after each update, and not when its gossip clock ticks. */
   default boolean isByUpdates() {
-    return isInRounds();
+    return false;
   }
 
   /** Whether ticks come when the protocol asks for them, and not by the gossip clock. */

@@ -1,10 +1,11 @@
 package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.RoundPatience;
+import dev.starling.learning.mixing.UpdateDrivenProtocol;
+import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.mixing.WholeModel;
 import dev.starling.learning.parcel.FrameContentCheck;
 import dev.starling.learning.parcel.FrameKind;
@@ -20,6 +21,7 @@ import dev.starling.params.Kernels;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.topology.Topology;
+import dev.starling.version.VersionVector;
 
 /**
  * Learners that mix in rounds: what an algorithm says is exchanged exactly, whatever is lost or
@@ -43,7 +45,7 @@ import dev.starling.topology.Topology;
  *
  * <p>Memory: two vectors as long as θ, beside those of the algorithm. Used by one thread.
  */
-public final class RoundsProtocol implements GossipProtocol {
+public final class RoundsProtocol implements UpdateDrivenProtocol {
   private final LearnerCounters counters;
   private final FrameContentCheck judge;
   private final LivePeers peers;
@@ -76,10 +78,9 @@ public final class RoundsProtocol implements GossipProtocol {
     course = new RoundCourse(model, algorithm, topology, peers, patience, offer, sum, post);
   }
 
+  /** Does nothing: in rounds the own count says how far all learners are. */
   @Override
-  public boolean isInRounds() {
-    return true;
-  }
+  public void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {}
 
   @Override
   public boolean isWaiting() {

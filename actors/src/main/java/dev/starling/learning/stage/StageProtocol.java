@@ -1,8 +1,10 @@
 package dev.starling.learning.stage;
 
+import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.parcel.FrameContentCheck;
 import dev.starling.learning.parcel.FrameKind;
 import dev.starling.learning.parcel.FrameView;
@@ -11,6 +13,7 @@ import dev.starling.learning.parcel.Offer;
 import dev.starling.learning.parcel.Wake;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
+import dev.starling.version.VersionVector;
 
 /**
  * How a learner speaks that holds one stage of a model: passes go to the stages beside it, and all
@@ -107,8 +110,18 @@ public final class StageProtocol implements GossipProtocol {
   }
 
   @Override
-  public boolean isInRounds() {
-    return between.isInRounds();
+  public void armGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    between.armGossipClock(clock, nowNs, effects);
+  }
+
+  @Override
+  public void resumeGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    between.resumeGossipClock(clock, nowNs, effects);
+  }
+
+  @Override
+  public void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {
+    between.countHeard(rates, peers, versions);
   }
 
   @Override
