@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import dev.starling.sim.configuration.KeyDoc;
@@ -60,6 +61,9 @@ class ManualWordsTest {
     Set<String> known = RunConfig.keys().stream().map(KeyDoc::key).collect(Collectors.toSet());
     Set<String> blocks = known.stream().map(ManualWordsTest::block).collect(Collectors.toSet());
     known.addAll(summaryKeys());
+    AlgorithmRegistry.all().stream()
+        .flatMap(spec -> spec.settings().stream())
+        .forEach(setting -> known.add("algorithm." + setting.name()));
     List<String> unknown =
         page.spans().stream()
             .flatMap(span -> KEY.matcher(span).results())

@@ -69,7 +69,7 @@ class OwnAlgorithmTest {
         Files.readAllLines(out.resolve("rows.csv")).stream()
             .map(line -> Arrays.asList(line.split(",", -1)))
             .toList();
-    assertThat(worstAccuracy(rows, "0.5")).isGreaterThan(worstAccuracy(rows, "0") + 0.1);
+    assertThat(worstAccuracy(rows, "0.5")).isGreaterThan(worstAccuracy(rows, "0") + 10);
   }
 
   @Test
@@ -81,8 +81,8 @@ class OwnAlgorithmTest {
   }
 
   private static double worstAccuracy(List<List<String>> rows, String weight) {
-    int key = rows.get(0).indexOf("algorithm.mixing-weight");
-    int accuracy = rows.get(0).indexOf("worst-accuracy");
+    int key = rows.get(0).indexOf("algorithm_mixing_weight");
+    int accuracy = rows.get(0).indexOf("worst_accuracy");
     return rows.stream()
         .filter(row -> row.get(key).equals(weight))
         .mapToDouble(row -> Double.parseDouble(row.get(accuracy)))
