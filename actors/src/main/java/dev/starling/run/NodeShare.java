@@ -42,7 +42,12 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
   static NodeShare scaledForModel(RunDescription run, NodeData node) {
     NodeShare plain = of(run, node, Optional.empty());
     Optional<DataSchema> schema =
-        Models.parse(run.model()).scaling().map(scaling -> scaling.apply(plain.data.schema()));
+        RunInput.MODEL.open(
+            run,
+            () ->
+                Models.parse(run.model())
+                    .scaling()
+                    .map(scaling -> scaling.apply(plain.data.schema())));
     if (schema.isEmpty()) {
       return plain;
     }
