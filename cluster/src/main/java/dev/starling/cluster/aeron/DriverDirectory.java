@@ -41,6 +41,11 @@ final class DriverDirectory {
     return directory.resolveSibling(directory.getFileName() + suffix);
   }
 
+  /** Returns whether {@code directory} belongs to a shared driver, not to an embedded one. */
+  static boolean isShared(Path directory) {
+    return Files.exists(beside(directory, LOCK_SUFFIX));
+  }
+
   static void requireUsable(Path parent) {
     if (!Files.isDirectory(parent)) {
       throw new DataPlaneException(

@@ -84,6 +84,16 @@ public record TransportBudget(long availableBytes) {
     return new TransportBudget(DriverDirectory.availableBytes(parent, shared::equals));
   }
 
+  /**
+   * Measures the space for a cluster node whose address is unknown. Files of all shared drivers of
+   * this user count as available, since the node might share any of them.
+   *
+   * @throws DataPlaneException if {@code parent} does not exist or cannot be read
+   */
+  public static TransportBudget ofAnySharedDriver(Path parent) {
+    return new TransportBudget(DriverDirectory.availableBytes(parent, DriverDirectory::isShared));
+  }
+
   /** Returns the most lanes, from 1 to {@code wanted}, to give each of {@code nodes} by default. */
   public int defaultLanes(int nodes, int wanted) {
     int fitting = lanesIn(logBudgetBytes(), nodes, DEFAULT_LANES_TERM_BYTES);
@@ -141,6 +151,50 @@ public record TransportBudget(long availableBytes) {
               ceilMib(minimumBytes(nodes, lanes)),
               maxLanes == 0 ? "" : "set cluster.lanes to " + maxLanes + " or less, "),
           null);
+    }
+  }
+
+  /**
+   * Checks that {@code jvms} nodes of {@code lanes} each fit on one shared driver. Each node sizes
+   * its streams to itself for {@link #PLANNED_NODES}, so a larger cluster takes more than {@link
+   * #plannedBytes}.
+   *
+   * @param parent the measured directory, for the message
+   * @throws DataPlaneException if they do not fit
+   */
+  public void requireLocalCluster(Path parent, int jvms, int lanes) {
+    require(parent, Math.max(jvms, PLANNED_NODES), lanes);
+    long allLogs = logs(jvms, lanes);
+    long ownLogs = jvms * logs(1, lanes);
+    int ownTermBytes = termBytes(PLANNED_NODES, lanes);
+    int otherTermBytes = shortenedTermBytes(ownTermBytes, allLogs, logBudgetBytes());
+    long bytes =
+        FIXED_BYTES
+            + ownLogs * logBytes(ownTermBytes)
+            + (allLogs - ownLogs) * logBytes(otherTermBytes);
+    if (bytes > availableBytes) {
+      throw new DataPlaneException(
+          String.format(
+              Locale.ROOT,
+              "the media driver's directory %s has %d MiB free, and %d JVMs with %d lanes in all"
+                  + " would take %d MiB of it: use fewer --jvms or --lanes, or a larger directory",
+              parent,
+              availableBytes / MIB,
+              jvms,
+              jvms * lanes,
+              ceilMib(bytes)),
+          null);
+    }
+  }
+
+  /**
+   * Checks that the logs of {@code cluster} fit at each of its nodes with the shortest terms.
+   *
+   * @throws DataPlaneException naming the first node that has too little space
+   */
+  public static void requireAtEachNode(Collection<Route> cluster) {
+    for (Route node : cluster) {
+      termBytesAt(node, cluster);
     }
   }
 

@@ -4,6 +4,9 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.LearnerEvent;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.attendance.AttendanceBook;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.KeeperMessage;
@@ -14,8 +17,10 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -161,6 +166,9 @@ final class RunCourse {
     run.node(prepared.reporter())
         .ifPresent(
             node -> {
+              if (dismissIfOverBudget(node, prepared)) {
+                return;
+              }
               node.prepared(prepared.route());
               run.stageHomes().hear(node, prepared);
               run.spared().hear(node, prepared);
@@ -176,6 +184,29 @@ final class RunCourse {
               }
               goOn();
             });
+  }
+
+  /**
+   * Dismisses a node that joins in mid-run if its streams would not fit in the shared memory of
+   * some node. Publishing its route would make the running nodes fail, and the run with them.
+   *
+   * @return true if the node was dismissed
+   */
+  private boolean dismissIfOverBudget(RunNode node, KeeperMessage.NodePrepared prepared) {
+    // After a coordinator failover, running nodes prepare again and report their elapsed time.
+    boolean isJoining = prepared.elapsedNs() < 0 && !node.isAtLeast(RunNode.State.PREPARED);
+    if (!run.isRunning() || !isJoining) {
+      return false;
+    }
+    List<Route> routes = new ArrayList<>(run.routes());
+    routes.add(prepared.route());
+    try {
+      TransportBudget.requireAtEachNode(routes);
+      return false;
+    } catch (DataPlaneException tooSmall) {
+      dismiss(node, prepared.route().node(), tooSmall.getMessage());
+      return true;
+    }
   }
 
   /** A node whose clocks run knows for how long; a keeper that has just taken over does not. */
@@ -402,15 +433,16 @@ final class RunCourse {
       fail(NodeName.before(failed.node(), failed.cause()), failed.isOfData());
       return;
     }
-    run.node(failed.reporter())
-        .filter(RunNode::becomesUnfit)
-        .ifPresent(
-            node -> {
-              node.named(failed.node());
-              String line = "run {}: node {} cannot do its part, and is to leave: {}";
-              keeper.log().warn(line, run.id(), failed.node(), failed.cause());
-              node.tell(new ReporterMessage.Leave(false));
-            });
+    run.node(failed.reporter()).ifPresent(node -> dismiss(node, failed.node(), failed.cause()));
+  }
+
+  private void dismiss(RunNode node, String name, String cause) {
+    if (node.becomesUnfit()) {
+      node.named(name);
+      String line = "run {}: node {} cannot do its part, and is to leave: {}";
+      keeper.log().warn(line, run.id(), name, cause);
+      node.tell(new ReporterMessage.Leave(false));
+    }
   }
 
   /** Ends the run without a result; {@code cause} is one line. */

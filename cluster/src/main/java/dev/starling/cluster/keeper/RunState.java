@@ -3,6 +3,7 @@ package dev.starling.cluster.keeper;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.attendance.AttendanceBook;
 import dev.starling.cluster.messages.KeeperMessage;
 import dev.starling.cluster.messages.MessageParts;
@@ -321,6 +322,11 @@ final class RunState {
       seats.comesBack(learner, churn.lose(learner, nowSeconds));
       finished.clear();
     }
+  }
+
+  /** Returns the routes of the nodes that have prepared the run. */
+  List<Route> routes() {
+    return nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::route).toList();
   }
 
   /** Where all nodes and learners are now. */

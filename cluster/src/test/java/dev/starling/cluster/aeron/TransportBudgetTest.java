@@ -4,6 +4,9 @@ import static dev.starling.cluster.aeron.TransportBudget.PLANNED_NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TransportBudgetTest {
   private static final long SEED = 20_261_225;
@@ -136,6 +140,40 @@ class TransportBudgetTest {
         .hasMessageContaining("cluster.lanes to 17 or less");
     assertThatThrownBy(() -> new TransportBudget(0).require(SHM, 1, 1))
         .hasMessageContaining("1 lane needs at least 49 MiB: enlarge it");
+  }
+
+  @Test
+  void shouldCountAnySharedDriverAsAvailableWhenTheAddressIsUnknown(@TempDir Path parent)
+      throws IOException {
+    long totalBytes = Files.getFileStore(parent).getTotalSpace();
+    Path driver = Files.createDirectory(DriverDirectory.ofHost(parent, "other", "127.0.0.1"));
+    // A driver that is starting. Its sparse log is so long that other writers do not matter.
+    Files.createFile(driver.resolve("cnc.dat"));
+    try (RandomAccessFile log = new RandomAccessFile(driver.resolve("log").toFile(), "rw")) {
+      log.setLength(totalBytes);
+    }
+    Files.write(parent.resolve("unrelated"), new byte[64 * KIB]);
+    assertThat(TransportBudget.ofAnySharedDriver(parent).availableBytes())
+        .as("without a lock file, the driver is an embedded one")
+        .isLessThan(totalBytes);
+
+    Files.createFile(DriverDirectory.beside(driver, DriverDirectory.LOCK_SUFFIX));
+    assertThat(TransportBudget.ofAnySharedDriver(parent).availableBytes()).isEqualTo(totalBytes);
+  }
+
+  @Test
+  void shouldCountTheLongerStreamsThatEachJvmOpensToItself() {
+    TransportBudget budget = new TransportBudget(GIB);
+    budget.require(SHM, 48, 1);
+    // 48 MiB, 48 logs with terms of 4 MiB, and 48 * 47 logs with terms of 64 KiB.
+    assertThatThrownBy(() -> budget.requireLocalCluster(SHM, 48, 1))
+        .isInstanceOf(DataPlaneException.class)
+        .hasMessageContaining(
+            "1024 MiB free, and 48 JVMs with 48 lanes in all would take 1056 MiB");
+    budget.requireLocalCluster(SHM, 46, 1);
+    for (int jvms = 1; jvms <= PLANNED_NODES; jvms++) {
+      budget.requireLocalCluster(SHM, jvms, budget.maxLanes(PLANNED_NODES));
+    }
   }
 
   private interface TermLength {

@@ -81,6 +81,61 @@ class RunKeeperTest {
     }
   }
 
+  @Test
+  void shouldDismissAJoinerWithTooLittleSharedMemoryWithoutPublishingItsRoute() {
+    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
+      TestProbe<ReporterMessage> running = TestProbe.create(member.system);
+      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
+      ActorRef<KeeperMessage> keeper = keeperOn(member);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, running.getRef()));
+      next(running, ReporterMessage.Recall.class)
+          .keeper()
+          .tell(
+              new KeeperMessage.Recalled(
+                  running.getRef(),
+                  new ReporterMessage.Remember(List.of(onALostNode(submitter.getRef())), false)));
+      Route large = new Route("large", "127.0.0.1", "a", 1, 1, 42, 64L << 30);
+      prepare(keeper, running, large, Duration.ofSeconds(5).toNanos());
+
+      // 1 + 2 * 42 logs of 196 KiB exceed the 16 MiB that the driver's own files leave.
+      TestProbe<ReporterMessage> small = TestProbe.create(member.system);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, small.getRef()));
+      prepare(keeper, small, new Route("small", "127.0.0.1", "b", 2, 1, 1, 64L << 20), -1);
+      assertThat(next(small, ReporterMessage.Leave.class))
+          .isEqualTo(new ReporterMessage.Leave(false));
+
+      TestProbe<ReporterMessage> fitting = TestProbe.create(member.system);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, fitting.getRef()));
+      Route enough = new Route("fitting", "127.0.0.1", "c", 3, 1, 1, 65L << 20);
+      prepare(keeper, fitting, enough, -1);
+      List<Route> published;
+      do {
+        published = next(running, ReporterMessage.Connect.class).routes();
+        assertThat(published).isSubsetOf(large, enough);
+      } while (!published.contains(enough));
+    }
+  }
+
+  private static void prepare(
+      ActorRef<KeeperMessage> keeper,
+      TestProbe<ReporterMessage> node,
+      Route route,
+      long elapsedNs) {
+    next(node, ReporterMessage.Prepare.class);
+    keeper.tell(
+        new KeeperMessage.NodePrepared(
+            "kept", route, node.getRef(), elapsedNs, NodeStrength.UNKNOWN, List.of()));
+  }
+
+  /** Skips messages of other types. */
+  private static <T> T next(TestProbe<ReporterMessage> node, Class<T> type) {
+    ReporterMessage message = node.receiveMessage(PATIENCE);
+    while (!type.isInstance(message)) {
+      message = node.receiveMessage(PATIENCE);
+    }
+    return type.cast(message);
+  }
+
   /** A run of three learners on a node that is not there any more. */
   private static RunBackup onALostNode(ActorRef<RunEvent> submitter) {
     RunState run =

@@ -111,7 +111,10 @@ public final class MachineReader {
       return new Driver(
           parent,
           Files.isWritable(parent) ? "" : "this user must not write there",
-          TransportBudget.ofSharedDriver(parent, wanted.cluster(), wanted.bind().orElse(""))
+          wanted
+              .bind()
+              .map(host -> TransportBudget.ofSharedDriver(parent, wanted.cluster(), host))
+              .orElseGet(() -> TransportBudget.ofAnySharedDriver(parent))
               .availableBytes(),
           wanted.lanes(),
           DriverNeeds.leftovers(parent),

@@ -62,7 +62,7 @@ public final class LocalCluster implements AutoCloseable {
       LaneCount byDefault =
           LaneCount.of(budget, plannedNodes, Math.max(1, Math.min(cores / jvms, learners)));
       int each = lanes.orElse(byDefault.lanes());
-      budget.require(driverParent, plannedNodes, each);
+      budget.requireLocalCluster(driverParent, jvms, each);
       long heapBytes =
           Math.max(LEAST_HEAP_BYTES, (long) (HEAP_SHARE * physicalBytes() / (jvms + 1)));
       List<String> notes = new ArrayList<>();
