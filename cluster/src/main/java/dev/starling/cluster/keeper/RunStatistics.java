@@ -43,6 +43,10 @@ final class RunStatistics {
   private final RunLaw law;
   private final ChurnSchedule churn;
   private final Map<String, NodeReport> reports = new HashMap<>();
+
+  /** Each node's last report in which all its learners ran: a finished learner is not slow. */
+  private final Map<String, NodeReport> whileRunning = new HashMap<>();
+
   private final Map<String, KeeperMessage.Scored> scores = new HashMap<>();
   private final ModelRanking ranking = new ModelRanking();
 
@@ -79,7 +83,13 @@ final class RunStatistics {
   void add(NodeReport report) {
     if (!gone.contains(report.node())) {
       reports.put(report.node(), report);
+      whileRunning.merge(report.node(), report, RunStatistics::toDiagnose);
     }
+  }
+
+  private static NodeReport toDiagnose(NodeReport kept, NodeReport latest) {
+    boolean hasStarted = kept.activities().stream().anyMatch(learner -> learner.seconds() > 0);
+    return hasStarted && latest.running() < latest.learners() ? kept : latest;
   }
 
   void add(KeeperMessage.Scored scored) {
@@ -108,6 +118,7 @@ final class RunStatistics {
   void forget(String node) {
     gone.add(node);
     forgetOthers(scores.remove(node), List.of());
+    whileRunning.remove(node);
     NodeReport last = reports.remove(node);
     if (last != null) {
       goneTotals.addAll(last.totals().withoutDraws());
@@ -195,7 +206,7 @@ final class RunStatistics {
     StalenessPart staleness = staleness();
     boolean burnInOver = isBurnInOver(staleness);
     noteWindow(now, carried, burnInOver);
-    diagnose(staleness);
+    diagnose();
     double stalenessRecent = staleness.sum().meanSince(previousSum);
     previousSum = staleness.sum();
     double asked = sum(NodeReport::gossipRateSum) / learners;
@@ -250,14 +261,14 @@ final class RunStatistics {
   }
 
   /** Finds the stalest and the slowest learner, against the median over all nodes. */
-  private void diagnose(StalenessPart staleness) {
-    if (slowest.isKnown() && sum(NodeReport::running) < sum(NodeReport::learners)) {
-      // A learner that has finished is neither slow nor stale.
-      return;
-    }
+  private void diagnose() {
     List<LearnerActivity> all =
-        reports.values().stream().flatMap(report -> report.activities().stream()).toList();
-    double[] byHolder = staleness.byHolder();
+        whileRunning.values().stream().flatMap(report -> report.activities().stream()).toList();
+    double[] byHolder =
+        whileRunning.values().stream()
+            .map(NodeReport::staleness)
+            .reduce(goneStaleness, StalenessPart::plus)
+            .byHolder();
     stalest = LearnerDiagnosis.stalest(all, byHolder);
     slowest = LearnerDiagnosis.slowest(all, byHolder);
   }

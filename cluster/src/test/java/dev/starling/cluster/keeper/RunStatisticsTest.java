@@ -242,6 +242,18 @@ class RunStatisticsTest {
   }
 
   @Test
+  void shouldKeepDiagnosingOtherNodesWhileALearnerIsNotRunning() {
+    ledger.add(measured("a", Lateness.NONE, List.of(made(0, 1000), made(1, 900))));
+    ledger.add(measured("b", Lateness.NONE, List.of(made(2, 1000))));
+    assertThat(ledger.progress().slowest().learner()).isEqualTo(1);
+    ledger.add(measured("a", 1, Lateness.NONE, List.of(made(0, 1000), made(1, 10))));
+    ledger.add(measured("b", Lateness.NONE, List.of(made(2, 200))));
+    assertThat(ledger.progress().slowest().learner()).isEqualTo(2);
+    ledger.forget("b");
+    assertThat(ledger.progress().slowest().updates()).as("while all of a ran").isEqualTo(900);
+  }
+
+  @Test
   void shouldListTheBusySharesOfTheLanesOfAllNodes() {
     ledger.add(measured("a", Lateness.NONE, List.of(), 0.1, 0.9));
     ledger.add(measured("b", Lateness.NONE, List.of(), 0.3));
