@@ -15,12 +15,14 @@ import java.util.stream.Stream;
  * A node's certificate with its intermediates, and the authorities that the node trusts.
  *
  * @param certificates the node's own certificate first, each followed by its issuer
+ * @param bundle all certificates of the authority file, valid or not
  * @param authorities the trust anchors; those of the bundle that were not valid are left out
  * @param firstToExpire the certificate that expires first on the path to the trust anchor, the
  *     anchor included
  */
 record CertificateChain(
     List<X509Certificate> certificates,
+    List<X509Certificate> bundle,
     List<X509Certificate> authorities,
     X509Certificate firstToExpire) {
   static final String CERTIFICATE = "cluster.tls.certificate";
@@ -57,10 +59,16 @@ record CertificateChain(
       Optional<X509Certificate> anchor = issuer(link, authorities);
       if (anchor.isPresent()) {
         path.add(anchor.get());
-        return new CertificateChain(chain, authorities, path.stream().min(BY_EXPIRY).orElseThrow());
+        return new CertificateChain(
+            chain, bundle, authorities, path.stream().min(BY_EXPIRY).orElseThrow());
       }
     }
     throw noPath(files, chain, presented, bundle, now);
+  }
+
+  /** Returns a copy that trusts the authorities of the bundle that are valid at {@code now}. */
+  CertificateChain withAuthoritiesValidAt(Instant now) {
+    return new CertificateChain(certificates, bundle, validOf(bundle, now), firstToExpire);
   }
 
   X509Certificate own() {

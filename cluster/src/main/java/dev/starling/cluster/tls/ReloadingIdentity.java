@@ -40,8 +40,17 @@ public final class ReloadingIdentity {
     identity = TlsIdentity.read(files, now);
   }
 
-  /** Returns the identity to use, after loading the files again if their content has changed. */
+  /**
+   * Returns the identity to use, after loading the files again if their content or the set of valid
+   * authorities has changed. An expired authority is dropped even if the files are unusable.
+   */
   public synchronized TlsIdentity current(Instant now) {
+    TlsIdentity filtered = identity.withAuthoritiesValidAt(now);
+    if (!filtered.equals(identity)) {
+      identity = filtered;
+      // The path to the trust anchor, and with it the expiry, may have changed too.
+      loadedContent = List.of();
+    }
     List<ByteBuffer> content = content();
     if (content.equals(loadedContent)) {
       lastProblem = "";

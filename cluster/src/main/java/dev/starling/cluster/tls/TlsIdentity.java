@@ -71,6 +71,12 @@ public final class TlsIdentity {
     return identity;
   }
 
+  /** Returns this instance, or a copy if an authority has expired or become valid by now. */
+  TlsIdentity withAuthoritiesValidAt(Instant now) {
+    CertificateChain current = chain.withAuthoritiesValidAt(now);
+    return current.equals(chain) ? this : new TlsIdentity(files, key, current);
+  }
+
   private void requireMatchingKey() {
     if (!(chain.own().getPublicKey() instanceof RSAPublicKey open)) {
       throw certificateRefused("is not of an RSA key", null);
@@ -116,7 +122,7 @@ public final class TlsIdentity {
         "the certificate for %s in %s %s at %s: renew it, or new connections and restarts fail"
             .formatted(
                 first.getSubjectX500Principal(),
-                chain.authorities().contains(first) ? files.authority() : files.certificate(),
+                chain.bundle().contains(first) ? files.authority() : files.certificate(),
                 now.isAfter(expiry()) ? "expired" : "expires",
                 expiry()));
   }

@@ -12,9 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -129,6 +133,51 @@ class CertificateChainTest {
     assertThat(warnings).singleElement().asString().contains("stay in use", "is not of the key");
     replace(files, renewed);
     assertThat(identity.current(inDays(0)).expiry()).isAfter(before.expiry());
+  }
+
+  @Test
+  void shouldStopTrustingAnAuthorityThatExpiresEvenIfTheFilesAreUnusable() throws Exception {
+    TlsSettings files = files("b", "intermediate new");
+    ReloadingIdentity identity = new ReloadingIdentity(files, inDays(0), warnings::add);
+    assertThat(trusted(identity, 99)).containsExactlyInAnyOrder("CN=intermediate", "CN=new");
+    Files.delete(files.key());
+    assertThat(trusted(identity, 101)).containsExactly("CN=new");
+  }
+
+  @Test
+  void shouldTrustAnAuthorityOnceItBecomesValid() throws Exception {
+    // Of openssl 3.0's commands, only "ca" can set a start date.
+    Files.writeString(folder.resolve("index.txt"), "");
+    Files.writeString(
+        folder.resolve("ca.cnf"),
+        """
+        [ca]
+        database=index.txt
+        serial=serial.txt
+        new_certs_dir=.
+        policy=names
+        [names]
+        commonName=supplied
+        """);
+    String start =
+        DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT)
+            .format(inDays(10).atOffset(ZoneOffset.UTC));
+    certificates.openssl("req -new -key old.key -subj /CN=future -out future.csr");
+    certificates.openssl(
+        "ca -batch -config ca.cnf -name ca -selfsign -keyfile old.key -md sha256 -rand_serial"
+            + " -notext -days 365 -in future.csr -out future.pem -startdate "
+            + start);
+    ReloadingIdentity identity =
+        new ReloadingIdentity(files("b", "new future"), inDays(0), warnings::add);
+    assertThat(trusted(identity, 9)).containsExactly("CN=new");
+    assertThat(trusted(identity, 11)).containsExactlyInAnyOrder("CN=new", "CN=future");
+    assertThat(warnings).isEmpty();
+  }
+
+  private static List<String> trusted(ReloadingIdentity identity, int days) throws Exception {
+    return Stream.of(identity.current(inDays(days)).trust().getAcceptedIssuers())
+        .map(authority -> authority.getSubjectX500Principal().getName())
+        .toList();
   }
 
   /** Writes three new files; the key is that of the first certificate of the chain. */
