@@ -77,9 +77,19 @@ public final class SeedList {
   /**
    * Returns one entry per node: an IP address is dropped if a listed name resolves to it. Two names
    * stay two nodes even if they resolve alike. After a restart a stale DNS record may point to an
-   * address that another node has taken over, and merging the two would lower the quorum.
+   * address that another node has taken over, and merging the two would lower the quorum. A
+   * loopback alias of the local node is dropped if the address {@code self} is listed too.
    */
-  public List<HostPort> distinctNodes(List<HostPort> entries) {
+  public List<HostPort> distinctNodes(List<HostPort> entries, HostPort self) {
+    List<HostPort> nodes = withoutNamedAddresses(entries);
+    boolean listsOwnAddress =
+        nodes.stream().anyMatch(entry -> !isName(entry) && isSameNode(entry, self));
+    return listsOwnAddress
+        ? nodes.stream().filter(entry -> isSameNode(entry, self) || !isSelf(entry, self)).toList()
+        : nodes;
+  }
+
+  private List<HostPort> withoutNamedAddresses(List<HostPort> entries) {
     List<HostPort> distinct =
         entries.stream()
             .map(entry -> new HostPort(entry.host().toLowerCase(Locale.ROOT), entry.port()))

@@ -144,7 +144,7 @@ final class ClusterEntry {
   }
 
   private SeedRound probe(RollCall roll) {
-    List<HostPort> entries = SeedList.DNS.distinctNodes(settings.joins());
+    List<HostPort> entries = SeedList.DNS.distinctNodes(settings.joins(), self);
     List<HostPort> found = roll.call(entries).stream().flatMap(Optional::stream).toList();
     List<SeedState> answers = askAll(found, node -> SeedVoter.state(system, node, ANSWER_TIMEOUT));
     List<String> faults = roll.faults().stream().map(Throwable::getMessage).toList();

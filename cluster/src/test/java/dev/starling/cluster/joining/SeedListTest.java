@@ -14,7 +14,16 @@ import org.junit.jupiter.api.Test;
 
 class SeedListTest {
   private static final Map<String, Set<String>> RECORDS =
-      Map.of("a", Set.of("10.0.0.1"), "stale", Set.of("10.0.0.1"), "new", Set.of());
+      Map.of(
+          "a",
+          Set.of("10.0.0.1"),
+          "stale",
+          Set.of("10.0.0.1"),
+          "new",
+          Set.of(),
+          "myhost",
+          Set.of("127.0.1.1"));
+  private static final HostPort SELF = new HostPort("10.0.0.2", 25520);
   private final SeedList dns = new SeedList(host -> RECORDS.getOrDefault(host, Set.of(host)));
 
   @Test
@@ -32,13 +41,20 @@ class SeedListTest {
 
   @Test
   void shouldCountANameAndItsAddressAsOneNode() {
-    assertThat(dns.distinctNodes(list("10.0.0.1", "a", "A", "10.0.0.1:7", "new")))
+    assertThat(dns.distinctNodes(list("10.0.0.1", "a", "A", "10.0.0.1:7", "new"), SELF))
         .isEqualTo(list("a", "10.0.0.1:7", "new"));
   }
 
   @Test
   void shouldNotLetAStaleRecordLowerTheQuorum() {
-    assertThat(dns.distinctNodes(list("a", "stale", "new"))).hasSize(3);
+    assertThat(dns.distinctNodes(list("a", "stale", "new"), SELF)).hasSize(3);
+  }
+
+  @Test
+  void shouldCountALoopbackNameAndTheOwnAddressAsOneNode() {
+    assertThat(dns.distinctNodes(list("myhost", "10.0.0.2", "a", "myhost:7"), SELF))
+        .isEqualTo(list("10.0.0.2", "a", "myhost:7"));
+    assertThat(dns.distinctNodes(list("myhost", "a"), SELF)).isEqualTo(list("myhost", "a"));
   }
 
   @Test
