@@ -134,20 +134,21 @@ public final class StarlingNode implements AutoCloseable {
     int port = options.port();
     List<HostPort> joins = JoinList.parse(options.joins(), options.host(), port);
     return new NodeSettings(
-        options.cluster(),
-        new HostPort(options.host(), Math.max(1, port)).toString(),
-        options.host(),
-        port,
-        port == 0 ? 0 : NodePorts.data(port),
-        options.lanes(),
-        Optional.empty(),
-        EmbeddedDriver.defaultParent(),
-        DataPlane.DEFAULT_UDP_MTU_BYTES,
-        !joins.isEmpty(),
-        joins,
-        OnSplit.STOP,
-        Optional.empty(),
-        ConfigFactory.empty());
+            options.cluster(),
+            new HostPort(options.host(), Math.max(1, port)).toString(),
+            options.host(),
+            port,
+            port == 0 ? 0 : NodePorts.data(port),
+            options.lanes(),
+            Optional.empty(),
+            EmbeddedDriver.defaultParent(),
+            DataPlane.DEFAULT_UDP_MTU_BYTES,
+            !joins.isEmpty(),
+            joins,
+            OnSplit.STOP,
+            Optional.empty(),
+            ConfigFactory.empty())
+        .withFullErrors(joins.isEmpty());
   }
 
   /**

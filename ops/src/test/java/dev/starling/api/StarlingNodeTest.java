@@ -82,6 +82,18 @@ class StarlingNodeTest {
   }
 
   @Test
+  void shouldShowTheWholeErrorOfAModelWhenTheNodeIsAlone() {
+    TrainingPlan plan =
+        TrainingPlan.of(TrainingData.read("digits"))
+            .learners(1)
+            .model("class:dev.starling.ops.NodeErrorPrivacyTest$FailingModel");
+
+    assertThatThrownBy(() -> node.train(plan).await())
+        .isInstanceOf(StarlingException.class)
+        .hasMessageContaining("IllegalStateException: Zq7model");
+  }
+
+  @Test
   void shouldTrainOnNumbersAndKeepTheModel() {
     float[][] rows = rows();
     double[] targets = new double[SAMPLES];
