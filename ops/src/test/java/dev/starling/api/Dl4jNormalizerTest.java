@@ -8,6 +8,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
+import dev.starling.ops.Capture;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.configuration.RunConfig;
@@ -180,6 +181,29 @@ final class Dl4jNormalizerTest {
             .toList());
 
     assertThat(reopen(config).data().schema()).isEqualTo(DataSources.open("digits", 1).schema());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "?normalizer=ignore"})
+  void shouldEvaluateBareParametersWithTheScalingOfTheirTraining(String option) throws IOException {
+    String model = "dl4j:" + zip(new ImagePreProcessingScaler(-1, 1, 4)) + option;
+    train(TrainingPlan.of(TrainingData.read("digits")).model(model).seed(1));
+    Path run = folder.resolve("run");
+    Path bare = Files.createDirectory(folder.resolve("bare")).resolve("theta.npy");
+    Files.copy(run.resolve("model.npy"), bare);
+
+    Capture described = Capture.of("evaluate", run.toString(), "--format=json");
+    Capture undescribed =
+        Capture.of(
+            "evaluate",
+            bare.toString(),
+            "--data=digits",
+            "--model=" + model,
+            "--seed=1",
+            "--format=json");
+
+    assertThat(described.code()).as(described.err()).isZero();
+    assertThat(undescribed.out()).as(undescribed.err()).contains("loss").isEqualTo(described.out());
   }
 
   private static RunAssembly reopen(Path config) {

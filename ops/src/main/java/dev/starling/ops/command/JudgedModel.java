@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
+import dev.starling.model.Models;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.results.TrainedData;
 import dev.starling.run.RunDescription;
@@ -129,7 +130,7 @@ record JudgedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
     override(overrides, TrainKeyOption.DATA, wanted.data());
     override(overrides, TrainKeyOption.MODEL, wanted.model());
     RunDescription run = describe(config, wanted, overrides);
-    DataSplit split = DataSources.open(run.data().source(), run.seed());
+    DataSplit split = scaledForModel(run);
     ModelDescription description = ModelDescription.of("", run.model(), split.schema());
     float[] values = SavedModel.readTheta(theta);
     if (values.length != description.parameters()) {
@@ -144,6 +145,16 @@ record JudgedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
     }
     return new JudgedModel(
         new SavedModel(theta, description, values), wanted.partOrTest().of(split));
+  }
+
+  /** Reads the data as training does: with the model's normalizer, if the model has one. */
+  private static DataSplit scaledForModel(RunDescription run) {
+    String source = run.data().source();
+    DataSplit plain = DataSources.open(source, run.seed());
+    return Models.parse(run.model())
+        .scaling()
+        .map(scaling -> DataSources.like(source, run.seed(), null, scaling.apply(plain.schema())))
+        .orElse(plain);
   }
 
   private static RunDescription describe(
