@@ -9,10 +9,17 @@
   <description>Asynchronous gossip learning on the JVM, with measured staleness and controlled gossip capacity.</description>
 
   <modules>
-    <module>actors</module>
+    <module>actors/core</module>
+    <module>actors/ml</module>
+    <module>actors/run</module>
     <module>serialization</module>
     <module>cluster</module>
     <module>sim</module>
+    <module>ops/training</module>
+    <module>ops/report</module>
+    <module>ops/api</module>
+    <module>ops/bench</module>
+    <module>ops/cli</module>
     <module>ops</module>
   </modules>
 
@@ -74,7 +81,17 @@
     <dependencies>
       <dependency>
         <groupId>dev.starling</groupId>
-        <artifactId>starling-actors</artifactId>
+        <artifactId>starling-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-ml</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-run</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -90,6 +107,31 @@
       <dependency>
         <groupId>dev.starling</groupId>
         <artifactId>starling-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-training</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-bench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.starling</groupId>
+        <artifactId>starling-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

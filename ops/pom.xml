@@ -8,7 +8,7 @@
   </parent>
   <artifactId>starling-ops</artifactId>
   <name>Starling ops</name>
-  <description>The command line, the local launcher, and packaging: the one composition root.</description>
+  <description>All of Starling in one dependency, its archive, and the end-to-end tests.</description>
 
   <properties>
     <test.jvm.flags>${short.lived.jvm.flags}</test.jvm.flags>
@@ -17,40 +17,27 @@
   <dependencies>
     <dependency>
       <groupId>dev.starling</groupId>
-      <artifactId>starling-cluster</artifactId>
+      <artifactId>starling-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
-      <artifactId>starling-sim</artifactId>
+      <artifactId>starling-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.microsoft.onnxruntime</groupId>
-      <artifactId>onnxruntime</artifactId>
+      <groupId>dev.starling</groupId>
+      <artifactId>starling-training</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.microsoft.onnxruntime</groupId>
+      <artifactId>onnxruntime</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -205,7 +192,7 @@
                   <sources>
                     <source>src/jmh/java</source>
                     <source>src/peers/java</source>
-                    <source>../actors/src/jmh/java</source>
+                    <source>../actors/ml/src/jmh/java</source>
                     <source>../sim/src/jmh/java</source>
                   </sources>
                 </configuration>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.starling</groupId>
-      <artifactId>starling-actors</artifactId>
+      <artifactId>starling-run</artifactId>
     </dependency>
     <dependency>
       <groupId>com.esotericsoftware</groupId>

@@ -8,20 +8,12 @@
   </parent>
   <artifactId>starling-sim</artifactId>
   <name>Starling sim</name>
-  <description>The host in virtual time, the bounds, and the report of a run.</description>
+  <description>The discrete-event simulator, and experiments that run in it.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.starling</groupId>
       <artifactId>starling-serialization</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.knowm.xchart</groupId>
-      <artifactId>xchart</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -40,9 +32,6 @@
 
   <build>
     <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
       <resource>
         <!-- So that experiments go by name wherever Starling is started. -->
         <directory>experiments</directory>

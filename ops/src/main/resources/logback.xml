@@ -10,7 +10,7 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <shutdownHook class="ch.qos.logback.core.hook.DefaultShutdownHook"/>
   <turboFilter class="dev.starling.ops.process.AliasHandshakes"/>
-  <turboFilter class="dev.starling.ops.process.RepeatedWarnings"/>
+  <turboFilter class="dev.starling.ops.launch.RepeatedWarnings"/>
 
   <appender name="JSON" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
@@ -11,7 +12,6 @@ import dev.starling.data.source.OwnData;
 import dev.starling.ops.Capture;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.configuration.RunConfig;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.report.RunDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,16 +2,16 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.baseline.Bounds;
+import dev.starling.baseline.BoundsRunner;
+import dev.starling.baseline.Fingerprint;
+import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
-import dev.starling.sim.bounds.Bounds;
-import dev.starling.sim.bounds.BoundsRunner;
-import dev.starling.sim.bounds.Fingerprint;
-import dev.starling.sim.configuration.RunConfig;
-import dev.starling.sim.report.RunDirectory;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.summary.RunSummary;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

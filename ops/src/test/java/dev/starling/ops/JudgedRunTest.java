@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.process.ExitCode;
 import dev.starling.random.RandomStream;
-import dev.starling.sim.report.RunDirectory;
-import dev.starling.sim.summary.ClassScore;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

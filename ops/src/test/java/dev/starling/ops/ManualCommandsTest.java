@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunConfig;
 import dev.starling.learning.Learner;
 import dev.starling.ops.options.TrainKeyOption;
 import dev.starling.ops.process.ExitCode;
@@ -10,7 +11,6 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
-import dev.starling.sim.configuration.RunConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

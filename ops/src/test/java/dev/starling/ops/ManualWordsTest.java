@@ -3,11 +3,11 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.config.KeyDoc;
+import dev.starling.config.RunConfig;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
-import dev.starling.sim.configuration.KeyDoc;
-import dev.starling.sim.configuration.RunConfig;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;

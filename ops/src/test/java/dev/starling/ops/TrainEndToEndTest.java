@@ -2,13 +2,13 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.report.RunDirectory;
-import dev.starling.sim.summary.RunSummary;
-import dev.starling.sim.summary.SummaryJson;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.starling.wire;
 
 import static dev.starling.wire.FrameLayout.ORDER;
 
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.FrameKind.Payload;
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameKind.Payload;
+import dev.starling.learning.message.FrameView;
 import dev.starling.params.ParameterView;
 import org.agrona.DirectBuffer;
 

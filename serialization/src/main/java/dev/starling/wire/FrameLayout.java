@@ -1,6 +1,6 @@
 package dev.starling.wire;
 
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import java.nio.ByteOrder;
 import java.util.EnumMap;
 import java.util.Map;

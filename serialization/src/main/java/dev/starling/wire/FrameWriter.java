@@ -2,8 +2,8 @@ package dev.starling.wire;
 
 import static dev.starling.wire.FrameLayout.ORDER;
 
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.FrameKind.Payload;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameKind.Payload;
 import dev.starling.params.ParameterVector;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;

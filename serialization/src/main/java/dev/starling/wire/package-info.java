@@ -36,7 +36,7 @@
  * </pre>
  *
  * <p>Kinds 1 and 2 make a push. The others are messages of the difference exchange ({@link
- * dev.starling.learning.parcel.FrameKind} tells what they say); V stands for versions, P for
+ * dev.starling.learning.message.FrameKind} tells what they say); V stands for versions, P for
  * parameters, 1 for one value, and the sequence is that of the request, counted by the asker, or
  * the ticket, counted by the granter:
  *

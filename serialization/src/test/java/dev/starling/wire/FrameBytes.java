@@ -1,6 +1,6 @@
 package dev.starling.wire;
 
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import java.lang.management.ManagementFactory;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package dev.starling.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
 import java.util.HexFormat;
 import org.agrona.concurrent.UnsafeBuffer;

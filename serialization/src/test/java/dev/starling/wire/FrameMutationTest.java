@@ -2,7 +2,7 @@ package dev.starling.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.random.RandomStream;
 import java.util.EnumMap;
 import java.util.Map;

@@ -3,9 +3,10 @@ package dev.starling.sim;
 import dev.starling.checkpoint.Checkpoint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.run.ChurnEvent;
-import dev.starling.sim.summary.ChurnSummary;
+import dev.starling.run.LearnerSource;
+import dev.starling.summary.ChurnSummary;
 import java.util.BitSet;
 
 /** Seats learners, takes them away as churn has it, and tells the others. Used by one thread. */

@@ -1,6 +1,6 @@
 package dev.starling.sim;
 
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.wire.FrameWriter;
 
 /**

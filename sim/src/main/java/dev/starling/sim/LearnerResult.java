@@ -11,7 +11,7 @@ import dev.starling.model.Evaluation;
  * @param state in which the end found it
  * @param validation of its own θ; NaN of one that waited for a model
  * @param test the same on the test part
- * @param fingerprint of its θ: see {@link dev.starling.sim.bounds.Fingerprint}
+ * @param fingerprint of its θ: see {@link dev.starling.baseline.Fingerprint}
  * @param passDelay updates between a pass and its gradient, in the mean; NaN of a whole model
  */
 public record LearnerResult(

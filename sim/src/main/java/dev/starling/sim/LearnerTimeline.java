@@ -1,11 +1,11 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameView;
-import dev.starling.learning.parcel.LearnerEffects;
-import dev.starling.learning.parcel.Offer;
-import dev.starling.learning.parcel.Parcel;
-import dev.starling.learning.parcel.Wake;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.Wake;
 import dev.starling.run.InputLog;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;

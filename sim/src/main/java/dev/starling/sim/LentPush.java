@@ -1,8 +1,8 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
 import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 

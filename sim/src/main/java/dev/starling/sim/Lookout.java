@@ -3,7 +3,7 @@ package dev.starling.sim;
 import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.ReadAhead;
-import dev.starling.learning.parcel.Wake;
+import dev.starling.learning.message.Wake;
 
 /**
  * Looks which learners are woken next, and has them {@link ReadAhead read ahead}, with those to

@@ -1,6 +1,6 @@
 package dev.starling.sim;
 
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 
 /**
  * How far all learners together are at one instant; differences of two give rates. Immutable.

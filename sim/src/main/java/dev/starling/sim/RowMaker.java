@@ -1,17 +1,17 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.summary.Clamp;
+import dev.starling.summary.Clamp;
 import dev.starling.version.Version;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
-import dev.starling.sim.summary.Spread;
+import dev.starling.summary.Spread;
 import java.util.Arrays;
 
 /**

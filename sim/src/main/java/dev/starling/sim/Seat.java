@@ -2,12 +2,12 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.parcel.FrameView;
-import dev.starling.learning.parcel.LearnerCounters;
-import dev.starling.learning.parcel.LearnerEffects;
-import dev.starling.learning.parcel.Offer;
-import dev.starling.learning.parcel.Parcel;
-import dev.starling.learning.parcel.Wake;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.Wake;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.params.StateReader;
 import dev.starling.random.RandomStream;

@@ -1,7 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.LearnerActivity;
 import java.util.ArrayList;
 import java.util.BitSet;

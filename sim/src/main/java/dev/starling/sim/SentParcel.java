@@ -1,8 +1,8 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.Parcel;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.Parcel;
 
 /**
  * What one learner sends to another in one go, a push or a message of the exchange: the header of

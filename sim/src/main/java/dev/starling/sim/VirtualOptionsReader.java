@@ -1,9 +1,9 @@
 package dev.starling.sim;
 
+import dev.starling.config.LearnerRanges;
+import dev.starling.config.VirtualConfig;
 import dev.starling.run.Latency;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.configuration.LearnerRanges;
-import dev.starling.sim.configuration.VirtualConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

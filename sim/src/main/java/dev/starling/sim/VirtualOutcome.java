@@ -1,18 +1,18 @@
 package dev.starling.sim;
 
+import dev.starling.baseline.Bounds;
 import dev.starling.data.partition.Partitions;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.bounds.Bounds;
-import dev.starling.sim.report.LearnerRow;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.report.StalenessDetail;
-import dev.starling.sim.summary.ChurnSummary;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.rundir.LearnerRow;
+import dev.starling.rundir.StalenessDetail;
+import dev.starling.summary.ChurnSummary;
+import dev.starling.summary.RunSummary;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,18 +1,19 @@
 package dev.starling.sim;
 
+import dev.starling.baseline.Fingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.StagePasses;
 import dev.starling.measure.CarriedGossip;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Evaluation;
 import dev.starling.run.EarlyEnd;
+import dev.starling.run.LearnerSource;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.run.Workspace;
-import dev.starling.sim.bounds.Fingerprint;
-import dev.starling.sim.report.MetricsRow;
 import dev.starling.version.Version;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
-import dev.starling.sim.report.MetricsRow;
+import dev.starling.metrics.MetricsRow;
 
 /** Hears of a run in virtual time while it goes on, on the thread that runs it. */
 public interface VirtualRunListener {

@@ -13,8 +13,8 @@
  *
  * <p><b>One learner.</b> {@link dev.starling.learning.Learner} decides everything here as it does
  * on a node: mixing, versions, gossip rate, both clocks. This package delivers inputs and performs
- * effects. {@link dev.starling.sim.InputReplay} proves it: what a learner heard in either host, fed
- * to a fresh one, gives the same effects and a bit-equal θ.
+ * effects. {@link dev.starling.recording.InputReplay} proves it: what a learner heard in either
+ * host, fed to a fresh one, gives the same effects and a bit-equal θ.
  *
  * <p><b>Time.</b> Virtual nanoseconds from 0. With a paced clock computing takes no time; with a
  * natural one a mini-batch takes what {@link dev.starling.sim.VirtualOptions} say. Measuring takes

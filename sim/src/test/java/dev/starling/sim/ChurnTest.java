@@ -9,7 +9,7 @@ import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.run.ChurnEvent;
-import dev.starling.sim.summary.ChurnSummary;
+import dev.starling.summary.ChurnSummary;
 import dev.starling.version.Version;
 import java.util.List;
 import org.assertj.core.data.Percentage;

@@ -1,8 +1,8 @@
 package dev.starling.sim;
 
+import dev.starling.config.RunConfig;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.configuration.RunConfig;
 import java.util.List;
 import java.util.Optional;
 

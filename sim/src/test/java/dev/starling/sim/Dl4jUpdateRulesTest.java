@@ -3,10 +3,10 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.run.RunAssembly;
-import dev.starling.sim.configuration.RunConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.baseline.Fingerprint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
-import dev.starling.sim.bounds.Fingerprint;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;

@@ -2,10 +2,10 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.run.RunAssembly;
-import dev.starling.sim.configuration.RunConfig;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.summary.RunSummary;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.data.Percentage;

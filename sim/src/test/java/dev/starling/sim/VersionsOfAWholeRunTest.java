@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.FrameView;
-import dev.starling.learning.parcel.LearnerEffects;
-import dev.starling.learning.parcel.Offer;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
 import dev.starling.run.InputLog;
 import dev.starling.sim.staleness.VersionMatrix;
 import dev.starling.version.Origins;

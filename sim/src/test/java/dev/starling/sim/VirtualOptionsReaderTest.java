@@ -3,10 +3,10 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.config.RunConfig;
+import dev.starling.config.RunConfigException;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.Latency;
-import dev.starling.sim.configuration.RunConfig;
-import dev.starling.sim.configuration.RunConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.Latency;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import dev.starling.sim.report.LearnerRow;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.summary.RunSummary;
-import dev.starling.sim.summary.SummaryJson;
+import dev.starling.rundir.LearnerRow;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.data.Percentage;

@@ -1,7 +1,7 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.learning.parcel.FrameKind;
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

@@ -5,7 +5,7 @@ import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.seal.FrameSealer;
-import dev.starling.learning.parcel.FrameKind;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.wire.FrameFault;
 import dev.starling.wire.FrameFlyweight;
 import io.aeron.logbuffer.FragmentHandler;

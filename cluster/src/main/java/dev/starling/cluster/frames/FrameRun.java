@@ -1,7 +1,7 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.seal.RunSeal;
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameView;
 import dev.starling.version.Origins;
 
 /** A run as those need to know it who send and receive its frames. Used by the lane's thread. */

@@ -1,6 +1,6 @@
 package dev.starling.cluster.frames;
 
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameView;
 import dev.starling.random.RandomStream;
 import dev.starling.run.Latency;
 import dev.starling.run.LinkSelection;

@@ -5,7 +5,7 @@ import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LearnerActivity;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameView;
-import dev.starling.learning.parcel.LearnerEffects;
-import dev.starling.learning.parcel.Offer;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
 import dev.starling.params.StateReader;
 import dev.starling.run.InputLog;
 import java.util.BitSet;

@@ -1,8 +1,8 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.learning.parcel.LearnerEffects;
-import dev.starling.learning.parcel.Parcel;
-import dev.starling.learning.parcel.Wake;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.Wake;
 
 /** Performs nothing: for a learner that is only read, and then closed. */
 enum NoEffects implements LearnerEffects {

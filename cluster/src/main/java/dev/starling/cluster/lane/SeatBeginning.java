@@ -3,7 +3,7 @@ package dev.starling.cluster.lane;
 import dev.starling.actor.StartingState;
 import dev.starling.actor.StateSource;
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 
 /** What a learner begins with on its seat, and what of it was done before. Used by one thread. */
 final class SeatBeginning {

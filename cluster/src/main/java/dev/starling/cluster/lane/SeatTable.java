@@ -2,7 +2,7 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.learning.DeadlineQueue;
-import dev.starling.learning.parcel.Wake;
+import dev.starling.learning.message.Wake;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.ArrayList;

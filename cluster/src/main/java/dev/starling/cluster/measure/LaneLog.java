@@ -1,7 +1,7 @@
 package dev.starling.cluster.measure;
 
-import dev.starling.learning.parcel.LearnerCounters;
-import dev.starling.learning.parcel.LearnerEffects;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;

@@ -2,7 +2,7 @@ package dev.starling.cluster.measure;
 
 import dev.starling.actor.ControlMessage;
 import dev.starling.learning.SeededDraws;
-import dev.starling.learning.parcel.LearnerCounters;
+import dev.starling.learning.message.LearnerCounters;
 
 /**
  * One count for each {@link Tally}. Totals of lanes and nodes add; whoever made one may add to it,

@@ -1,8 +1,8 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.attendance.NodeDeparture;
-import dev.starling.cluster.attendance.NodeOutages;
+import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.cluster.churn.NodeOutages;
 import java.util.List;
 
 /**

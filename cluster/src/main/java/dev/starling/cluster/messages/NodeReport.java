@@ -1,7 +1,7 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.attendance.NodeOutages;
+import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LearnerActivity;

@@ -2,8 +2,8 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.attendance.Attendance;
-import dev.starling.cluster.attendance.LearnerLoss;
+import dev.starling.cluster.churn.Attendance;
+import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;

@@ -1,8 +1,8 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.attendance.NodeArrival;
-import dev.starling.cluster.attendance.NodeDeparture;
+import dev.starling.cluster.churn.NodeArrival;
+import dev.starling.cluster.churn.NodeDeparture;
 
 /**
  * What the submitter of a run hears, or who follows it instead: at most one refusal, or progress

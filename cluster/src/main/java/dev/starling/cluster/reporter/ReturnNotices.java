@@ -1,7 +1,7 @@
 package dev.starling.cluster.reporter;
 
 import akka.actor.typed.ActorRef;
-import dev.starling.cluster.attendance.ReturnBook;
+import dev.starling.cluster.churn.ReturnBook;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.messages.KeeperMessage;
 import java.util.ArrayDeque;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.measure.Tally;
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.ExchangeCounters;
+import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.measure.Totals;
 import dev.starling.learning.Learner;
-import dev.starling.learning.parcel.FrameView;
+import dev.starling.learning.message.FrameView;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkTable;
 import dev.starling.params.ParameterView;

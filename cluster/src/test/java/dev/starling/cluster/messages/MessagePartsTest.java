@@ -7,7 +7,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.starling.cluster.attendance.NodeOutages;
+import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.Totals;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.Capture;
 import dev.starling.ops.process.ExitCode;
-import dev.starling.sim.report.RunDirectory;
+import dev.starling.rundir.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.starling.ops.lan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.NodePorts;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.summary.DepartureSummary;
-import dev.starling.sim.summary.ReturnedLearner;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.summary.DepartureSummary;
+import dev.starling.summary.ReturnedLearner;
+import dev.starling.summary.RunSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,8 +3,8 @@ package dev.starling.ops.lan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.StalenessLaw;
-import dev.starling.sim.summary.RunSummary;
-import dev.starling.sim.summary.SummaryJson;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
 import java.nio.file.Path;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;

@@ -2,10 +2,10 @@ package dev.starling.ops.lan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.sim.report.MetricsCsv;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.report.RunDirectory;
-import dev.starling.sim.summary.RunSummary;
+import dev.starling.metrics.MetricsCsv;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.sim.configuration.NearestKey;
-import dev.starling.sim.configuration.RunConfigException;
+import dev.starling.config.NearestKey;
+import dev.starling.config.RunConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

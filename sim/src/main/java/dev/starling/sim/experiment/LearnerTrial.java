@@ -1,13 +1,13 @@
 package dev.starling.sim.experiment;
 
+import dev.starling.baseline.BoundScore;
+import dev.starling.baseline.BoundsProgress;
+import dev.starling.baseline.CentralisedSgd;
+import dev.starling.baseline.IsolatedLearners;
+import dev.starling.baseline.ProgressListener;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
-import dev.starling.sim.bounds.BoundScore;
-import dev.starling.sim.bounds.BoundsProgress;
-import dev.starling.sim.bounds.CentralisedSgd;
-import dev.starling.sim.bounds.IsolatedLearners;
-import dev.starling.sim.bounds.ProgressListener;
 import dev.starling.sim.staleness.StalenessTheory;
 import java.util.Arrays;
 import java.util.List;

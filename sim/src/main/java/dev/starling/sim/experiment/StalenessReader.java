@@ -2,8 +2,8 @@ package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
+import dev.starling.config.RunConfigException;
 import dev.starling.run.NamedTopology;
-import dev.starling.sim.configuration.RunConfigException;
 import dev.starling.sim.staleness.MeasuringWindow;
 import dev.starling.sim.staleness.RateProfile;
 import dev.starling.sim.staleness.RenewalLaw;

@@ -2,7 +2,7 @@ package dev.starling.sim.experiment;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
-import dev.starling.sim.configuration.RunConfigException;
+import dev.starling.config.RunConfigException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import dev.starling.sim.configuration.RunConfigException;
+import dev.starling.config.RunConfigException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.sim.bounds.CentralisedSgd;
-import dev.starling.sim.bounds.IsolatedLearners;
+import dev.starling.baseline.CentralisedSgd;
+import dev.starling.baseline.IsolatedLearners;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.sim.configuration.RunConfig;
+import dev.starling.config.RunConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

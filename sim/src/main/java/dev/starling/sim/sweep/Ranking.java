@@ -15,15 +15,15 @@ import java.util.List;
  * @param figure by which they are ranked
  * @param groups the best first; of an arm without a number in every run there is none
  */
-record Ranking(String condition, SweptFigure figure, List<List<SweepResult>> groups) {
+public record Ranking(String condition, SweptFigure figure, List<List<SweepResult>> groups) {
   private static final double STANDARD_ERRORS = 2;
 
-  Ranking {
+  public Ranking {
     groups = List.copyOf(groups);
   }
 
   /** One for each setting of {@code key}. */
-  static List<Ranking> of(SweepKey key, SweptFigure figure, List<SweepResult> results) {
+  public static List<Ranking> of(SweepKey key, SweptFigure figure, List<SweepResult> results) {
     return results.stream()
         .map(result -> result.point().setting(key))
         .distinct()
@@ -61,7 +61,7 @@ record Ranking(String condition, SweptFigure figure, List<List<SweepResult>> gro
   }
 
   /** Who is best, in words. */
-  String winners() {
+  public String winners() {
     return groups.isEmpty()
         ? "–"
         : String.join(", ", groups.get(0).stream().map(each -> each.point().arm()).toList());

@@ -18,7 +18,7 @@ import java.util.List;
  * @param theory mean over the seeds, which may draw rates; NaN without one
  * @param kind how the theory is to be read
  */
-record SweepResult(
+public record SweepResult(
     SweepPoint point,
     SweptFigure figure,
     Estimate measured,
@@ -26,7 +26,7 @@ record SweepResult(
     StalenessTheory.Kind kind) {
 
   /** All results of a sweep whose rows are complete, point by point. */
-  static List<SweepResult> all(Experiment experiment, SweepRows rows) {
+  public static List<SweepResult> all(Experiment experiment, SweepRows rows) {
     List<SweepResult> results = new ArrayList<>();
     for (SweepPoint point : experiment.points()) {
       List<SweepRow> runs = rows.of(point);
@@ -70,7 +70,7 @@ record SweepResult(
   }
 
   /** Half of the 95 % interval; NaN with fewer than two runs. */
-  double halfWidth() {
+  public double halfWidth() {
     return StudentT.halfWidth(measured.runs()) * measured.standardError();
   }
 
@@ -80,7 +80,7 @@ record SweepResult(
   }
 
   /** What the comparison says, in the words of the tables. */
-  String verdict() {
+  public String verdict() {
     if (measured.runs() == 0) {
       return "CLOSED FORM";
     }

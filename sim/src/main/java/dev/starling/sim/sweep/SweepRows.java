@@ -1,7 +1,7 @@
 package dev.starling.sim.sweep;
 
+import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
-import dev.starling.sim.configuration.RunConfigException;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepPoint;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.stream.LongStream;
  * the sweep goes on. At the end the rows are put into the order of the plan, so that the file does
  * not tell how often it was killed. Used by one thread.
  */
-final class SweepRows {
+public final class SweepRows {
   static final String FILE = "rows.csv";
   private static final String END = "\n";
 
@@ -44,7 +44,7 @@ final class SweepRows {
    *
    * @throws RunConfigException when they are not of this experiment
    */
-  static SweepRows open(Path directory, Experiment experiment) {
+  public static SweepRows open(Path directory, Experiment experiment) {
     SweepRows rows = new SweepRows(directory.resolve(FILE), experiment);
     try {
       rows.readOrBegin();
@@ -77,7 +77,7 @@ final class SweepRows {
   }
 
   /** Puts the file into the order of the plan. */
-  void sort() {
+  public void sort() {
     StringBuilder text = new StringBuilder(CommaLine.of(SweepRow.header(experiment))).append(END);
     for (SweepPoint point : experiment.points()) {
       of(point).forEach(row -> text.append(row.toLine()).append(END));

@@ -14,14 +14,14 @@ import java.util.concurrent.Executors;
  * Makes the runs of a sweep that have no row yet, several at a time. Every run has an engine of its
  * own, so its row does not depend on the number of threads. Used by one thread.
  */
-final class SweepRunner {
+public final class SweepRunner {
   private record Run(SweepPoint point, int seedIndex) {}
 
   private record Ended(Run run, SweepRow row) {}
 
   private SweepRunner() {}
 
-  static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
+  public static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
       throws InterruptedException {
     List<Run> open = open(experiment, rows);
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();

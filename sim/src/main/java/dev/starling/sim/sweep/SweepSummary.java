@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The results of a sweep as {@code summary.csv}. Stateless. */
-final class SweepSummary {
+public final class SweepSummary {
   private SweepSummary() {}
 
-  static String csv(Experiment experiment, List<SweepResult> results) {
+  public static String csv(Experiment experiment, List<SweepResult> results) {
     StringBuilder text = new StringBuilder(CommaLine.of(header(experiment))).append('\n');
     results.forEach(result -> text.append(CommaLine.of(cells(experiment, result))).append('\n'));
     return text.toString();
   }
 
   /** Name and meaning of the columns of both files. */
-  static String dictionary(Experiment experiment) {
+  public static String dictionary(Experiment experiment) {
     StringBuilder text = new StringBuilder("file,column,meaning\n");
     for (List<String> line : SweepRow.dictionary(experiment)) {
       text.append(CommaLine.of(List.of(SweepRows.FILE, line.get(0), line.get(1)))).append('\n');

@@ -10,20 +10,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The results as people read them, rounded to what the interval supports. Immutable. */
-final class SweepTable {
+public final class SweepTable {
   private static final String ABSENT = "–";
 
   private final List<SweepKey> varied;
   private final List<List<String>> cells = new ArrayList<>();
 
-  SweepTable(Experiment experiment, List<SweepResult> results) {
+  public SweepTable(Experiment experiment, List<SweepResult> results) {
     varied = settings(experiment, results);
     cells.add(header());
     results.forEach(result -> cells.add(row(result)));
   }
 
   /** The settings that tell the points apart, beside the names of their arms. */
-  static List<SweepKey> settings(Experiment experiment, List<SweepResult> results) {
+  public static List<SweepKey> settings(Experiment experiment, List<SweepResult> results) {
     List<SweepPoint> points = results.stream().map(SweepResult::point).distinct().toList();
     return experiment.varied().stream()
         .filter(key -> !key.isTechnical())
@@ -32,18 +32,18 @@ final class SweepTable {
   }
 
   /** What a key is at a point, as people read it. */
-  static String setting(SweepPoint point, SweepKey key) {
+  public static String setting(SweepPoint point, SweepKey key) {
     double number = point.number(key);
     return Double.isNaN(number) ? point.setting(key) : plain(number);
   }
 
   /** Header and rows. */
-  List<List<String>> cells() {
+  public List<List<String>> cells() {
     return cells;
   }
 
   /** For a terminal: columns padded to one width each, numbers to the right. */
-  List<String> lines() {
+  public List<String> lines() {
     int columns = cells.get(0).size();
     int[] widths = new int[columns];
     for (List<String> row : cells) {

@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.config.RunConfig;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.ChurnOptions;
@@ -7,7 +8,6 @@ import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
-import dev.starling.sim.configuration.RunConfig;
 import dev.starling.sim.experiment.TrialPlan;
 import java.util.stream.IntStream;
 

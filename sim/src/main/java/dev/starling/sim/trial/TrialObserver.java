@@ -1,6 +1,8 @@
 package dev.starling.sim.trial;
 
 import dev.starling.learning.LearnerState;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.metrics.SettlingJudge;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
@@ -9,9 +11,7 @@ import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialPlan;
-import dev.starling.sim.report.MetricsRow;
-import dev.starling.sim.report.SettlingJudge;
-import dev.starling.sim.summary.Settling;
+import dev.starling.summary.Settling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

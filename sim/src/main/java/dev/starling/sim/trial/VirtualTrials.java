@@ -1,16 +1,16 @@
 package dev.starling.sim.trial;
 
+import dev.starling.config.RunConfig;
+import dev.starling.metrics.SettlingJudge;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOptionsReader;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
-import dev.starling.sim.configuration.RunConfig;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
-import dev.starling.sim.report.SettlingJudge;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
-import dev.starling.sim.configuration.RunConfigException;
+import dev.starling.config.RunConfigException;
 import dev.starling.sim.trial.VirtualTrials;
 import java.io.IOException;
 import java.nio.file.Files;

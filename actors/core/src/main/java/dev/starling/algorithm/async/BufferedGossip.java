@@ -1,0 +1,84 @@
+package dev.starling.algorithm.async;
+
+import dev.starling.algorithm.Setting;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+
+/**
+ * Buffered gossip: models are kept, the newest of each sender, until K of them are there.
+ *
+ * <pre>  x_i ← (x_i + Σ_j s_j·x_j) / (1 + Σ_j s_j)      s_j = 1/√(1 + a_j)</pre>
+ *
+ * <p>a_j is the age of a model in updates of its learner. K is {@code algorithm.buffer-size}; at K
+ * = 1 each model is mixed as it comes, with weight ½ if it is fresh. Fewer passes over θ are bought
+ * with staleness. Once something has waited for {@value #LONGEST_WAIT} own updates all is mixed,
+ * however little is there. After FedBuff, which has a server; the rule is ours. Memory: K models.
+ */
+public final class BufferedGossip extends ClockAlgorithm {
+  public static final Setting BUFFER_SIZE =
+      Setting.ofInt("buffer-size", 2, "[1, inf)", "K: models that are mixed at once.")
+          .withAlias("every");
+
+  static final int LONGEST_WAIT = 8;
+
+  private final PeerVectors buffer = peerVectors();
+
+  private final int slots;
+
+  /** Own updates since something was there that is not mixed. */
+  private int waited;
+
+  public BufferedGossip(ClockSetup setup) {
+    super(setup);
+    // Of each neighbour one model is kept: more slots would never be full.
+    slots = Math.min(setup.settings().getInt(BUFFER_SIZE), Math.max(1, topology().degree(self())));
+  }
+
+  @Override
+  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+    buffer.of(source).set(parcel);
+    if (buffer.all().size() >= slots) {
+      mix(theta);
+    }
+  }
+
+  @Override
+  protected void finish(ParameterVector theta, long update) {
+    waited = buffer.all().isEmpty() ? 0 : waited + 1;
+    if (waited >= LONGEST_WAIT) {
+      mix(theta);
+    }
+  }
+
+  @Override
+  public boolean keepsForLater() {
+    return true;
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    super.save(out);
+    out.putInt(waited);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    super.restore(in);
+    waited = in.getInt();
+  }
+
+  private void mix(ParameterVector theta) {
+    double weights = 1;
+    for (PeerVectors.Kept each : buffer.all()) {
+      double weight = 1 / Math.sqrt(1.0 + updatesSince(each.learner, each.version));
+      Kernels.axpy((float) weight, each.vector, theta);
+      weights += weight;
+      mixed(each.learner);
+    }
+    Kernels.scale((float) (1 / weights), theta);
+    buffer.clear();
+    waited = 0;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.starling.algorithm.async;
+
+import dev.starling.algorithm.Setting;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+
+/**
+ * DRACO: learners send what they have learnt since they sent last, and not their models.
+ *
+ * <pre>  x_i ← x_i + (1/m)·Σ_j Δ_j</pre>
+ *
+ * <p>over the first m parcels since the last update, of which at most Ψ are taken: as many as a
+ * learner sends, {@code algorithm.fanout-fraction} of its neighbours. So x_i is where it began,
+ * with its own steps and the weighted Δ that it took. A Δ reaches neighbours alone. So after every
+ * H updates, {@code algorithm.broadcast-period}, one learner sends its model, and those who get it
+ * take it for theirs; each has its turn.
+ *
+ * <p>Where data differ much this ends well below algorithms that mix models. After the abstract
+ * (OJCOMS 2025); the rule is ours. Memory: four vectors.
+ */
+public final class Draco extends ClockAlgorithm {
+  public static final Setting BROADCAST_PERIOD =
+      Setting.ofInt(
+              "broadcast-period",
+              3,
+              "[1, inf)",
+              "Updates after which one learner sends its model, which the receivers adopt.")
+          .withAlias("every");
+
+  /** The other kind, 0, are steps. */
+  private static final int MODEL = 1;
+
+  private final ParameterVector before = vector();
+  private final ParameterVector leaving = vector();
+  private final ParameterVector inbox = vector();
+  private final PeerVectors unifying = peerVectors();
+  private final int every;
+  private int accepted;
+  private boolean hasSteps;
+
+  public Draco(ClockSetup setup) {
+    super(setup);
+    every = setup.settings().getInt(BROADCAST_PERIOD);
+  }
+
+  @Override
+  public int kinds() {
+    return 2;
+  }
+
+  @Override
+  protected void begin(ParameterVector theta) {
+    before.copyFrom(theta);
+  }
+
+  @Override
+  protected void finish(ParameterVector theta, long update) {
+    hasSteps = hasStepped();
+    if (hasSteps) {
+      leaving.copyFrom(theta);
+      Kernels.axpy(-1, before, leaving);
+    }
+    for (PeerVectors.Kept model : unifying.all()) {
+      theta.copyFrom(model.vector);
+    }
+    unifying.clear();
+    if (accepted > 0) {
+      Kernels.axpy(1f / accepted, inbox, theta);
+    }
+    inbox.fill(0);
+    accepted = 0;
+  }
+
+  @Override
+  protected void share(long update, Outbox out) {
+    if (hasSteps) {
+      super.share(update, out);
+    }
+    if (update % every == 0 && update / every % topology().size() == self()) {
+      for (int index = 0; index < topology().degree(self()); index++) {
+        out.add(topology().neighbour(self(), index), MODEL);
+      }
+    }
+  }
+
+  @Override
+  public void write(int target, ParameterVector theta, Contents parcel) {
+    parcel.vector().copyFrom(parcel.kind() == MODEL ? theta : leaving);
+  }
+
+  @Override
+  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+    if (parcel.kind() == MODEL) {
+      unifying.clear();
+      unifying.of(source).set(parcel);
+    } else if (accepted < fanOut()) {
+      Kernels.axpy(1, parcel.vector(), inbox);
+      accepted++;
+    }
+  }
+
+  @Override
+  public void reset() {
+    super.reset();
+    accepted = 0;
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    super.save(out);
+    out.putInt(accepted);
+    out.putInt(hasSteps ? 1 : 0);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    super.restore(in);
+    accepted = in.getInt();
+    hasSteps = in.getInt() == 1;
+  }
+}

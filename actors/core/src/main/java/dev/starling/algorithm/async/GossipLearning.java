@@ -1,0 +1,74 @@
+package dev.starling.algorithm.async;
+
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+
+/**
+ * Gossip learning as simulators of the field have it: a learner sends its model to one neighbour
+ * after each update, keeps the newest model that has come, and merges it before the next one.
+ *
+ * <pre>  x_i ← (t_i·x_i + t_j·x_j) / (t_i + t_j)      t_i ← max(t_i, t_j)</pre>
+ *
+ * <p>t counts the updates that a model was made with, along the longest way. Source: DASKLearn,
+ * simulation/gossip; makgyver/gossipy. Memory: one model.
+ */
+public final class GossipLearning extends ClockAlgorithm {
+  private final PeerVectors pending = peerVectors();
+  private double age;
+
+  public GossipLearning(ClockSetup setup) {
+    super(setup);
+  }
+
+  @Override
+  protected int[] targets(long update) {
+    return drawn(update, Math.min(1, topology().degree(self())));
+  }
+
+  @Override
+  public void write(int target, ParameterVector theta, Contents parcel) {
+    super.write(target, theta, parcel);
+    parcel.setNumber(age);
+  }
+
+  @Override
+  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+    pending.all().forEach(older -> dropped(older.learner));
+    pending.clear();
+    pending.of(source).set(parcel);
+  }
+
+  @Override
+  protected void finish(ParameterVector theta, long update) {
+    age += hasStepped() ? 1 : 0;
+    for (PeerVectors.Kept other : pending.all()) {
+      if (other.number > 0) {
+        double weight = other.number / (age + other.number);
+        Kernels.scale((float) (1 - weight), theta);
+        Kernels.axpy((float) weight, other.vector, theta);
+        age = Math.max(age, other.number);
+      }
+      mixed(other.learner);
+    }
+    pending.clear();
+  }
+
+  @Override
+  public boolean keepsForLater() {
+    return true;
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    super.save(out);
+    out.putDouble(age);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    super.restore(in);
+    age = in.getDouble();
+  }
+}

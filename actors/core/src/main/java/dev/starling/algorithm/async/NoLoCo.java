@@ -1,0 +1,186 @@
+package dev.starling.algorithm.async;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.Setting;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.random.RandomStream;
+import java.util.Locale;
+
+/**
+ * NoLoCo: after every H-th update two learners take the mean of their models, and each carries its
+ * own common model φ on towards it, with momentum.
+ *
+ * <pre>  m_i ← β·m_i + γ·((y_i + y_j)/2 − φ_i)      φ_i ← φ_i + m_i      x_i ← φ_i + (x_i − y_i)
+ * </pre>
+ *
+ * <p>y_i is x_i as it was sent: what was learnt since is kept. γ and β are {@code
+ * algorithm.outer-lr} and {@code algorithm.outer-momentum}, H is {@code algorithm.sync-period}. Who
+ * is with whom the seed decides for each H updates. A learner to which no model has come by the
+ * next time goes on alone, and one that comes too early is kept. Where learners are in step the
+ * mean of all φ goes the way of {@code diloco} with plain momentum. Differences between learners
+ * die out only while γ &lt; 2·(1 − β²) (our derivation). Memory: four models.
+ *
+ * <p>Source: gensyn-ai/noloco, sparse_optimizer_c.py. There, φ travels as well; it cancels out
+ * where its weight is γ, as it is there.
+ */
+public final class NoLoCo extends ClockAlgorithm {
+  public static final Setting SYNC_PERIOD =
+      Setting.ofInt("sync-period", 10, "[1, inf)", "H: updates between two outer steps.")
+          .withAlias("every");
+
+  public static final Setting OUTER_LR =
+      Setting.ofDouble(
+              "outer-lr",
+              0.7,
+              "(0, inf)",
+              "γ: learning rate of the outer step; must be below 2·(1 − β²).")
+          .withAlias("outer-size");
+
+  public static final Setting OUTER_MOMENTUM =
+      Setting.ofDouble("outer-momentum", 0.5, "[0, 1)", "β: momentum of the outer step.");
+
+  private final ParameterVector common = vector();
+  private final ParameterVector momentum = vector();
+  private final ParameterVector sent = vector();
+  private final PeerVectors early = peerVectors();
+  private final int every;
+  private final double size;
+  private final double kept;
+  private final long seed;
+  private boolean isStarted;
+  private boolean isOpen;
+
+  /** Whether there is something to be sent. */
+  private boolean hasSent;
+
+  public NoLoCo(ClockSetup setup) {
+    super(setup);
+    every = setup.settings().getInt(SYNC_PERIOD);
+    size = setup.settings().getDouble(OUTER_LR);
+    kept = setup.settings().getDouble(OUTER_MOMENTUM);
+    seed = setup.seed();
+  }
+
+  /** Refuses an outer step with which the differences between learners would grow. */
+  public static void requireStable(AlgorithmSettings settings) {
+    double size = settings.getDouble(OUTER_LR);
+    double kept = settings.getDouble(OUTER_MOMENTUM);
+    double limit = 2 * (1 - kept * kept);
+    if (size >= limit) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "learners drift apart with a momentum of %.2f unless algorithm.outer-lr is below"
+                  + " %.2f; it was %.2f",
+              kept,
+              limit,
+              size));
+    }
+  }
+
+  @Override
+  protected void begin(ParameterVector theta) {
+    if (!isStarted) {
+      common.copyFrom(theta);
+      isStarted = true;
+    }
+  }
+
+  @Override
+  protected void finish(ParameterVector theta, long update) {
+    if (update % every != 0 || !hasStepped()) {
+      return;
+    }
+    if (isOpen) {
+      carryOn(theta, sent);
+    }
+    sent.copyFrom(theta);
+    hasSent = true;
+    isOpen = true;
+    if (partner(update) == self()) {
+      carryOn(theta, sent);
+    }
+    for (PeerVectors.Kept other : early.all()) {
+      if (isOpen) {
+        carryOn(theta, other.vector);
+        mixed(other.learner);
+      } else {
+        dropped(other.learner);
+      }
+    }
+    early.clear();
+  }
+
+  @Override
+  protected void share(long update, Outbox out) {
+    if (hasSent && update % every == 0 && partner(update) != self()) {
+      out.add(partner(update), 0);
+    }
+  }
+
+  @Override
+  public void write(int target, ParameterVector theta, Contents parcel) {
+    parcel.vector().copyFrom(sent);
+  }
+
+  @Override
+  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+    if (isOpen) {
+      carryOn(theta, parcel.vector());
+      mixed(source);
+    } else {
+      early.all().forEach(older -> dropped(older.learner));
+      early.clear();
+      early.of(source).set(parcel);
+    }
+  }
+
+  @Override
+  public boolean keepsForLater() {
+    return true;
+  }
+
+  @Override
+  public void reset() {
+    super.reset();
+    isStarted = false;
+    isOpen = false;
+    hasSent = false;
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    super.save(out);
+    out.putInt((isStarted ? 1 : 0) + (isOpen ? 2 : 0) + (hasSent ? 4 : 0));
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    super.restore(in);
+    int flags = in.getInt();
+    isStarted = (flags & 1) != 0;
+    isOpen = (flags & 2) != 0;
+    hasSent = (flags & 4) != 0;
+  }
+
+  /** Each is the partner of its partner: both add up to the same number, modulo n. */
+  private int partner(long update) {
+    int learners = topology().size();
+    int sum = RandomStream.named(seed, "pairs", update / every).nextInt(learners);
+    return Math.floorMod(sum - self(), learners);
+  }
+
+  private void carryOn(ParameterVector theta, ParameterVector other) {
+    Kernels.scale((float) kept, momentum);
+    Kernels.axpy((float) (size / 2), sent, momentum);
+    Kernels.axpy((float) (size / 2), other, momentum);
+    Kernels.axpy((float) -size, common, momentum);
+    Kernels.axpy(1, momentum, common);
+    Kernels.axpy(-1, sent, theta);
+    Kernels.axpy(1, common, theta);
+    isOpen = false;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.starling.algorithm.registry;
+
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.algorithm.RoundSetup;
+import dev.starling.algorithm.async.ClockAlgorithm;
+import dev.starling.algorithm.async.ClockSetup;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Looks up algorithms by name, built-in ones and users' classes alike. Thread-safe. */
+public final class AlgorithmRegistry {
+  private static final List<AlgorithmSpec> BUILT_IN =
+      Stream.of(
+              BuiltInAlgorithms.gossipBased(),
+              BuiltInAlgorithms.asynchronousOnes(),
+              BuiltInAlgorithms.synchronousOnes())
+          .flatMap(List::stream)
+          .toList();
+
+  private AlgorithmRegistry() {}
+
+  /** Returns the built-in algorithms, in the order in which they are listed. */
+  public static List<AlgorithmSpec> all() {
+    return BUILT_IN;
+  }
+
+  /** Returns the names of the built-in algorithms. */
+  public static List<String> names() {
+    return BUILT_IN.stream().map(AlgorithmSpec::name).toList();
+  }
+
+  /** Returns the names of the built-in algorithms with that timing. */
+  public static List<String> names(Timing timing) {
+    return BUILT_IN.stream()
+        .filter(spec -> spec.timing() == timing)
+        .map(AlgorithmSpec::name)
+        .toList();
+  }
+
+  /**
+   * Finds an algorithm by its name or an alias, or loads {@code class:NAME}.
+   *
+   * @throws IllegalArgumentException if the name is of a class that is missing or unusable
+   */
+  public static Optional<AlgorithmSpec> find(String name) {
+    if (name.startsWith(CustomAlgorithmLoader.PREFIX)) {
+      return Optional.of(CustomAlgorithmLoader.load(name));
+    }
+    return BUILT_IN.stream()
+        .filter(spec -> spec.name().equals(name) || spec.aliases().contains(name))
+        .findFirst();
+  }
+
+  /**
+   * Returns the algorithm that {@link #find} finds.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public static AlgorithmSpec get(String name) {
+    return find(name)
+        .orElseThrow(() -> new IllegalArgumentException("there is no algorithm '" + name + "'"));
+  }
+
+  /** Creates one learner's instance of a synchronous algorithm, which the caller must close. */
+  public static RoundAlgorithm create(RoundSetup setup) {
+    return get(setup.settings().name()).create(setup);
+  }
+
+  /** Creates one learner's instance of an asynchronous algorithm, which the caller must close. */
+  public static ClockAlgorithm create(ClockSetup setup) {
+    return get(setup.settings().name()).create(setup);
+  }
+}

@@ -1,0 +1,292 @@
+package dev.starling.learning;
+
+import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.algorithm.RoundSetup;
+import dev.starling.algorithm.async.ClockAlgorithm;
+import dev.starling.algorithm.async.ClockSetup;
+import dev.starling.algorithm.async.PackedPush;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.gossiprate.CapacityController;
+import dev.starling.learning.async.ClockProtocol;
+import dev.starling.learning.async.PackedPushProtocol;
+import dev.starling.learning.exchange.ExchangeProtocol;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.mixing.DivergenceGuard;
+import dev.starling.learning.mixing.FirstModels;
+import dev.starling.learning.mixing.GossipClock;
+import dev.starling.learning.mixing.GossipProcess;
+import dev.starling.learning.mixing.GossipProtocol;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.mixing.ModelCheck;
+import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.push.PushProtocol;
+import dev.starling.learning.round.RoundsProtocol;
+import dev.starling.learning.settings.GossipSettings;
+import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.VersionSettings;
+import dev.starling.learning.stage.StageProtocol;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.random.RandomStream;
+import dev.starling.topology.Topology;
+import dev.starling.version.Origins;
+import dev.starling.version.Version;
+import dev.starling.version.VersionVector;
+import java.util.function.Function;
+
+/**
+ * What a learner is made of, put together and saved: θ and what it contains, the two processes with
+ * their clocks, whom it can reach, and how it speaks to them. Owned by its learner; used by one
+ * thread.
+ */
+record LearnerParts(
+    ParameterVector theta,
+    VersionVector versions,
+    LearnerCounters counters,
+    UpdateRateEstimator rates,
+    ModelCheck check,
+    UpdateProcess updates,
+    GossipProcess gossip,
+    LivePeers peers,
+    FirstModels firstModels,
+    GossipProtocol protocol) {
+
+  /**
+   * The parts of a learner that has done nothing yet; what they mean is told where it is made.
+   *
+   * @throws IllegalArgumentException when {@code id} is not of {@code topology}
+   */
+  static LearnerParts assemble(
+      int id,
+      LearnerSettings settings,
+      LocalTask task,
+      Topology topology,
+      long seed,
+      int incarnation,
+      SharedParts shared) {
+    if (id < 0 || id >= topology.size()) {
+      throw new IllegalArgumentException(
+          "learner " + id + " of a topology of " + topology.size() + " learners");
+    }
+    VersionSettings tracked = settings.versions();
+    Origins origins = Origins.of(topology.size(), tracked.fullUpTo(), tracked.tracked(), seed);
+    VersionVector versions = new VersionVector(origins, id, Version.of(incarnation, 0));
+    LearnerCounters counters = new LearnerCounters();
+    UpdateRateEstimator rates = new UpdateRateEstimator();
+    DivergenceGuard guard = shared.guard(settings.divergence());
+    Streams streams = new Streams(seed, (long) incarnation << Integer.SIZE | id);
+    LivePeers peers =
+        new LivePeers(
+            id,
+            topology,
+            task.passes().map(passes -> passes.place().likeStages(topology.size())),
+            streams.named("peers"));
+    int readers = settings.gossip().readersPerEvent();
+    GossipProcess gossip =
+        new GossipProcess(
+            new GossipClock(streams.named("gossip-clock")),
+            CapacityController.of(settings.capacity(), topology, origins, readers),
+            rates,
+            peers,
+            counters,
+            streams.named("gossip-window"),
+            topology.isComplete(),
+            readers);
+    Method method =
+        method(settings, task.parameters(), seed, incarnation, topology, versions, peers, shared);
+    ParameterVector theta =
+        initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
+    UpdateProcess updates =
+        new UpdateProcess(
+            settings.updates(),
+            new UpdateClock(settings.updates().pace(), streams.named("update-clock")),
+            new LocalTraining(
+                task,
+                settings.optimizer(),
+                method.optimizer(),
+                new ObjectiveScale(
+                    settings.objective(),
+                    task.samples(),
+                    settings.updates().lead() > 0,
+                    method.isFairToSpeeds() ? new UpdateRateEstimator() : rates,
+                    counters),
+                guard,
+                streams.named("data-order")),
+            guard,
+            versions,
+            peers,
+            rates,
+            counters);
+    ModelCheck check = new ModelCheck(theta, guard);
+    FirstModels firstModels = new FirstModels(settings.gossip());
+    MixedModel model =
+        new MixedModel(
+            theta, versions, settings.mixing(), firstModels, guard, check, rates, gossip, counters);
+    GossipProtocol protocol = method.protocol().apply(model);
+    return new LearnerParts(
+        theta,
+        versions,
+        counters,
+        rates,
+        check,
+        updates,
+        gossip,
+        peers,
+        firstModels,
+        task.passes()
+            .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
+            .orElse(protocol));
+  }
+
+  void save(StateWriter out, long nowNs) {
+    LearnerStateFormat.putHeader(out, versions.owner(), theta.length());
+    versions.save(out);
+    out.putParameters(theta);
+    updates.save(out, nowNs);
+    gossip.save(out, nowNs);
+    rates.save(out, nowNs);
+    peers.save(out);
+    protocol.save(out);
+    counters.save(out);
+  }
+
+  /**
+   * Restores what was saved, with all times shifted to now.
+   *
+   * @throws IllegalArgumentException when the state is not of this learner
+   */
+  void restore(StateReader saved, long nowNs) {
+    LearnerStateFormat.requireHeader(saved, versions.owner(), theta.length());
+    versions.restore(saved);
+    saved.getParameters(theta);
+    updates.restore(saved, nowNs);
+    gossip.restore(saved, nowNs);
+    rates.restore(saved, nowNs);
+    peers.restore(saved);
+    protocol.restore(saved);
+    counters.restore(saved);
+  }
+
+  /** What the seed has decided so far. */
+  SeededDraws draws() {
+    boolean isFirstLife = Version.incarnation(versions.own()) == 0;
+    return SeededDraws.of(
+        versions.owner(),
+        isFirstLife,
+        updates.partitionHash(),
+        updates.firstBatches(),
+        peers.first());
+  }
+
+  /** Frees θ and everything beside it. */
+  void close() {
+    protocol.close();
+    updates.close();
+    theta.close();
+  }
+
+  /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
+  private static Method method(
+      LearnerSettings settings,
+      int parameters,
+      long seed,
+      int incarnation,
+      Topology topology,
+      VersionVector versions,
+      LivePeers peers,
+      SharedParts shared) {
+    GossipSettings gossip = settings.gossip();
+    Optimizer local = Optimizers.of(settings.optimizer(), parameters);
+    return switch (gossip.protocol()) {
+      case PUSH ->
+          new Method(
+              local,
+              false,
+              model ->
+                  new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation));
+      case EXCHANGE ->
+          new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
+      case PACKED_PUSH -> {
+        PackedPush push =
+            new PackedPush(
+                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+        yield new Method(
+            push,
+            false,
+            model -> new PackedPushProtocol(settings, push, peers, model, incarnation));
+      }
+      case OWN_CLOCKS -> {
+        ClockAlgorithm algorithm =
+            AlgorithmRegistry.create(
+                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+        yield new Method(
+            algorithm,
+            algorithm.isFairToSpeeds(),
+            model -> new ClockProtocol(settings, algorithm, peers, model, incarnation));
+      }
+      case ROUNDS -> {
+        RoundAlgorithm algorithm =
+            AlgorithmRegistry.create(
+                new RoundSetup(
+                    gossip.algorithm().orElseThrow(),
+                    local,
+                    parameters,
+                    seed,
+                    versions.owner(),
+                    topology));
+        yield new Method(
+            algorithm,
+            false,
+            model -> new RoundsProtocol(gossip, algorithm, topology, peers, model));
+      }
+    };
+  }
+
+  private static ClockSetup clockSetup(
+      GossipSettings gossip,
+      Optimizer local,
+      int parameters,
+      long seed,
+      int incarnation,
+      Topology topology,
+      VersionVector versions) {
+    return new ClockSetup(
+        gossip.algorithm().orElseThrow(),
+        local,
+        parameters,
+        seed,
+        versions.owner(),
+        incarnation,
+        topology,
+        (learner, version) -> Version.behind(version, versions.of(learner)));
+  }
+
+  private static ParameterVector initialised(LocalTask task, RandomStream random) {
+    ParameterVector fresh = ParameterVector.allocate(task.parameters());
+    try {
+      task.initialise(fresh, random);
+      return fresh;
+    } catch (RuntimeException | Error fault) {
+      fresh.close();
+      throw fault;
+    }
+  }
+
+  /**
+   * How a learner steps and communicates.
+   *
+   * @param isFairToSpeeds whether no step has to make up for the speed of its learner
+   */
+  private record Method(
+      Optimizer optimizer, boolean isFairToSpeeds, Function<MixedModel, GossipProtocol> protocol) {}
+
+  /** The random streams of one incarnation of a learner. */
+  private record Streams(long seed, long id) {
+    RandomStream named(String use) {
+      return RandomStream.named(seed, use, id);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package dev.starling.learning.mixing;
+
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.params.ParameterVector;
+import dev.starling.version.VersionVector;
+
+/**
+ * θ, and what is known of it and decided by it, as far as gossip goes: what a {@link
+ * GossipProtocol} works on. Owns nothing; used by one thread.
+ */
+public final class MixedModel {
+  private final ParameterVector theta;
+  private final VersionVector versions;
+  private final GossipMixingRule mixing;
+  private final FirstModels firstModels;
+  private final DivergenceGuard guard;
+  private final ModelCheck check;
+  private final UpdateRateEstimator rates;
+  private final GossipProcess gossip;
+  private final LearnerCounters counters;
+
+  public MixedModel(
+      ParameterVector theta,
+      VersionVector versions,
+      GossipMixingRule mixing,
+      FirstModels firstModels,
+      DivergenceGuard guard,
+      ModelCheck check,
+      UpdateRateEstimator rates,
+      GossipProcess gossip,
+      LearnerCounters counters) {
+    this.theta = theta;
+    this.versions = versions;
+    this.mixing = mixing;
+    this.firstModels = firstModels;
+    this.guard = guard;
+    this.check = check;
+    this.rates = rates;
+    this.gossip = gossip;
+    this.counters = counters;
+  }
+
+  public ParameterVector theta() {
+    return theta;
+  }
+
+  public int parameters() {
+    return theta.length();
+  }
+
+  public VersionVector versions() {
+    return versions;
+  }
+
+  public DivergenceGuard guard() {
+    return guard;
+  }
+
+  public ModelCheck check() {
+    return check;
+  }
+
+  public GossipProcess gossip() {
+    return gossip;
+  }
+
+  public LearnerCounters counters() {
+    return counters;
+  }
+
+  /** r̂, as {@link UpdateRateEstimator} has it. */
+  public double updatesPerSecond(long nowNs) {
+    return rates.perSecond(nowNs);
+  }
+
+  /** For {@code ReadAhead}. */
+  public long peek() {
+    return firstModels.isGathering() ? 1 : 0;
+  }
+
+  /** w of a model of which {@code news} tells. */
+  public double weightOf(SourceNews news) {
+    return firstModels.isGathering()
+        ? firstModels.nextWeight()
+        : mixing.weight(versions, news.sourceVersion(), news);
+  }
+
+  /**
+   * A model was mixed in whole.
+   *
+   * @param weight w with which it was
+   * @param replaced whether it took the place of θ, with the versions of the others
+   */
+  public void learn(SourceNews news, double weight, boolean replaced, LearnerEffects effects) {
+    counters.pushesMixed++;
+    int column = versions.origins().columnOf(news.source());
+    boolean isTracked = column >= 0;
+    if (!gossip.relaysVersions()) {
+      news.keepOnly(column);
+    }
+    boolean isSample = isTracked && news.isWithoutGap();
+    if (isSample) {
+      effects.record(LearnerEffects.Measure.STALENESS_SAMPLE, (double) news.staleness());
+    }
+    // Of a source never heard before all of its past counts: no measure of the gossip rate.
+    boolean isTelling = isSample && news.wasHeardBefore();
+    gossip.onMixed(isTelling ? news.staleness() : Double.NaN, weight, news.trim());
+    if (replaced) {
+      versions.replace(news.versions());
+    } else {
+      boolean catchesUp = versions.isCatchingUp();
+      news.raise(versions);
+      if (catchesUp) {
+        rates.onCaughtUp(versions);
+      } else {
+        rates.onMixed(versions);
+      }
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.starling.learning.push;
+
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.mixing.GossipProtocol;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterView;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.version.Version;
+
+/**
+ * Push gossip, after Mitra and Ulukus (arXiv 2404.19749): the whole model goes to a peer, who takes
+ * θ ← (1−w)·θ + w·θ_p and, once all of it is mixed, N ← max(N, N_p); the sender stays as it is and
+ * hears nothing back. A lost frame makes a push partial: what was mixed of it stays, its versions
+ * do not count. The mean of all models is kept on average only. Used by one thread.
+ */
+public final class PushProtocol implements GossipProtocol {
+  private final MixedModel model;
+  private final LearnerCounters counters;
+  private final IncomingPushes incoming;
+
+  private long sequence;
+  private boolean underWay;
+  private long askedNs;
+
+  public PushProtocol(int slotCount, PushBlocks blocks, MixedModel model, int incarnation) {
+    this.model = model;
+    this.counters = model.counters();
+    this.incoming =
+        new IncomingPushes(slotCount, blocks, model.versions(), model.parameters(), counters);
+    // Unique per source over its incarnations too: a receiver takes an old number for a duplicate.
+    this.sequence = Version.of(incarnation, 0);
+  }
+
+  @Override
+  public boolean isBusy() {
+    return underWay;
+  }
+
+  @Override
+  public boolean isSending() {
+    return underWay;
+  }
+
+  @Override
+  public long sequence() {
+    return sequence;
+  }
+
+  @Override
+  public void onTick(long nowNs, LearnerEffects effects) {
+    // A push has no answer to wait for.
+  }
+
+  @Override
+  public void begin(int peer, long nowNs, LearnerEffects effects) {
+    underWay = true;
+    askedNs = nowNs;
+    sequence++;
+    counters.pushesAsked++;
+    effects.push(peer);
+  }
+
+  @Override
+  public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
+    IncomingPush push = incoming.accept(frame);
+    if (push == null) {
+      return Mixed.NOTHING;
+    }
+    if (frame.kind() == FrameKind.PUSH_VERSIONS) {
+      if (push.news().isComplete()) {
+        // A diverged model has nothing worth keeping: it is replaced.
+        push.fixWeight(replacing ? 1 : model.weightOf(push.news()));
+        ParameterView lent = frame.lentParameters();
+        // What is not fit is left to its own frame, and counted there.
+        if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
+          mix(push, 0, lent, replacing);
+        }
+      }
+    } else if (model.guard().isSane(frame.parameters())) {
+      mix(push, frame.offset(), frame.parameters(), replacing);
+    } else {
+      counters.framesInsane++;
+      incoming.abandon();
+      return Mixed.NOTHING;
+    }
+    if (!push.isComplete()) {
+      return Mixed.NOTHING;
+    }
+    model.learn(push.news(), push.weight(), replacing, effects);
+    incoming.finish();
+    return replacing ? Mixed.REPLACEMENT : Mixed.MODEL;
+  }
+
+  @Override
+  public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
+    if (!underWay) {
+      throw new IllegalStateException(
+          "learner " + model.versions().owner() + " has no push under way");
+    }
+    underWay = false;
+    counters.count(outcome);
+    if (outcome == Offer.SENT) {
+      model.gossip().onSent(nowNs - askedNs);
+    }
+  }
+
+  @Override
+  public void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects) {
+    // A push from a learner that has left is as good as any.
+  }
+
+  @Override
+  public long peek() {
+    return sequence + model.parameters();
+  }
+
+  @Override
+  public long peekIncoming() {
+    return incoming.peek() + model.peek();
+  }
+
+  @Override
+  public long peekSources() {
+    return incoming.peekTable();
+  }
+
+  @Override
+  public void abandonAll() {
+    incoming.abandonAll();
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    out.putLong(sequence);
+    out.putLong(0);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    sequence = Math.max(sequence, in.getLong());
+    in.getLong();
+  }
+
+  @Override
+  public void close() {
+    incoming.abandonAll();
+  }
+
+  private void mix(IncomingPush push, int offset, ParameterView received, boolean replacing) {
+    if (replacing) {
+      Kernels.clear(model.theta(), offset, received.length());
+    }
+    Kernels.mix(model.theta(), offset, received, (float) push.weight());
+    push.advanceParameters(received.length());
+    counters.framesMixed++;
+  }
+}

@@ -1,0 +1,192 @@
+package dev.starling.learning.round;
+
+import dev.starling.algorithm.RoundMixing;
+import dev.starling.algorithm.robust.Attack;
+import dev.starling.algorithm.robust.RobustRule;
+import dev.starling.learning.message.FrameView;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.topology.MixingRow;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The weighted sum of what a learner reads in one exchange. Frames are added as they lie in the
+ * transport's memory, those of one source in order and each once. A robust rule needs all models at
+ * once: with one, a vector is kept for each neighbour, and mixed at the end. Used by one thread.
+ */
+final class RoundSum implements AutoCloseable {
+  private final ParameterVector sum;
+  private final long[] versions;
+  private final Attack attack;
+  private final Optional<RobustRule> rule;
+  private final List<ParameterVector> kept = new ArrayList<>();
+  private final List<long[]> keptVersions = new ArrayList<>();
+  private boolean isKeeping;
+  private int[] sources = {};
+  private float[] weights = {};
+  private int[] versionsTaken = {};
+  private int[] taken = {};
+  private float own;
+  private int end;
+  private int missing;
+  private boolean hasOwn;
+
+  /**
+   * @param attack is told of all that comes
+   * @param rule mixes models of neighbours; without one they are added by their weights
+   */
+  RoundSum(int parameters, int origins, Attack attack, Optional<RobustRule> rule) {
+    this.attack = attack;
+    this.rule = rule;
+    sum = ParameterVector.allocate(parameters);
+    versions = new long[origins];
+  }
+
+  /**
+   * Begins with nothing, for what {@code row} names.
+   *
+   * @param mixing says which elements are sent
+   */
+  void begin(MixingRow row, RoundMembers members, RoundMixing mixing) {
+    int degree = row.degree();
+    sources = new int[degree];
+    weights = new float[degree];
+    versionsTaken = new int[degree];
+    taken = new int[degree];
+    end = Math.min(mixing.to(), sum.length());
+    Arrays.fill(taken, Math.min(mixing.from(), end));
+    for (int index = 0; index < degree; index++) {
+      sources[index] = members.learner(row.neighbour(index));
+      weights[index] = (float) row.weight(index);
+    }
+    // What float32 leaves of 1, so that no round makes all models larger or smaller.
+    double others = 0;
+    for (float weight : weights) {
+      others += weight;
+    }
+    own = row.own() > 0 ? (float) (1 - others) : 0;
+    isKeeping = rule.isPresent() && mixing.among() == RoundMixing.Among.NEIGHBOURS;
+    while (isKeeping && kept.size() < degree) {
+      kept.add(ParameterVector.allocate(sum.length()));
+      keptVersions.add(new long[versions.length]);
+    }
+    missing = degree;
+    hasOwn = false;
+    sum.fill(0);
+    Arrays.fill(versions, 0);
+    keptVersions.forEach(known -> Arrays.fill(known, 0));
+  }
+
+  /** Adds what the learner itself offers. */
+  void addOwn(RoundOffer offer) {
+    if (isKeeping) {
+      sum.copyFrom(offer.vector());
+    } else {
+      Kernels.axpy(own, offer.vector(), sum);
+    }
+    offer.addVersionsTo(versions);
+    hasOwn = true;
+  }
+
+  boolean isComplete() {
+    return hasOwn && missing == 0;
+  }
+
+  ParameterVector vector() {
+    return sum;
+  }
+
+  /** All is there: mixes what was kept for that. */
+  void finish() {
+    if (isKeeping) {
+      double[] graph = IntStream.range(0, weights.length).mapToDouble(at -> weights[at]).toArray();
+      rule.orElseThrow().mix(sum, kept.subList(0, weights.length), graph).stream()
+          .forEach(at -> RoundOffer.raise(versions, keptVersions.get(at)));
+    }
+  }
+
+  /** The newest versions in any of what is in the sum. */
+  long[] versions() {
+    return versions;
+  }
+
+  int[] sources() {
+    return sources;
+  }
+
+  /** The element that is added next of {@code source}; −1 where it is not read. */
+  int taken(int source) {
+    int at = indexOf(source);
+    return at < 0 ? -1 : taken[at];
+  }
+
+  /** Whether all of {@code source} has been added. */
+  boolean has(int source) {
+    int at = indexOf(source);
+    return at >= 0 && taken[at] == end && versionsTaken[at] == versions.length;
+  }
+
+  /** Whether a frame has been added. */
+  boolean has(FrameView frame) {
+    int at = indexOf(frame.source());
+    return at >= 0 && frame.offset() < (frame.carriesVersions() ? versionsTaken[at] : taken[at]);
+  }
+
+  /**
+   * Adds a frame, if it is the next of its source.
+   *
+   * @return whether it was
+   */
+  boolean add(FrameView frame) {
+    int at = indexOf(frame.source());
+    if (at < 0) {
+      return false;
+    }
+    if (frame.carriesVersions()) {
+      int end = frame.offset() + frame.length();
+      if (frame.offset() > versionsTaken[at] || end <= versionsTaken[at]) {
+        return false;
+      }
+      long[] known = isKeeping ? keptVersions.get(at) : versions;
+      for (int i = 0; i < frame.length(); i++) {
+        int column = frame.offset() + i;
+        known[column] = Math.max(known[column], frame.version(i));
+      }
+      versionsTaken[at] = end;
+    } else {
+      if (versionsTaken[at] < versions.length || frame.offset() != taken[at]) {
+        return false;
+      }
+      attack.hear(frame.offset(), frame.parameters());
+      if (isKeeping) {
+        kept.get(at).copyFrom(frame.offset(), frame.parameters());
+      } else {
+        Kernels.axpy(weights[at], frame.parameters(), sum, frame.offset());
+      }
+      taken[at] += frame.length();
+    }
+    if (has(frame.source())) {
+      missing--;
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    sum.close();
+    kept.forEach(ParameterVector::close);
+  }
+
+  private int indexOf(int source) {
+    for (int at = 0; at < sources.length; at++) {
+      if (sources[at] == source) {
+        return at;
+      }
+    }
+    return -1;
+  }
+}

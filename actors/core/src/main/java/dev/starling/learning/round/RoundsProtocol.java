@@ -1,0 +1,250 @@
+package dev.starling.learning.round;
+
+import dev.starling.algorithm.RoundAlgorithm;
+import dev.starling.learning.message.FrameContentCheck;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.ParcelOutbox;
+import dev.starling.learning.message.Wake;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.mixing.RoundPatience;
+import dev.starling.learning.mixing.UpdateDrivenProtocol;
+import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.mixing.WholeModel;
+import dev.starling.learning.settings.GossipSettings;
+import dev.starling.params.Kernels;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.topology.Topology;
+import dev.starling.version.VersionVector;
+
+/**
+ * Learners that mix in rounds: what an algorithm says is exchanged exactly, whatever is lost or
+ * late on the way.
+ *
+ * <ol>
+ *   <li>A learner asks those whom it reads in the next exchange (REQUEST), while it still makes the
+ *       update before it. Who has made its own answers with what it offers (MODEL).
+ *   <li>What comes is added with its weight, frame by frame and each once. When all of a neighbour
+ *       is there it is told so (RECEIPT).
+ *   <li>With all neighbours there the exchange is made. What a learner offers stays as it is until
+ *       all its readers have it, so the next exchange may begin but not end before that.
+ * </ol>
+ *
+ * <p>Waiting points to earlier work alone, so there is no circle of it. After some patience a
+ * learner asks again from where on something is missing, and asks readers without a receipt
+ * (QUERY). When learners come or go, those who are there begin an era: round 0 again, on the graph
+ * between them, from the models that they have. Frames name their era, and questions also who is
+ * thought to be there; a higher era is taken over from whoever agrees on that. A learner that has
+ * lost its model asks any other for the whole of it, and begins an era with it.
+ *
+ * <p>Memory: two vectors as long as θ, beside those of the algorithm. Used by one thread.
+ */
+public final class RoundsProtocol implements UpdateDrivenProtocol {
+  private final LearnerCounters counters;
+  private final FrameContentCheck judge;
+  private final LivePeers peers;
+  private final RoundPatience patience;
+  private final RoundOffer offer;
+  private final RoundSum sum;
+  private final WholeModel whole;
+  private final RoundPost post;
+  private final RoundCourse course;
+  private boolean takesPart;
+
+  public RoundsProtocol(
+      GossipSettings settings,
+      RoundAlgorithm algorithm,
+      Topology topology,
+      LivePeers peers,
+      MixedModel model) {
+    this.peers = peers;
+    counters = model.counters();
+    judge = new FrameContentCheck(model.versions(), model.parameters());
+    patience = new RoundPatience(settings.exchangeTimeoutNs());
+    offer = new RoundOffer(model.parameters(), model.versions().count());
+    sum =
+        new RoundSum(
+            model.parameters(), model.versions().count(), algorithm.attack(), algorithm.rule());
+    whole = new WholeModel(model, sum.vector());
+    int capacity = Math.max(ParcelOutbox.CAPACITY, 8 * topology.size());
+    ParcelOutbox outbox = new ParcelOutbox(counters.exchanges(), capacity);
+    post = new RoundPost(outbox, offer, whole, counters);
+    course = new RoundCourse(model, algorithm, topology, peers, patience, offer, sum, post);
+  }
+
+  /** Does nothing: in rounds the own count says how far all learners are. */
+  @Override
+  public void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {}
+
+  @Override
+  public boolean isWaiting() {
+    return course.isUpdateOpen();
+  }
+
+  @Override
+  public boolean isBroken() {
+    return course.isBroken();
+  }
+
+  @Override
+  public boolean isBusy() {
+    return false;
+  }
+
+  /** No update waits for what is being sent, but for the readers of what was offered before. */
+  @Override
+  public boolean isSending() {
+    return false;
+  }
+
+  @Override
+  public long sequence() {
+    return course.label();
+  }
+
+  @Override
+  public void onStart(boolean isThrough, long nowNs, LearnerEffects effects) {
+    course.rest(isThrough);
+    if (!takesPart) {
+      takesPart = true;
+      whole.forget();
+      course.join();
+    }
+    patience.hear(nowNs);
+    goOn(effects);
+    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+  }
+
+  @Override
+  public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
+    course.rest(isLast);
+    course.onUpdate();
+    patience.hear(nowNs);
+    goOn(effects);
+  }
+
+  @Override
+  public void onModelLost(long nowNs, LearnerEffects effects) {
+    abandonAll();
+    patience.hear(nowNs);
+    askForWhole(effects);
+    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+  }
+
+  @Override
+  public void onTick(long nowNs, LearnerEffects effects) {
+    if (!takesPart) {
+      if (patience.endsWait(nowNs)) {
+        askForWhole(effects);
+      }
+    } else if (course.isUpdated() && patience.endsWait(nowNs)) {
+      course.remind();
+      goOn(effects);
+    }
+    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+  }
+
+  @Override
+  public void begin(int peer, long nowNs, LearnerEffects effects) {
+    throw new IllegalStateException("learners in rounds turn to nobody at random");
+  }
+
+  @Override
+  public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
+    if (!judge.isWellFormed(frame) || frame.pushSequence() < 0) {
+      counters.framesMalformed++;
+      return Mixed.NOTHING;
+    }
+    if (frame.kind().payload() == FrameKind.Payload.PARAMETERS
+        && frame.kind() != FrameKind.PACKED_MODEL
+        && !Kernels.isSane(frame.parameters(), Float.MAX_VALUE)) {
+      counters.framesInsane++;
+      return Mixed.NOTHING;
+    }
+    if (!takesPart) {
+      return takeWhole(frame, nowNs, effects);
+    }
+    if (frame.kind() == FrameKind.REQUEST && frame.pushSequence() == RoundPost.WHOLE_MODEL) {
+      post.addOnce(Parcel.Type.MODEL, frame.source(), RoundPost.WHOLE_MODEL, 0);
+    } else {
+      course.onFrame(frame, nowNs);
+    }
+    goOn(effects);
+    return Mixed.NOTHING;
+  }
+
+  @Override
+  public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
+    post.onSent(outcome);
+    goOn(effects);
+  }
+
+  @Override
+  public void onPeersChanged(LivePeers changed, long nowNs, LearnerEffects effects) {
+    if (takesPart && course.regroup()) {
+      patience.hear(nowNs);
+      goOn(effects);
+    }
+  }
+
+  @Override
+  public void abandonAll() {
+    takesPart = false;
+    course.abandon();
+    post.clear();
+  }
+
+  /** Eras are numbered anew: whoever comes back is in one of its own, and learns of the others'. */
+  @Override
+  public void save(StateWriter out) {
+    out.putLong(0);
+    out.putLong(0);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    in.getLong();
+    in.getLong();
+  }
+
+  @Override
+  public void close() {
+    offer.close();
+    sum.close();
+  }
+
+  private void goOn(LearnerEffects effects) {
+    if (takesPart) {
+      course.advance();
+    }
+    post.sendNext(effects);
+  }
+
+  private void askForWhole(LearnerEffects effects) {
+    int giver = peers.draw();
+    if (giver >= 0) {
+      whole.expectFrom(giver);
+      post.addOnce(Parcel.Type.REQUEST, giver, RoundPost.WHOLE_MODEL, 0);
+      post.sendNext(effects);
+    }
+  }
+
+  private Mixed takeWhole(FrameView frame, long nowNs, LearnerEffects effects) {
+    course.hearOf(frame.pushSequence());
+    boolean isModel =
+        frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS;
+    if (!isModel
+        || frame.pushSequence() != RoundPost.WHOLE_MODEL
+        || !whole.isFrom(frame.source())) {
+      return Mixed.NOTHING;
+    }
+    patience.hear(nowNs);
+    return whole.take(frame, effects) ? Mixed.REPLACEMENT : Mixed.NOTHING;
+  }
+}

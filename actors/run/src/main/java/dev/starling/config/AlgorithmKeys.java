@@ -1,0 +1,171 @@
+package dev.starling.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.data.NearestName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Hands the block {@code algorithm} to the registry, as a name and a map of settings. This class is
+ * all that the configuration knows about the algorithms' own settings. Immutable.
+ */
+public final class AlgorithmKeys {
+  static final String BLOCK = "algorithm";
+  static final String NAME = "algorithm.name";
+
+  private static final String PREFIX = BLOCK + ".";
+  private static final Pattern KEY = Pattern.compile("algorithm\\.[\\w-]+");
+
+  private final AlgorithmSpec spec;
+  private final AlgorithmSettings values;
+  private final List<String> warnings = new ArrayList<>();
+
+  /**
+   * Reads and checks the block.
+   *
+   * @param layers the file and each override, in ascending priority
+   * @throws RunConfigException naming the key and its place
+   */
+  AlgorithmKeys(Settings settings, List<Config> layers) {
+    String name = settings.text(NAME);
+    spec = settings.checked(NAME, () -> lookUp(name));
+    Set<String> keys = settings.config().getObject(BLOCK).keySet();
+    // Earlier releases wrote every legacy key into config.conf, whether it applied or not.
+    boolean isFromEarlierRelease = keys.containsAll(AlgorithmSpec.LEGACY_KEYS);
+    Map<String, String> given = new LinkedHashMap<>();
+    for (String key : byPriority(keys, settings, layers)) {
+      String path = PREFIX + key;
+      String text = settings.text(path);
+      boolean applies =
+          AlgorithmSettings.COMMON_KEYS.contains(key) || spec.setting(key).isPresent();
+      if (applies || !(AlgorithmSpec.LEGACY_KEYS.contains(key) || isOverridden(key, layers))) {
+        check(key, text, settings.place(path));
+        given.put(key, text);
+      } else if (!isFromEarlierRelease && !text.equals(AlgorithmSpec.AUTO)) {
+        warnings.add(settings.idle(path, spec.noSuchSetting()));
+      }
+    }
+    values = spec.configure(given);
+  }
+
+  /**
+   * Returns whether a key has the form of an algorithm's own setting, which the registry checks.
+   */
+  public static boolean isSetting(String key) {
+    return KEY.matcher(key).matches()
+        && !AlgorithmSettings.COMMON_KEYS.contains(key.substring(PREFIX.length()));
+  }
+
+  AlgorithmSpec spec() {
+    return spec;
+  }
+
+  AlgorithmSettings values() {
+    return values;
+  }
+
+  /** Returns one line for each setting that is tolerated but has no effect. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Returns the configuration with the algorithm's registered name and its actual compression. */
+  Config resolve(Config config) {
+    return with(with(config, NAME, spec.name()), PREFIX + "compression", values.compression());
+  }
+
+  private static Config with(Config config, String key, String text) {
+    return config.getString(key).equals(text)
+        ? config
+        : config.withValue(
+            key, ConfigValueFactory.fromAnyRef(text).withOrigin(config.getValue(key).origin()));
+  }
+
+  /**
+   * Finds an algorithm by the name that a user typed.
+   *
+   * @throws RunConfigException with the nearest name, or with what is wrong with the class
+   */
+  public static AlgorithmSpec lookUp(String name) {
+    Optional<AlgorithmSpec> found;
+    try {
+      found = AlgorithmRegistry.find(name);
+    } catch (IllegalArgumentException e) {
+      throw new RunConfigException(e.getMessage(), e);
+    }
+    List<String> names = AlgorithmRegistry.names();
+    return found.orElseThrow(
+        () ->
+            new RunConfigException(
+                "there is no algorithm '%s'%s; choose %s, or class:NAME for your own"
+                    .formatted(name, NearestName.question(name, names), String.join(", ", names))));
+  }
+
+  private void check(String key, String text, String place) {
+    try {
+      spec.configure(Map.of(key, text));
+    } catch (IllegalArgumentException e) {
+      throw new RunConfigException(place + e.getMessage(), e);
+    }
+  }
+
+  /** Orders the keys so that, of a setting's name and its alias, the one set last wins. */
+  private static List<String> byPriority(Set<String> keys, Settings settings, List<Config> layers) {
+    return keys.stream()
+        .sorted(
+            Comparator.comparingInt((String key) -> lastLayerWith(key, layers))
+                .thenComparingInt(
+                    key -> settings.config().getValue(PREFIX + key).origin().lineNumber())
+                .thenComparing(Comparator.naturalOrder()))
+        .toList();
+  }
+
+  private static int lastLayerWith(String key, List<Config> layers) {
+    int layer = layers.size() - 1;
+    while (layer >= 0 && textIn(layers.get(layer), key).isEmpty()) {
+      layer--;
+    }
+    return layer;
+  }
+
+  /**
+   * Returns whether the key belongs to an algorithm that a lower layer names, as when a stored run
+   * is repeated with another {@code --algorithm}.
+   */
+  private static boolean isOverridden(String key, List<Config> layers) {
+    return layers.stream()
+        .flatMap(layer -> textIn(layer, "name").stream())
+        .anyMatch(name -> declares(name, key));
+  }
+
+  private static boolean declares(String algorithm, String key) {
+    try {
+      return AlgorithmRegistry.find(algorithm).flatMap(each -> each.setting(key)).isPresent();
+    } catch (IllegalArgumentException classMissing) {
+      // The class is not run, so it need not be there; the key may well be one of its settings.
+      return true;
+    }
+  }
+
+  private static Optional<String> textIn(Config layer, String key) {
+    String path = ConfigUtil.joinPath(BLOCK, key);
+    try {
+      return layer.hasPath(path) ? Optional.of(layer.getAnyRef(path).toString()) : Optional.empty();
+    } catch (ConfigException.NotResolved substitution) {
+      // The file sets the key by a reference, which only the merged layers resolve.
+      return Optional.of("");
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.starling.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Lays the overrides over the user's file and that over the defaults, and refuses every key that
+ * does not exist. What values mean is not looked at here.
+ */
+final class SettingLayers {
+  /** The block that is Akka's business. */
+  static final String AKKA = "akka";
+
+  /** Values that reproduce the behaviour of the versions before each key existed. */
+  private static final Map<String, Object> FORMER =
+      Map.of("data.reading", 1, "clock.lead", 0, "run.normalizer", "ignore");
+
+  /** Lies beside the configuration in every run directory. */
+  private static final String METRICS = "metrics.csv";
+
+  private final RunKeys keys;
+
+  private SettingLayers(RunKeys keys) {
+    this.keys = keys;
+  }
+
+  /** Returns the user's file and each override, in ascending priority. */
+  static List<Config> read(RunKeys keys, Optional<Path> file, List<String> overrides) {
+    List<Config> layers = new ArrayList<>();
+    layers.add(file.map(SettingLayers::readFile).orElse(ConfigFactory.empty()));
+    overrides.stream().map(new SettingLayers(keys)::override).forEach(layers::add);
+    return layers;
+  }
+
+  /** Merges the layers over the defaults. */
+  static Config merge(RunKeys keys, List<Config> layers) {
+    Config config = keys.defaults();
+    for (Config layer : layers) {
+      config = layer.withFallback(config);
+    }
+    config = resolved(config);
+    new SettingLayers(keys).requireKnown(config.root(), "");
+    return config;
+  }
+
+  /** A run directory from before there was a choice means what was done then. */
+  private static Config readFile(Path file) {
+    Config config = parse(file);
+    if (Files.exists(file.resolveSibling(METRICS))) {
+      for (Map.Entry<String, Object> former : FORMER.entrySet()) {
+        if (!config.hasPath(former.getKey())) {
+          config =
+              config.withValue(former.getKey(), ConfigValueFactory.fromAnyRef(former.getValue()));
+        }
+      }
+    }
+    return config;
+  }
+
+  private static Config parse(Path file) {
+    if (!Files.isRegularFile(file)) {
+      throw new RunConfigException("there is no configuration file " + file);
+    }
+    try {
+      return ConfigFactory.parseFile(
+          file.toFile(),
+          ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false));
+    } catch (ConfigException e) {
+      throw Place.unreadable(e, "");
+    }
+  }
+
+  private static Config resolved(Config config) {
+    try {
+      return config.resolve();
+    } catch (ConfigException e) {
+      throw Place.unreadable(e, "");
+    }
+  }
+
+  private Config override(String text) {
+    int equals = text.indexOf('=');
+    String key = equals < 0 ? "" : text.substring(0, equals).strip();
+    if (key.isEmpty()) {
+      throw new RunConfigException(
+          "cannot set '" + text + "': write key=value, such as run.learners=8");
+    }
+    try {
+      ConfigUtil.splitPath(key);
+      return ConfigFactory.empty().withValue(key, OverrideValue.of(text.substring(equals + 1)));
+    } catch (ConfigException.BadPath e) {
+      throw new RunConfigException(
+          "cannot set '" + key + "': a key looks like " + NearestKey.of(key, keys.all()), e);
+    }
+  }
+
+  private void requireKnown(ConfigObject tree, String path) {
+    // In the order of the file: the first fault is the one that people fix first.
+    List<Map.Entry<String, ConfigValue>> entries =
+        tree.entrySet().stream()
+            .sorted(
+                Comparator.comparingInt(
+                        (Map.Entry<String, ConfigValue> entry) ->
+                            entry.getValue().origin().lineNumber())
+                    .thenComparing(Map.Entry::getKey))
+            .toList();
+    for (Map.Entry<String, ConfigValue> entry : entries) {
+      String name = ConfigUtil.joinPath(entry.getKey());
+      requireKnown(entry.getValue(), path.isEmpty() ? name : path + "." + name);
+    }
+  }
+
+  private void requireKnown(ConfigValue value, String key) {
+    boolean branches = value.valueType() == ConfigValueType.OBJECT;
+    String place = Place.prefix(value.origin());
+    if (key.equals(AKKA) || keys.isSection(key)) {
+      if (!branches) {
+        throw new RunConfigException(
+            place + key + " is a section: write " + key + " { … } with its keys inside");
+      }
+      if (!key.equals(AKKA)) {
+        requireKnown((ConfigObject) value, key);
+      }
+    } else if (!keys.contains(key) && !AlgorithmKeys.isSetting(key)) {
+      throw new RunConfigException(
+          place + "unknown key " + key + "; did you mean " + NearestKey.of(key, keys.all()) + "?");
+    } else if (branches || value.valueType() == ConfigValueType.NULL) {
+      throw new RunConfigException(place + key + " needs a value, such as " + keys.exampleOf(key));
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.starling.run.RunDescription;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AutoValuesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', sgd, 0.3, 0, 0",
+    "steps.optimizer=sgd, sgd, 0.3, 0, 0",
+    "steps.optimizer=momentum, momentum, 0.03, 0.9, 0",
+    "steps.optimizer=adam, adam, 0.01, 0.9, 0.1",
+    "steps.optimizer=adam steps.size=0.001, adam, 0.001, 0.9, 0.1",
+    "steps.optimizer=adam steps.momentum=0, adam, 0.01, 0, 0.1",
+    "steps.size=0.1, sgd, 0.1, 0, 0",
+    "steps.size=0.1 steps.momentum=0, sgd, 0.1, 0, 0",
+    "steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
+    "steps.momentum=0.5, momentum, 0.3, 0.5, 0",
+    "data.split=iid, sgd, 0.3, 0, 0",
+  })
+  void shouldTakeWhatBelongsToTheOptimizer(
+      String given, String optimizer, double size, double momentum, double weightDecay) {
+    assertSteps(given, optimizer, size, momentum, weightDecay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "data.source=my.csv, adam, 0.01, 0.9, 0.1",
+    "data.source=libsvm:data/x.gz, adam, 0.01, 0.9, 0.1",
+    "data.source=my.csv data.split=quantity:1, adam, 0.01, 0.9, 0.1",
+    "data.source=my.csv steps.weight-decay=0, adam, 0.01, 0.9, 0",
+    "data.source=my.csv data.split=dirichlet:0.1, sgd, 0.03, 0, 0",
+    "data.source=my.csv data.placement=local, sgd, 0.03, 0, 0",
+    "data.source=my.csv steps.optimizer=momentum, momentum, 0.003, 0.9, 0",
+    "data.source=my.csv steps.size=0.1, sgd, 0.1, 0, 0",
+    "data.source=my.csv steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
+  })
+  void shouldStepWithAdamWhereLearnersShareATableByChance(
+      String given, String optimizer, double size, double momentum, double weightDecay) {
+    assertSteps(given, optimizer, size, momentum, weightDecay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "data.source=digits, 16, dirichlet:0.1",
+    "data.source=idx:images, 16, dirichlet:0.1",
+    "data.source=synthetic:linear, 16, dirichlet:0.1",
+    "data.source=csv:my.txt?target=y, 4, iid",
+    "data.source=my.csv, 4, iid",
+    "data.source=my.csv data.placement=local, 16, iid",
+    "data.source=my.csv run.learners=8 data.split=ranges, 8, ranges",
+  })
+  void shouldShareATableAmongFewLearners(String given, int learners, String split) {
+    RunDescription run = set(given.split(" ")).describe("run");
+
+    assertThat(run.learners()).isEqualTo(learners);
+    assertThat(run.data().split()).isEqualTo(split);
+  }
+
+  private static void assertSteps(
+      String given, String optimizer, double size, double momentum, double weightDecay) {
+    RunDescription.Steps steps = set(given.split(" ")).describe("run").steps();
+
+    assertThat(steps.optimizer()).isEqualTo(optimizer);
+    assertThat(steps.stepSize()).isEqualTo(size);
+    assertThat(steps.momentum()).isEqualTo(momentum);
+    assertThat(steps.weightDecay()).isEqualTo(weightDecay);
+  }
+
+  @Test
+  void shouldRenderWhatWasDecidedAndNotThatItWas() {
+    assertThat(set("data.source=my.csv").render())
+        .contains("run {\n  learners = 4\n")
+        .contains("  split = \"iid\"\n")
+        .contains("  optimizer = \"adam\"\n  size = 0.01\n")
+        .contains("  momentum = 0.9\n  weight-decay = 0.1\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '§',
+      value = {
+        "steps.optimizer=adm § steps.optimizer must be one of sgd, momentum, adam, was 'adm'",
+        "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an option; options"
+            + " look like ?name=value&name=value",
+        "steps.size=big § steps.size = big: must be a number, such as 0.3",
+        "steps.optimizer=sgd steps.momentum=0.9 § steps.momentum = 0.9 is nothing for"
+            + " steps.optimizer = sgd: say momentum there, or nothing",
+        "steps.optimizer=momentum steps.momentum=0 § steps.momentum must be above 0 for"
+            + " steps.optimizer = momentum; 0.9 is usual",
+      })
+  void shouldTellWhatDoesNotFit(String given, String message) {
+    assertThatExceptionOfType(RunConfigException.class)
+        .isThrownBy(() -> set(given.split(" ")))
+        .withMessage(message);
+  }
+
+  private static RunConfig set(String... overrides) {
+    List<String> given = Arrays.stream(overrides).filter(text -> !text.isEmpty()).toList();
+    return RunConfig.load(Optional.empty(), given);
+  }
+}

@@ -1,5 +1,0 @@
-/**
- * Own clocks: a learner sends after each of its own updates and waits for nobody, as a {@link
- * dev.starling.algorithm.clock.ClockAlgorithm} says.
- */
-package dev.starling.learning.clock;

@@ -1,9 +1,0 @@
-/**
- * Who came and went in the course of a run: nodes that left, were lost or joined, and what became
- * of their learners.
- *
- * <p>{@link dev.starling.cluster.attendance.AttendanceBook} is written by the keeper of a run,
- * {@link dev.starling.cluster.attendance.Attendance} is what can be read in it. Times are seconds
- * of run time.
- */
-package dev.starling.cluster.attendance;

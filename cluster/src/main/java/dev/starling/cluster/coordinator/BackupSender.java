@@ -1,0 +1,72 @@
+package dev.starling.cluster.coordinator;
+
+import akka.actor.typed.ActorRef;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.churn.Attendance;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import java.util.List;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Sends the backup of a run to all of its nodes, so that another keeper can go on with the run.
+ * Used by the keeper's thread.
+ */
+final class BackupSender {
+  private static final long INTERVAL_NS = 1_000_000_000L;
+
+  private final RunState run;
+  private final NanoClock clock;
+  private long handedOutNs;
+
+  BackupSender(RunState run, NanoClock clock) {
+    this.run = run;
+    this.clock = clock;
+  }
+
+  /** Gives every node the run as it stands. */
+  void handOut() {
+    handedOutNs = clock.nanoTime();
+    run.tellNodes(new ReporterMessage.Remember(List.of(run.record()), run.isLast()));
+  }
+
+  /** Where the learners are changes all the time; what is lost is counted again by a follower. */
+  void handOutNowAndThen() {
+    if (clock.nanoTime() - handedOutNs > INTERVAL_NS) {
+      handOut();
+    }
+  }
+
+  /** The run is over: nobody is to go on with it, but the nodes may have to end. */
+  void takeBack() {
+    run.tellNodes(new ReporterMessage.Remember(List.of(), run.isLast()));
+  }
+
+  /** Of a run as its keeper has it. */
+  static RunBackup of(
+      RunState run, long sequence, ActorRef<RunEvent> submitter, Attendance attendance) {
+    List<RunNode> all = List.copyOf(run.nodes());
+    SeatBook seats = run.seats();
+    return new RunBackup(
+        sequence,
+        run.description(),
+        run.secret(),
+        submitter,
+        run.phase() == RunPhase.ENDING,
+        run.reason() == null ? RunResult.End.STOPPED : run.reason(),
+        seats.incarnations(),
+        seats.lives(),
+        seats.updates(),
+        seats.accuracies(),
+        seats.scoredSeconds(),
+        all.stream().map(node -> NodeAddress.text(node.address())).toList(),
+        seats.indicesIn(all),
+        all.stream().map(RunNode::name).toList(),
+        all.stream().map(node -> run.ledger().counted(node.name())).toList(),
+        run.ledger().countedByGone(),
+        attendance,
+        run.spared().addresses());
+  }
+}

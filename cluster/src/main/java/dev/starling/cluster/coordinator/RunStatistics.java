@@ -1,0 +1,425 @@
+package dev.starling.cluster.coordinator;
+
+import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.measure.ModelMoments;
+import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.Lateness;
+import dev.starling.cluster.messages.NodeMemory;
+import dev.starling.cluster.messages.NodeReport;
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.messages.StalenessReport;
+import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.LearnerActivity;
+import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.ModelRanking;
+import dev.starling.measure.StalenessPart;
+import dev.starling.measure.StalenessSum;
+import dev.starling.run.EarlyEnd;
+import dev.starling.run.RunDescription;
+import dev.starling.run.RunLaw;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/**
+ * Adds up the reports of all nodes to the state of the run, and finds the part of the run in which
+ * its rates can be compared with the law. Does no input or output; used by one thread.
+ */
+final class RunStatistics {
+  private static final int STALLED_REPORTS = 8;
+
+  private final RunDescription run;
+  private final EarlyEnd earlyEnd;
+  private final RunLaw law;
+  private final ChurnSchedule churn;
+  private final Map<String, NodeReport> reports = new HashMap<>();
+
+  /** Each node's last report in which all its learners ran: a finished learner is not slow. */
+  private final Map<String, NodeReport> whileRunning = new HashMap<>();
+
+  private final Map<String, KeeperMessage.Scored> scores = new HashMap<>();
+  private final ModelRanking ranking = new ModelRanking();
+
+  /** Nodes that have gone: what they say later is not heard. */
+  private final Set<String> gone = new HashSet<>();
+
+  /** By address, nodes of a former keeper that have not reported to this one. */
+  private final Map<String, Totals> unheard = new HashMap<>();
+
+  private final Totals goneTotals = Totals.none();
+  private StalenessPart goneStaleness = StalenessPart.NONE;
+  private Lateness goneUpdateLateness = Lateness.NONE;
+  private Lateness goneTickLateness = Lateness.NONE;
+  private double goneSeconds;
+
+  private RunProgress latestProgress;
+  private Point previous;
+  private StalenessSum previousSum = StalenessSum.NONE;
+  private Point windowStart;
+  private Point windowEnd;
+  private CarriedGossip carriedInWindow = CarriedGossip.NONE;
+  private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
+  private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
+  private int stalledReports;
+  private int samples;
+
+  RunStatistics(RunDescription run, ChurnSchedule churn) {
+    this.run = run;
+    earlyEnd = new EarlyEnd(run.limits());
+    law = RunLaw.of(run);
+    this.churn = churn;
+  }
+
+  void add(NodeReport report) {
+    if (!gone.contains(report.node())) {
+      reports.put(report.node(), report);
+      whileRunning.merge(report.node(), report, RunStatistics::toDiagnose);
+    }
+  }
+
+  private static NodeReport toDiagnose(NodeReport kept, NodeReport latest) {
+    boolean hasStarted = kept.activities().stream().anyMatch(learner -> learner.seconds() > 0);
+    return hasStarted && latest.running() < latest.learners() ? kept : latest;
+  }
+
+  void add(KeeperMessage.Scored scored) {
+    if (!gone.contains(scored.node())) {
+      forgetOthers(scores.put(scored.node(), scored), scored.scores());
+      samples = Math.max(samples, scored.samples());
+      for (LearnerScore each : scored.scores()) {
+        ranking.add(
+            each.learner(), each.accuracy(), each.loss(), each.updates(), each.quarantined());
+      }
+    }
+  }
+
+  /** Learners that a node had and has no more are ranked no more. */
+  private void forgetOthers(KeeperMessage.Scored before, List<LearnerScore> now) {
+    if (before != null) {
+      Set<Integer> there = now.stream().map(LearnerScore::learner).collect(Collectors.toSet());
+      before.scores().stream()
+          .map(LearnerScore::learner)
+          .filter(learner -> !there.contains(learner))
+          .forEach(ranking::forget);
+    }
+  }
+
+  /** A node has gone: what its learners had done by its last report stays counted. */
+  void forget(String node) {
+    gone.add(node);
+    forgetOthers(scores.remove(node), List.of());
+    whileRunning.remove(node);
+    NodeReport last = reports.remove(node);
+    if (last != null) {
+      goneTotals.addAll(last.totals().withoutDraws());
+      goneStaleness = goneStaleness.plus(last.staleness().withoutLatest());
+      goneUpdateLateness = goneUpdateLateness.plus(last.updateLateness());
+      goneTickLateness = goneTickLateness.plus(last.tickLateness());
+      goneSeconds = Math.max(goneSeconds, last.elapsedSeconds());
+    }
+  }
+
+  /** A node takes part, perhaps one that comes back under the name of one that has gone. */
+  void welcome(String node) {
+    gone.remove(node);
+  }
+
+  /**
+   * What a node had counted, by its address, as a former keeper has it: it stands until the node
+   * reports, and for good when it goes before that.
+   */
+  void expect(String address, Totals counted) {
+    unheard.put(address, counted.withoutDraws());
+  }
+
+  /** The node of that address reports by itself. */
+  void hearFrom(String address) {
+    unheard.remove(address);
+  }
+
+  /** The node of that address has gone: see {@link #expect}. */
+  void giveUp(String address) {
+    Totals counted = unheard.remove(address);
+    if (counted != null) {
+      goneTotals.addAll(counted);
+    }
+  }
+
+  /** What nodes have counted of which only that is known. */
+  void addGone(Totals counted) {
+    goneTotals.addAll(counted.withoutDraws());
+  }
+
+  /** What the nodes have counted that have gone. */
+  Totals countedByGone() {
+    return goneTotals.copy();
+  }
+
+  /** What a node has counted, as it reported last. */
+  Totals counted(String node) {
+    return latest(node).map(NodeReport::totals).orElseGet(Totals::none);
+  }
+
+  /** The last report of a node. */
+  Optional<NodeReport> latest(String node) {
+    return Optional.ofNullable(reports.get(node));
+  }
+
+  /** What {@link #progress} said last. */
+  Optional<RunProgress> latestProgress() {
+    return Optional.ofNullable(latestProgress);
+  }
+
+  /** How the run stands since the last call, with all learners on nodes that have reported. */
+  RunProgress progress() {
+    return progress(Long.MAX_VALUE);
+  }
+
+  /**
+   * How the run stands since the last call.
+   *
+   * @param leastUnheard fewest updates of the learners of which no node reports
+   */
+  RunProgress progress(long leastUnheard) {
+    Point now = now();
+    // What a resumed run brought along was done before: its first report has no rates.
+    Point first = run.checkpoints().isResumed() ? now : Point.ZERO;
+    Point before = previous == null ? first : previous;
+    previous = now;
+    double updateRate = now.rateSince(before, Tally.UPDATES);
+    double gossipRate = now.rateSince(before, Tally.PUSHES_MIXED);
+    int learners = now.learners();
+    CarriedGossip carried =
+        reports.values().stream()
+            .map(NodeReport::carried)
+            .reduce(CarriedGossip.NONE, CarriedGossip::plus);
+    StalenessPart staleness = staleness();
+    boolean burnInOver = isBurnInOver(staleness);
+    noteWindow(now, carried, burnInOver);
+    diagnose();
+    double stalenessRecent = staleness.sum().meanSince(previousSum);
+    previousSum = staleness.sum();
+    double asked = sum(NodeReport::gossipRateSum) / learners;
+    double[] accuracies = scored(LearnerScore::accuracy);
+    double[] losses = scored(LearnerScore::loss);
+    latestProgress =
+        new RunProgress(
+            now.seconds(),
+            reports.size(),
+            (int) sum(NodeReport::lanes),
+            learners,
+            (int) sum(NodeReport::running),
+            (int) sum(NodeReport::quarantined),
+            Math.min(
+                leastUnheard,
+                reports.values().stream().mapToLong(NodeReport::updatesMin).min().orElse(0)),
+            (double) now.total(Tally.UPDATES) / learners,
+            reports.values().stream().mapToLong(NodeReport::updatesMax).max().orElse(0),
+            updateRate,
+            gossipRate,
+            asked,
+            law.among(learners).requiredGossipRate(updateRate),
+            carried,
+            least(accuracies),
+            median(accuracies),
+            most(accuracies),
+            least(losses),
+            median(losses),
+            most(losses),
+            scores.values().stream()
+                .map(KeeperMessage.Scored::consensus)
+                .reduce(ModelMoments.NONE, ModelMoments::plus)
+                .rms(),
+            new StalenessReport(burnInOver, staleness.summary()),
+            law.among(learners).staleness(updateRate, gossipRate),
+            now.sampleMeanSince(before),
+            stalenessRecent,
+            now.totals(),
+            lateness(goneUpdateLateness, NodeReport::updateLateness),
+            lateness(goneTickLateness, NodeReport::tickLateness),
+            reports.values().stream()
+                .map(NodeReport::memory)
+                .reduce(NodeMemory.NONE, NodeMemory::plus),
+            stalest,
+            slowest,
+            ranking.worst(samples),
+            reports.values().stream()
+                .map(NodeReport::laneBusy)
+                .flatMapToDouble(DoubleStream::of)
+                .toArray());
+    return latestProgress;
+  }
+
+  /** Finds the stalest and the slowest learner, against the median over all nodes. */
+  private void diagnose() {
+    List<LearnerActivity> all =
+        whileRunning.values().stream().flatMap(report -> report.activities().stream()).toList();
+    double[] byHolder =
+        whileRunning.values().stream()
+            .map(NodeReport::staleness)
+            .reduce(goneStaleness, StalenessPart::plus)
+            .byHolder();
+    stalest = LearnerDiagnosis.stalest(all, byHolder);
+    slowest = LearnerDiagnosis.slowest(all, byHolder);
+  }
+
+  /** Whether the run is over by what was just reported. */
+  Optional<RunResult.End> endReached(RunProgress progress) {
+    boolean stalled = progress.running() == 0 && progress.quarantined() > 0;
+    stalledReports = stalled ? stalledReports + 1 : 0;
+    if (stalledReports >= STALLED_REPORTS) {
+      return Optional.of(RunResult.End.DIVERGED);
+    }
+    return earlyEnd
+        .after(progress.accuracyMin(), progress.lossMax())
+        .map(
+            cause ->
+                switch (cause) {
+                  case ACCURACY -> RunResult.End.ACCURACY;
+                  case PATIENCE -> RunResult.End.PATIENCE;
+                });
+  }
+
+  /** The part of the run in which all clocks ran and the burn-in was over. */
+  RunResult.MeasuredWindow window() {
+    if (windowStart == null || windowEnd == null || windowEnd.seconds() <= windowStart.seconds()) {
+      return RunResult.MeasuredWindow.NONE;
+    }
+    double seconds = windowEnd.seconds() - windowStart.seconds();
+    double updateRate = windowEnd.rateSince(windowStart, Tally.UPDATES);
+    return new RunResult.MeasuredWindow(
+        seconds,
+        updateRate,
+        windowEnd.rateSince(windowStart, Tally.PUSHES_MIXED),
+        windowEnd.sampleMeanSince(windowStart),
+        carriedInWindow,
+        windowEnd.totals().since(windowStart.totals()),
+        (windowEnd.total(Tally.UPDATES) - windowStart.total(Tally.UPDATES))
+            / (windowEnd.learnerSeconds() - windowStart.learnerSeconds())
+            * seconds);
+  }
+
+  private void noteWindow(Point now, CarriedGossip carried, boolean burnInOver) {
+    boolean allRunning = sum(NodeReport::running) == churn.live().cardinality();
+    if (burnInOver && allRunning) {
+      if (windowStart == null) {
+        windowStart = now;
+      }
+      windowEnd = now;
+      carriedInWindow = carriedInWindow.plus(carried);
+    }
+  }
+
+  /** Of all nodes with learners, those that have gone included. */
+  private StalenessPart staleness() {
+    return reports.values().stream()
+        .map(NodeReport::staleness)
+        .reduce(goneStaleness, StalenessPart::plus);
+  }
+
+  /** Whether all nodes with learners say so; a learner alone has none. */
+  private boolean isBurnInOver(StalenessPart staleness) {
+    return staleness.learners() > 0
+        && !reports.isEmpty()
+        && reports.values().stream()
+            .filter(report -> report.learners() > 0)
+            .allMatch(NodeReport::burnInOver);
+  }
+
+  private Lateness lateness(Lateness ofGone, Function<NodeReport, Lateness> figure) {
+    return reports.values().stream().map(figure).reduce(ofGone, Lateness::plus);
+  }
+
+  private double sum(ToDoubleFunction<NodeReport> figure) {
+    return reports.values().stream().mapToDouble(figure).sum();
+  }
+
+  private double[] scored(ToDoubleFunction<LearnerScore> figure) {
+    return scores.values().stream()
+        .flatMap(node -> node.scores().stream())
+        .filter(score -> !score.quarantined())
+        .mapToDouble(figure)
+        .filter(value -> !Double.isNaN(value))
+        .sorted()
+        .toArray();
+  }
+
+  private static double least(double[] sorted) {
+    return sorted.length == 0 ? Double.NaN : sorted[0];
+  }
+
+  private static double most(double[] sorted) {
+    return sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1];
+  }
+
+  private static double median(double[] sorted) {
+    int middle = sorted.length / 2;
+    if (sorted.length == 0) {
+      return Double.NaN;
+    }
+    return sorted.length % 2 == 1
+        ? sorted[middle]
+        : DoubleStream.of(sorted[middle - 1], sorted[middle]).average().orElseThrow();
+  }
+
+  private Point now() {
+    Totals totals = goneTotals.copy();
+    unheard.values().forEach(totals::addAll);
+    int learners = 0;
+    double seconds = goneSeconds;
+    for (NodeReport report : reports.values()) {
+      totals.addAll(report.totals());
+      learners += report.learners();
+      seconds = Math.max(seconds, report.elapsedSeconds());
+    }
+    return new Point(seconds, learners, totals, !run.clock().isPaced());
+  }
+
+  /**
+   * The run's totals at one moment. Rates are over the time for which learners have been there, by
+   * the same reports, so it does not matter that nodes report at different times, or have gone.
+   *
+   * @param evaluationCosts whether the time in evaluation is not for training; a paced clock makes
+   *     up for it
+   */
+  private record Point(double seconds, int learners, Totals totals, boolean evaluationCosts) {
+    private static final double NANOS = 1e9;
+    static final Point ZERO = new Point(0, 0, Totals.none(), false);
+
+    long total(Tally tally) {
+      return totals.get(tally);
+    }
+
+    /** Sum over the learners of the time for which they have been there. */
+    double learnerSeconds() {
+      return total(Tally.LEARNER_NS) / NANOS;
+    }
+
+    /** Per learner and second of training. */
+    double rateSince(Point earlier, Tally tally) {
+      double evaluation = countSince(earlier, Tally.EVALUATION_NS);
+      double trained = evaluationCosts ? 1 - evaluation / countSince(earlier, Tally.LANE_NS) : 1;
+      return countSince(earlier, tally) / (trained * (learnerSeconds() - earlier.learnerSeconds()));
+    }
+
+    double sampleMeanSince(Point earlier) {
+      return countSince(earlier, Tally.STALENESS_SAMPLE_MILLIS)
+          / countSince(earlier, Tally.STALENESS_SAMPLES)
+          / 1e3;
+    }
+
+    private double countSince(Point earlier, Tally tally) {
+      return total(tally) - earlier.total(tally);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.starling.cluster.coordinator;
+
+import akka.actor.typed.ActorRef;
+import akka.cluster.ClusterEvent;
+import akka.cluster.Member;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.NodeName;
+import dev.starling.cluster.churn.AttendanceBook;
+import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.cluster.churn.NodeOutages;
+import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.NodeReport;
+import dev.starling.cluster.messages.ReporterMessage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Tells who asks how the cluster and its run stand. Stateless. */
+public final class StatusAnswer {
+  private static final Comparator<ClusterStatus.NodeStatus> BY_NAME =
+      Comparator.comparing(ClusterStatus.NodeStatus::name)
+          .thenComparing(ClusterStatus.NodeStatus::address);
+
+  private StatusAnswer() {}
+
+  /** As a node has it that cannot reach the keeper of runs. */
+  public static ClusterStatus ofNode(
+      String node, ClusterEvent.CurrentClusterState state, Membership membership) {
+    List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
+    for (Member member : state.getMembers()) {
+      nodes.add(
+          new ClusterStatus.NodeStatus(
+              NodeName.of(member),
+              NodeAddress.text(member.address()),
+              !state.getUnreachable().contains(member),
+              member.status().toString(),
+              0,
+              List.of()));
+    }
+    nodes.sort(BY_NAME);
+    return new ClusterStatus(
+        nodes,
+        lost(membership, nodes),
+        "",
+        "",
+        0,
+        Double.NaN,
+        List.of(),
+        List.of(),
+        List.of(),
+        node);
+  }
+
+  /**
+   * @param run null when none is under way
+   * @param membership as the keeper's node has it
+   * @param book of this run, or else of the last one
+   * @param nowNs by the keeper's clock
+   */
+  static ClusterStatus ofKeeper(
+      RunState run,
+      Set<ActorRef<ReporterMessage>> reachable,
+      NodeAddress addresses,
+      Membership membership,
+      AttendanceBook book,
+      long nowNs) {
+    List<NodeDeparture> departures = book.departures().list();
+    List<NodeOutages> outages = book.outages().list();
+    List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
+    for (ActorRef<ReporterMessage> reporter : reachable) {
+      if (run == null || run.node(reporter).isEmpty()) {
+        String address = NodeAddress.text(addresses.of(reporter));
+        nodes.add(
+            new ClusterStatus.NodeStatus(
+                membership.nameOf(address), address, true, "", 0, List.of()));
+      }
+    }
+    if (run == null) {
+      nodes.sort(BY_NAME);
+      return new ClusterStatus(
+          nodes,
+          lost(membership, nodes),
+          "",
+          "",
+          0,
+          Double.NaN,
+          List.of(),
+          departures,
+          outages,
+          "");
+    }
+    double interval = run.description().measuring().evaluationSeconds();
+    for (RunNode node : run.nodes()) {
+      nodes.add(
+          new ClusterStatus.NodeStatus(
+              node.name(),
+              NodeAddress.text(node.address()),
+              reachable.contains(node.reporter()),
+              node.state().name(),
+              run.isRunning() ? node.silentSeconds(nowNs, interval) : 0,
+              run.ledger()
+                  .latest(node.name())
+                  .map(NodeReport::withoutStaleness)
+                  .map(List::of)
+                  .orElse(List.of())));
+    }
+    nodes.sort(BY_NAME);
+    return new ClusterStatus(
+        nodes,
+        lost(membership, nodes),
+        run.id(),
+        run.phase().name(),
+        run.size(),
+        run.description().gossip().stalenessTarget(),
+        run.ledger().latestProgress().map(List::of).orElse(List.of()),
+        departures,
+        outages,
+        "");
+  }
+
+  /** One that has come back at another address is known by its name. */
+  private static List<ClusterStatus.NodeStatus> lost(
+      Membership membership, List<ClusterStatus.NodeStatus> nodes) {
+    return membership.lost().stream()
+        .map(
+            address ->
+                new ClusterStatus.NodeStatus(
+                    membership.nameOf(address), address, false, "", 0, List.of()))
+        .filter(
+            gone ->
+                nodes.stream()
+                    .noneMatch(
+                        node ->
+                            node.address().equals(gone.address())
+                                || node.name().equals(gone.name())))
+        .sorted(BY_NAME)
+        .toList();
+  }
+}

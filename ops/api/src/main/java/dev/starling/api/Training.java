@@ -1,0 +1,244 @@
+package dev.starling.api;
+
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.config.RunConfig;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.runs.RunId;
+import dev.starling.ops.training.RemoteTrainer;
+import dev.starling.ops.training.RunDisplay;
+import dev.starling.ops.training.Trainer;
+import dev.starling.ops.training.TrainingRun;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.SavedModel;
+import dev.starling.summary.RunSummary;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.SystemEpochClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A training under way. Used by any thread. */
+public final class Training {
+  private static final Logger LOG = LoggerFactory.getLogger(Training.class);
+  private static final long PATIENCE_MILLIS = 500;
+  private static final int DRAWN_DIGITS = 8;
+
+  private final List<Consumer<TrainingProgress>> listeners = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<TrainingResult> result = new CompletableFuture<>();
+
+  /** Before there is anything to be saved, a stop ends the thread. */
+  private final Interruption interruption = new Interruption(this::interrupt);
+
+  private final Thread thread;
+
+  /** Completes when nothing of the training is left in this process, whatever came of it. */
+  private final CompletableFuture<Void> over = new CompletableFuture<>();
+
+  private Training(
+      TrainRequest request,
+      Supplier<ClusterClient> cluster,
+      PassingFolder folder,
+      Future<Void> before) {
+    thread = new Thread(() -> run(request, cluster, folder, before), "starling-training");
+    thread.setDaemon(true);
+  }
+
+  /**
+   * @param cluster reaches the cluster that trains
+   * @param before completes when it is the turn of this training
+   */
+  static Training begin(TrainingPlan plan, Supplier<ClusterClient> cluster, Future<Void> before) {
+    PassingFolder folder = PassingFolder.create();
+    try {
+      TrainRequest request = request(plan, folder.path());
+      Training training = new Training(request, cluster, folder, before);
+      training.thread.start();
+      return training;
+    } catch (UncheckedIOException fault) {
+      folder.close();
+      throw StarlingException.of(fault);
+    } catch (RuntimeException fault) {
+      folder.close();
+      throw fault;
+    }
+  }
+
+  private static TrainRequest request(TrainingPlan plan, Path folder) {
+    List<String> keys = new ArrayList<>(List.of("bounds.enabled=false"));
+    // Nobody reads the report of a run directory that is not kept.
+    keys.add("output.report=" + (plan.directory() != null));
+    Map<String, String> set = plan.keys(folder);
+    if ("refuse".equals(set.get("data.missing"))) {
+      plan.data().requireNoGaps();
+    }
+    set.forEach((key, value) -> keys.add(key + "=" + value));
+    keys.add("data.source=" + plan.data().nameIn(folder));
+    RunConfig config = RunConfig.load(Optional.empty(), keys);
+    config.requireRealTime();
+    RunDescription run = config.describe();
+    run = run.named(newId(run.seed()));
+    Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();
+    return new TrainRequest(
+        config,
+        run,
+        directory,
+        false,
+        true,
+        false,
+        false,
+        run.id(),
+        List.of(),
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        null);
+  }
+
+  /** A program may begin several in one second, with one seed. */
+  private static String newId(long seed) {
+    String drawn = UUID.randomUUID().toString().substring(0, DRAWN_DIGITS);
+    return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), seed) + "-" + drawn;
+  }
+
+  private void run(
+      TrainRequest request,
+      Supplier<ClusterClient> cluster,
+      PassingFolder folder,
+      Future<Void> before) {
+    RemoteTrainer remote =
+        new RemoteTrainer(request, () -> reach(cluster), Silence.CONSOLE, interruption);
+    Trainer told =
+        (assembly, directory, rows, finished) ->
+            remote.train(assembly, directory, new ToldRun(rows, this::tell), finished);
+    try (folder) {
+      before.get();
+      new TrainingRun(request, told, () -> RunDisplay.NONE, Silence.CONSOLE, interruption)
+          .execute();
+      result.complete(readResult(request.directory()));
+    } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {
+      result.completeExceptionally(
+          interruption.isRequested()
+              ? new CancellationException("the training was stopped before it had a result")
+              : StarlingException.of(fault));
+    } finally {
+      over.complete(null);
+    }
+  }
+
+  /** A run that was begun after a stop would have nobody to end it, and be in the way of others. */
+  private ClusterClient reach(Supplier<ClusterClient> cluster) {
+    ClusterClient client = cluster.get();
+    if (interruption.isRequested()) {
+      client.close();
+      throw new CancellationException();
+    }
+    return client;
+  }
+
+  private static TrainingResult readResult(Path run) {
+    RunDirectory directory = RunDirectory.open(run);
+    RunSummary summary = directory.readSummary();
+    if (!Files.exists(directory.model())) {
+      throw new StarlingException(
+          "no learner has a model: " + String.join("; ", TrainingResult.problems(summary)), null);
+    }
+    return TrainingResult.of(new TrainedModel(SavedModel.open(run)), summary);
+  }
+
+  private void tell(TrainingProgress progress) {
+    for (Consumer<TrainingProgress> listener : List.copyOf(listeners)) {
+      try {
+        listener.accept(progress);
+      } catch (RuntimeException fault) {
+        listeners.remove(listener);
+        LOG.warn("A listener of a training has failed and hears no more of it", fault);
+      }
+    }
+  }
+
+  private void interrupt() {
+    thread.interrupt();
+  }
+
+  CompletableFuture<Void> over() {
+    return over;
+  }
+
+  /** Leaves no result, and returns when nothing of the training is left in this process. */
+  void abandon() {
+    result.completeExceptionally(
+        new CancellationException("the node was closed before the training was over"));
+    // Other nodes of the cluster would train on.
+    interruption.request();
+    boolean wasInterrupted = false;
+    while (thread.isAlive()) {
+      thread.interrupt();
+      try {
+        thread.join(PATIENCE_MILLIS);
+      } catch (InterruptedException later) {
+        wasInterrupted = true;
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * From now on {@code listener} hears how the training stands, about once a second, on a thread of
+   * the training, which waits for it. One that throws hears no more.
+   *
+   * @return this training
+   */
+  public Training onProgress(Consumer<TrainingProgress> listener) {
+    listeners.add(listener);
+    return this;
+  }
+
+  /**
+   * Asks the learners to end now; the result is that of what they have learnt. Before they have
+   * begun there is none, and {@link #await} throws a {@link CancellationException}.
+   */
+  public void stop() {
+    interruption.request();
+  }
+
+  /** The result, once it is there; fails as {@link #await} does when there is none. */
+  public CompletableFuture<TrainingResult> result() {
+    return result.copy();
+  }
+
+  /**
+   * Waits for the result. An interrupt ends the wait and stays set; the training goes on.
+   *
+   * @throws CancellationException when it was stopped, or its node closed, before there was one
+   * @throws StarlingException when the training failed, or the wait was interrupted
+   */
+  public TrainingResult await() {
+    try {
+      return result.get();
+    } catch (InterruptedException asked) {
+      Thread.currentThread().interrupt();
+      throw new StarlingException(
+          "interrupted while it waited for a training, which goes on until stop()", asked);
+    } catch (ExecutionException fault) {
+      throw StarlingException.of(fault.getCause());
+    }
+  }
+}

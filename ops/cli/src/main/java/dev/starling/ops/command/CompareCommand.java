@@ -1,0 +1,187 @@
+package dev.starling.ops.command;
+
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.options.ComparedRuns;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.report.ComparisonPage;
+import dev.starling.ops.report.Plot;
+import dev.starling.ops.report.Plots;
+import dev.starling.ops.report.XAxis;
+import dev.starling.ops.runs.KeptRun;
+import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.runs.RunsJson;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.RunSummary;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling compare}: finished runs side by side. */
+@Command(
+    name = "compare",
+    header = "Puts finished runs side by side: one table, and their curves in one picture.",
+    description = {
+      "",
+      "Runs of 'starling train' and 'starling simulate' may be mixed. The table goes to standard"
+          + " output. The page holds the curves of all runs over each other, against updates,"
+          + " seconds and bytes, and all their figures; the picture is its first one. Both show the"
+          + " median learner (thick), the worst one (thin) and, of up to four runs, all (band).",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling compare 182433 183012",
+      "  starling compare runs/a runs/b",
+      "  starling compare runs/a runs/b runs/c --x bytes --out comparison-of-three",
+      "  starling compare runs/a runs/b --out a-and-b.html"
+    })
+public final class CompareCommand implements Callable<Integer> {
+  private static final int RUNS_MIN = 2;
+
+  /** As many lines as people tell apart in one picture. */
+  private static final int RUNS_MAX = 8;
+
+  private static final String PAGE = "comparison.html";
+
+  private final Console console;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "RUN",
+      arity = "1..*",
+      description =
+          "Two to eight finished runs: directories, or short names as 'starling runs' takes them.")
+  private List<Path> typed;
+
+  @Option(
+      names = "--x",
+      paramLabel = "updates|seconds|bytes",
+      description = "What the first picture is drawn against. Default: ${DEFAULT-VALUE}",
+      defaultValue = "updates")
+  private XAxis axis;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR|FILE.html",
+      description =
+          "Where page and picture (PNG and SVG) go; the page alone, when it ends in .html. Default:"
+              + " ${DEFAULT-VALUE}",
+      defaultValue = "comparison")
+  private Path out;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      description = "json: prints the summaries instead of the table.",
+      defaultValue = "text")
+  private OutputFormat format;
+
+  private List<Path> folders;
+
+  public CompareCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    if (typed.size() < RUNS_MIN || typed.size() > RUNS_MAX) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "comparing takes "
+              + RUNS_MIN
+              + " to "
+              + RUNS_MAX
+              + " runs, not "
+              + typed.size()
+              + (typed.size() < RUNS_MIN ? ": " + typed.get(0) : ""));
+    }
+    folders = typed.stream().map(RunShelf::locate).toList();
+    List<RunDirectory> runs = folders.stream().map(RunDirectory::open).toList();
+    List<RunSummary> summaries = runs.stream().map(RunDirectory::readSummary).toList();
+    List<String> names = ComparedRuns.names(folders);
+    console
+        .result()
+        .print(
+            format == OutputFormat.JSON
+                ? RunsJson.whole(folders.stream().map(KeptRun::read).toList())
+                : CompareTable.of(names, summaries));
+    console.result().flush();
+    List<MetricsSeries> series = new ArrayList<>();
+    for (int i = 0; i < runs.size(); i++) {
+      series.add(new MetricsSeries(names.get(i), runs.get(i).readMetrics()));
+    }
+    draw(summaries, series);
+    return ExitCode.OK.number();
+  }
+
+  private void draw(List<RunSummary> summaries, List<MetricsSeries> series) {
+    boolean alone = out.toString().endsWith(".html");
+    Path page = alone ? out.toAbsolutePath() : out.resolve(PAGE);
+    Optional<Plot> plot;
+    try {
+      plot = Plots.comparison(series, summaries.get(0).accuracy() != null, axis);
+      if (plot.isPresent()) {
+        String html = ComparisonPage.render(summaries, series, axis, command());
+        write(page, html.getBytes(StandardCharsets.UTF_8));
+      }
+      if (plot.isPresent() && !alone) {
+        write(out.resolve(plot.get().name() + ".png"), plot.get().toPng());
+        write(
+            out.resolve(plot.get().name() + ".svg"),
+            plot.get().toSvg().getBytes(StandardCharsets.UTF_8));
+      }
+    } catch (UncheckedIOException cannotWrite) {
+      throw cannotWrite;
+    } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
+      console
+          .people()
+          .println(
+              "starling: no picture, because this Java cannot draw ("
+                  + cannotDraw
+                  + "): install fontconfig and a font");
+      return;
+    }
+    console
+        .people()
+        .println(
+            plot.isPresent()
+                ? "page        " + (alone ? out : page)
+                : "starling: no picture, because no run has a curve to show");
+  }
+
+  private String command() {
+    return "starling compare "
+        + String.join(" ", folders.stream().map(Path::toString).toList())
+        + " --x "
+        + axis.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static void write(Path file, byte[] bytes) {
+    try {
+      Files.createDirectories(file.getParent());
+      Files.write(file, bytes);
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot write " + file + ": " + fault.getMessage(), fault);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.starling.ops.command;
+
+import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.summary.AccuracySummary;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunSummary;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Summaries of runs as one table for a terminal, a row for each run. Stateless. */
+final class CompareTable {
+  private static final List<Column> COLUMNS =
+      List.of(
+          new Column(
+              "time", summary -> summary.run().host().equals("virtual") ? "virtual" : "real"),
+          new Column("learners", summary -> Figures.count(summary.run().learners())),
+          new Column("seconds", summary -> Figures.fixed(summary.run().seconds(), 1)),
+          new Column("updates", summary -> Figures.count(summary.run().updatesPerLearner())),
+          new Column("worst %", summary -> share(summary, accuracy -> accuracy.spread().min())),
+          new Column("median %", summary -> share(summary, AccuracySummary::median)),
+          new Column(
+              "loss",
+              summary -> summary.loss() == null ? "" : Figures.compact(summary.loss().median())),
+          new Column(
+              "consensus",
+              summary -> summary.consensus() == null ? "" : number(summary.consensus().rms())),
+          new Column(
+              "staleness",
+              summary ->
+                  summary.staleness() == null || summary.staleness().mean() == null
+                      ? ""
+                      : Figures.fixed(summary.staleness().mean(), 3)),
+          new Column(
+              "law",
+              summary ->
+                  summary.staleness() == null || summary.staleness().law() == null
+                      ? ""
+                      : Figures.fixed(summary.staleness().law(), 3)),
+          new Column(
+              "λ", summary -> summary.gossip() == null ? "" : number(summary.gossip().rate())),
+          new Column(
+              "moved",
+              summary -> summary.gossip() == null ? "" : Figures.bytes(summary.gossip().bytes())),
+          new Column("end", summary -> summary.run().exit()));
+
+  private CompareTable() {}
+
+  /**
+   * Lines, each with its end; a figure that a run does not have is a dash.
+   *
+   * @param names of the runs
+   */
+  static String of(List<String> names, List<RunSummary> summaries) {
+    AlignedTable table = new AlignedTable(Set.of(0));
+    table.add(Stream.concat(Stream.of("run"), COLUMNS.stream().map(Column::name)).toList());
+    for (int i = 0; i < summaries.size(); i++) {
+      RunSummary summary = summaries.get(i);
+      Stream<String> figures = COLUMNS.stream().map(column -> column.cell(summary));
+      table.add(Stream.concat(Stream.of(names.get(i)), figures).toList());
+    }
+    return table.text();
+  }
+
+  private static String share(RunSummary summary, Function<AccuracySummary, Double> part) {
+    return summary.accuracy() == null ? "" : Figures.percent(part.apply(summary.accuracy()));
+  }
+
+  private static String number(Double value) {
+    return value == null ? "" : Figures.compact(value);
+  }
+
+  private record Column(String name, Function<RunSummary, String> figure) {
+    private String cell(RunSummary summary) {
+      String text = figure.apply(summary);
+      return text.isEmpty() ? Figures.ABSENT : text;
+    }
+  }
+}

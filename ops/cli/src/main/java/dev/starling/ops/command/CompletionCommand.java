@@ -1,0 +1,42 @@
+package dev.starling.ops.command;
+
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.terminal.Console;
+import java.util.concurrent.Callable;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code starling completion}: what a shell needs to complete the words of all commands. */
+@Command(
+    name = CompletionCommand.NAME,
+    header = "Prints a script that lets bash and zsh complete commands and options.",
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  source <(starling completion)",
+      "  starling completion > ~/.local/share/bash-completion/completions/starling"
+    })
+public final class CompletionCommand implements Callable<Integer> {
+  /** Who types it needs the options of all commands. */
+  public static final String NAME = "completion";
+
+  private final Console console;
+
+  @Spec private CommandSpec spec;
+
+  public CompletionCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    console.result().print(AutoComplete.bash(spec.root().name(), spec.root().commandLine()));
+    console.result().flush();
+    return ExitCode.OK.number();
+  }
+}

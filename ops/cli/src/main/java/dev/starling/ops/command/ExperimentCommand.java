@@ -1,0 +1,159 @@
+package dev.starling.ops.command;
+
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.report.experiment.ExperimentRun;
+import dev.starling.ops.report.experiment.ResultsPage;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.ShellWord;
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.ExperimentCatalogue;
+import dev.starling.sim.trial.VirtualTrials;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.SystemNanoClock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling experiment}: a sweep in virtual time, held against theory. */
+@Command(
+    name = "experiment",
+    header = "Runs an experiment in virtual time and holds it against theory.",
+    description = {
+      "",
+      "An experiment is a file that states a claim, what would refute it, and what to sweep. Each"
+          + " run adds its row as it ends, so an experiment that was stopped goes on where it was"
+          + " when it is started again.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling experiment list",
+      "  starling experiment staleness-law",
+      "  starling experiment staleness-law --set 'sweep.learners=[10, 100]' --seeds 5 --out small",
+      "  starling experiment mine.conf --jobs 4",
+      "  starling experiment all"
+    })
+public final class ExperimentCommand implements Callable<Integer> {
+  private static final String LIST = "list";
+  private static final String ALL = "all";
+  private static final String RUNS = "runs";
+
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "NAME|FILE|list|all",
+      description =
+          "A bundled experiment, a file, 'list' to see what is bundled, or 'all' to run what does"
+              + " not take hours and put the results on one page.")
+  private String name;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Sets any key of the file; may be repeated.")
+  private List<String> sets = List.of();
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description = "Runs at every point; what the file says when it is left out.")
+  private Integer seeds;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Runs at a time (default: ${DEFAULT-VALUE}); results do not depend on it.",
+      defaultValue = "2")
+  private int jobs;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Where the results go (default: runs/NAME; of all, a directory each in runs).")
+  private Path out;
+
+  public ExperimentCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (name.equals(LIST)) {
+      list();
+      return ExitCode.OK.number();
+    }
+    if (seeds != null && seeds < 1) {
+      throw new IllegalArgumentException("--seeds must be at least 1, was " + seeds);
+    }
+    if (jobs < 1) {
+      throw new IllegalArgumentException("--jobs must be at least 1, was " + jobs);
+    }
+    if (name.equals(ALL)) {
+      runAll(out == null ? Path.of(RUNS) : out);
+    } else {
+      Experiment experiment = open(name);
+      run(experiment, name, out == null ? Path.of(RUNS, experiment.name()) : out);
+    }
+    console.result().flush();
+    return ExitCode.OK.number();
+  }
+
+  private void runAll(Path directory) throws InterruptedException {
+    List<Experiment> experiments =
+        ExperimentCatalogue.quickNames().stream().map(this::open).toList();
+    for (Experiment each : experiments) {
+      run(each, each.name(), directory.resolve(each.name()));
+      console.result().println();
+    }
+    Path page = ResultsPage.write(directory, ExperimentCatalogue.quickNames());
+    console.result().println("all on one page: " + page);
+  }
+
+  private Experiment open(String nameOrFile) {
+    return ExperimentCatalogue.open(
+        nameOrFile,
+        sets,
+        seeds == null ? OptionalInt.empty() : OptionalInt.of(seeds),
+        new VirtualTrials());
+  }
+
+  private void run(Experiment experiment, String typed, Path directory)
+      throws InterruptedException {
+    SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
+    List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
+    console.result().println(experiment.claim());
+    console.result().println();
+    table.forEach(console.result()::println);
+    console.result().println();
+    console.result().println("report: " + directory.resolve("report.html"));
+  }
+
+  private void list() {
+    for (String each : ExperimentCatalogue.names()) {
+      Experiment experiment =
+          ExperimentCatalogue.open(each, List.of(), OptionalInt.empty(), new VirtualTrials());
+      console.result().println(each + " (" + experiment.runs() + " runs)");
+      console.result().println("    " + experiment.claim());
+    }
+    console.result().flush();
+  }
+
+  /** What gives the same results: where they go and how many runs there are at a time do not. */
+  private String command(String typed) {
+    List<String> words = new ArrayList<>(List.of("starling", "experiment", typed));
+    if (seeds != null) {
+      words.addAll(List.of("--seeds", seeds.toString()));
+    }
+    sets.forEach(set -> words.addAll(List.of("--set", set)));
+    return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+  }
+}

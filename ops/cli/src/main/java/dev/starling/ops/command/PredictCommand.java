@@ -1,0 +1,144 @@
+package dev.starling.ops.command;
+
+import dev.starling.cluster.node.JvmFlags;
+import dev.starling.data.sample.PredictionInput;
+import dev.starling.data.source.DataSources;
+import dev.starling.data.source.PredictionInputs;
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.predict.DecimalMark;
+import dev.starling.ops.predict.OutputFile;
+import dev.starling.ops.predict.Predictions;
+import dev.starling.ops.predict.ResultStream;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.StandardOutput;
+import dev.starling.ops.terminal.Console;
+import dev.starling.saved.SavedModel;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling predict}: what a saved model says of the rows of a file. */
+@Command(
+    name = "predict",
+    header = "Tells what a saved model says of each row of a file.",
+    description = {
+      "",
+      "Writes every row with the model's prediction and, of classes, the probability of each."
+          + " Columns are matched by name, in any order; the model passes over others, and the"
+          + " column that it tells may be absent.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling predict runs/20261120-071500-seed7 new.csv",
+      "  starling predict runs/20261120-071500-seed7 new.csv --out told.csv",
+      "  starling predict runs/20261120-071500-seed7 neu.csv --out told.csv --decimal comma",
+      "  zcat log.csv.gz | starling predict model.npy - --format json",
+      "",
+      "Other programs can use the run's model.onnx instead."
+    })
+public final class PredictCommand implements Callable<Integer> {
+  private static final String STANDARD_INPUT = "-";
+  private static final int BUFFER_CHARS = 1 << 16;
+
+  private final Console console;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "MODEL",
+      description =
+          "A run directory, its model.npy or model.json, one of its models/, or the zip of its"
+              + " page.")
+  private Path model;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "A table such as new.csv, or a LIBSVM file; - reads standard input.")
+  private String file;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "Writes there when all rows are told, instead of on standard output.")
+  private Path out;
+
+  @Option(
+      names = "--format",
+      paramLabel = "csv|json",
+      description = "json: an object for each row, one a line. Default: csv",
+      defaultValue = "csv")
+  private Predictions.Format format;
+
+  @Option(
+      names = "--decimal",
+      paramLabel = "point|comma",
+      description =
+          "comma: writes decimal commas, and semicolons between columns, as many spreadsheets in"
+              + " Europe have them. Default: point",
+      defaultValue = "point")
+  private DecimalMark decimal;
+
+  @Option(
+      names = "--header",
+      paramLabel = "yes|no",
+      description = "Whether the first row names the columns, where that is in doubt.")
+  private String header = "";
+
+  @Option(
+      names = "--encoding",
+      paramLabel = "NAME",
+      description = "The encoding of the text, where letters look wrong.")
+  private String encoding = "";
+
+  public PredictCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (format == Predictions.Format.JSON && decimal == DecimalMark.COMMA) {
+      throw new IllegalArgumentException(
+          "--decimal comma is for tables: numbers in JSON have a point");
+    }
+    JvmFlags.require();
+    SavedModel saved = SavedModel.open(model);
+    PredictionInput input = input(saved);
+    input.notes().forEach(note -> console.people().println("starling: " + note));
+    if (out != null) {
+      OutputFile.write(out, rows -> Predictions.write(saved, input, format, decimal, rows));
+    } else {
+      Writer rows =
+          new BufferedWriter(
+              new OutputStreamWriter(
+                  new ResultStream(console.result(), StandardOutput::hasReader),
+                  StandardCharsets.UTF_8),
+              BUFFER_CHARS);
+      try {
+        Predictions.write(saved, input, format, decimal, rows);
+      } catch (ResultStream.ReaderLeftException enough) {
+        return ExitCode.OK.number();
+      }
+    }
+    input.warnings().forEach(warning -> console.people().println("starling: " + warning));
+    return ExitCode.OK.number();
+  }
+
+  private PredictionInput input(SavedModel saved) {
+    String rows = DataSources.with(file, Map.of("header", header, "encoding", encoding));
+    return file.equals(STANDARD_INPUT)
+        ? PredictionInputs.open(rows, System.in, saved.description().data())
+        : PredictionInputs.open(rows, saved.description().data());
+  }
+}

@@ -1,0 +1,206 @@
+package dev.starling.ops.command;
+
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.options.WebOption;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.runs.KeptRun;
+import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.runs.RunsJson;
+import dev.starling.ops.runs.RunsTable;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.ops.text.ProblemText;
+import dev.starling.ops.text.SummaryText;
+import dev.starling.ops.web.PageAddress;
+import dev.starling.ops.web.RunBoard;
+import dev.starling.ops.web.RunFacts;
+import dev.starling.ops.web.WatchServer;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/** {@code starling runs}: the runs that are kept, listed, shown again and removed. */
+@Command(
+    name = "runs",
+    header = "Lists the runs that are kept here, the newest first; shows and removes them.",
+    description = {
+      "",
+      "A run is called by its directory's name, or by any part of that which no other has, such as"
+          + " the time in it. 'result' is the accuracy of the learner in the middle on the test"
+          + " part, or R² where a number is predicted.",
+      ""
+    },
+    synopsisSubcommandLabel = "[COMMAND]",
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling runs",
+      "  starling runs show plants",
+      "  starling runs rm 182433",
+      "  starling compare plants 182433"
+    })
+public final class RunsCommand implements Callable<Integer> {
+  private final Console console;
+  private final Interruption interruption;
+
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      scope = ScopeType.INHERIT,
+      description = "The folder that holds the directories of the runs. Default: runs")
+  private Path folder = RunShelf.DEFAULT;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      scope = ScopeType.INHERIT,
+      description = "json: for other programs, with the keys of summary.json.")
+  private OutputFormat format = OutputFormat.TEXT;
+
+  public RunsCommand(Console console, Interruption interruption) {
+    this.interruption = interruption;
+    this.console = console;
+  }
+
+  /** Lists them. */
+  @Override
+  public Integer call() {
+    List<KeptRun> runs = shelf().all();
+    if (format == OutputFormat.JSON) {
+      console.result().print(RunsJson.list(runs));
+    } else if (runs.isEmpty()) {
+      console.people().println("starling: there are no runs in " + folder);
+    } else {
+      console.result().print(RunsTable.of(runs));
+    }
+    return end();
+  }
+
+  /** Prints the results of one run as they were printed at its end. */
+  @Command(
+      name = "show",
+      header = "Prints the results of a run again.",
+      mixinStandardHelpOptions = true,
+      versionProvider = VersionLines.class)
+  int show(
+      @Parameters(
+              paramLabel = "RUN",
+              arity = "0..1",
+              description = "Name of the run, or a part of it. Default: the newest one.")
+          String name,
+      @Mixin WebOption web)
+      throws InterruptedException {
+    RunDirectory run = RunDirectory.open(name == null ? newest() : shelf().find(name));
+    RunSummary summary = run.readSummary();
+    if (format == OutputFormat.JSON) {
+      console.result().print(SummaryJson.write(summary));
+    } else {
+      Optional<Path> model = Optional.of(run.model()).filter(Files::isRegularFile);
+      console.result().print(console.alarming(ProblemText.of(summary)));
+      console.result().print(SummaryText.of(summary, model, false));
+      console.result().println("results     " + run.root());
+    }
+    if (web.address().isPresent()) {
+      serve(web.address().get(), run, summary);
+    }
+    return end();
+  }
+
+  private void serve(InetSocketAddress address, RunDirectory run, RunSummary summary)
+      throws InterruptedException {
+    RunBoard board = new RunBoard(RunFacts.of(KeptRun.read(run.root()).name(), summary.run()));
+    run.readMetrics().forEach(board::add);
+    board.finish(run);
+    board.enter("finished", false);
+    CountDownLatch enough = new CountDownLatch(1);
+    interruption.answerWith(enough::countDown);
+    try (WatchServer page = WatchServer.start(address, board, () -> {})) {
+      PageAddress.tell(console, format == OutputFormat.JSON, page.url() + "  until Ctrl-C");
+      enough.await();
+    }
+  }
+
+  /** Removes the directories of runs. */
+  @Command(
+      name = "rm",
+      header = "Removes runs, with their models and all else in their directories.",
+      mixinStandardHelpOptions = true,
+      versionProvider = VersionLines.class)
+  int remove(
+      @Parameters(
+              paramLabel = "RUN",
+              arity = "1..*",
+              description = "Names of the runs, or parts of the time in them, such as 182433.")
+          List<String> names,
+      @Option(
+              names = "--force",
+              description =
+                  "Also those that have not finished: see to it that no cluster trains them.")
+          boolean force) {
+    List<KeptRun> runs = names.stream().distinct().map(this::removable).distinct().toList();
+    runs.stream().filter(KeptRun::isUnderWay).findFirst().ifPresent(this::refuseUnderWay);
+    if (!force) {
+      runs.stream().filter(run -> run.summary().isEmpty()).findFirst().ifPresent(this::refuse);
+    }
+    for (KeptRun run : runs) {
+      run.remove();
+      if (format == OutputFormat.TEXT) {
+        String line = "removed %s (%s)".formatted(run.directory(), Figures.bytes(run.bytes()));
+        console.result().println(line);
+      }
+    }
+    if (format == OutputFormat.JSON) {
+      console.result().print(RunsJson.list(runs));
+    }
+    return end();
+  }
+
+  private KeptRun removable(String name) {
+    return KeptRun.read(shelf().findToRemove(name));
+  }
+
+  private void refuseUnderWay(KeptRun run) {
+    throw new IllegalArgumentException(
+        run.directory() + " is in use: a process trains or follows this run; end that first");
+  }
+
+  private void refuse(KeptRun run) {
+    throw new IllegalArgumentException(
+        run.directory()
+            + " has no results: a cluster may train it, or it can perhaps go on (starling train"
+            + " --resume); --force removes it all the same");
+  }
+
+  private Path newest() {
+    return shelf().all().stream()
+        .filter(run -> run.summary().isPresent())
+        .findFirst()
+        .map(KeptRun::directory)
+        .orElseThrow(() -> new IllegalArgumentException("there is no finished run in " + folder));
+  }
+
+  private RunShelf shelf() {
+    return new RunShelf(folder);
+  }
+
+  private int end() {
+    console.result().flush();
+    return ExitCode.OK.number();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.starling.ops.command;
+
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.nodes.StatusJson;
+import dev.starling.ops.nodes.StatusText;
+import dev.starling.ops.nodes.WatchedCluster;
+import dev.starling.ops.options.ClusterOption;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code starling status}: how a standing cluster and its run stand. */
+@Command(
+    name = "status",
+    header = "Shows the nodes of a cluster and how their run stands.",
+    abbreviateSynopsis = true,
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class)
+public final class StatusCommand implements Callable<Integer> {
+  private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
+
+  private final Console console;
+  private final Interruption interruption;
+
+  @Mixin private ClusterOption cluster;
+
+  @Option(names = "--watch", description = "Shows it again every second, until Ctrl-C.")
+  private boolean watch;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      description = "json: for other programs; with --watch a line each second.",
+      defaultValue = "text")
+  private OutputFormat format;
+
+  public StatusCommand(Console console, Interruption interruption) {
+    this.console = console;
+    this.interruption = interruption;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    CountDownLatch stop = new CountDownLatch(1);
+    try (WatchedCluster watched =
+        new WatchedCluster(cluster.connect(), cluster::connect, this::tellPeople)) {
+      interruption.answerWith(stop::countDown);
+      do {
+        console.result().print(text(watched.status()));
+        console.result().flush();
+      } while (watch && !stop.await(1, TimeUnit.SECONDS));
+    }
+    return ExitCode.OK.number();
+  }
+
+  private String text(ClusterStatus status) {
+    if (format == OutputFormat.JSON) {
+      return StatusJson.of(status);
+    }
+    return (watch && console.isTerminal() ? CLEAR_SCREEN : "") + StatusText.of(status);
+  }
+
+  private void tellPeople(String line) {
+    console.people().println("starling: " + line);
+  }
+}

@@ -1,0 +1,145 @@
+package dev.starling.ops.command;
+
+import dev.starling.config.RunConfig;
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.report.GraphPlot;
+import dev.starling.ops.report.Plot;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.ops.text.TopologyText;
+import dev.starling.run.NamedTopology;
+import dev.starling.run.RunDescription;
+import dev.starling.topology.ExactMean;
+import dev.starling.topology.GraphFacts;
+import dev.starling.topology.Topologies;
+import dev.starling.topology.Topology;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling topology}: which graphs there are, and what one of them is like. */
+@Command(
+    name = "topology",
+    header = "Lists the graphs over which learners gossip, or tells how one of them mixes.",
+    description = {
+      "",
+      "With the name of a graph: how many neighbours learners have, whether edges have a direction,"
+          + " how fast repeated averaging brings all models to one mean, and after how many rounds"
+          + " it is exact. 'starling train --topology GRAPH' trains on it.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling topology",
+      "  starling topology torus --learners 36 --out torus.svg",
+      "  starling topology edges:friends.csv --learners 12 --format json"
+    })
+public final class TopologyCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(arity = "0..1", paramLabel = "GRAPH", description = "As for 'starling train'.")
+  private String name;
+
+  @Option(
+      names = "--learners",
+      paramLabel = "N",
+      description = "How many learners it is for. Default: as in a run")
+  private Integer learners;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "The seed of the run, by which some graphs are drawn. Default: as in a run")
+  private Long seed;
+
+  @Option(
+      names = "--exact",
+      description =
+          "Refuses a graph that never meets the mean exactly, and names the nearest number of"
+              + " learners with which it does.")
+  private boolean mustBeExact;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      description = "json: prints one JSON object and nothing else on standard output.",
+      defaultValue = "text")
+  private OutputFormat format;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description =
+          "Draws it, for up to " + GraphPlot.MOST_LEARNERS + " learners: FILE.svg or FILE.png.")
+  private Path out;
+
+  public TopologyCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    if (name == null) {
+      console.result().print(TopologyText.list(Topologies.forms()));
+      return ExitCode.OK.number();
+    }
+    RunDescription run = RunConfig.load(Optional.empty(), List.of()).describe("topology");
+    int size = learners == null ? run.learners() : learners;
+    long drawnBy = seed == null ? run.seed() : seed;
+    Topology topology = NamedTopology.open(name, size, drawnBy);
+    if (mustBeExact) {
+      ExactMean.require(name, topology, others -> NamedTopology.open(name, others, drawnBy));
+    }
+    Optional<Plot> plot = Optional.ofNullable(out).map(file -> plot(topology));
+    GraphFacts facts = GraphFacts.of(topology);
+    console
+        .result()
+        .print(
+            format == OutputFormat.JSON
+                ? TopologyText.json(name, size, facts) + "\n"
+                : TopologyText.of(name, size, facts));
+    plot.ifPresent(this::write);
+    return ExitCode.OK.number();
+  }
+
+  private Plot plot(Topology topology) {
+    if (!isSvg() && !endsWith(".png")) {
+      throw new IllegalArgumentException("--out must end in .svg or .png, was " + out);
+    }
+    // In a grid of several rows, learner 0 has a neighbour beside it and one below.
+    boolean isGrid = name.startsWith("grid") && topology.degree(0) == 2;
+    return GraphPlot.of(topology, name, isGrid ? topology.neighbour(0, 1) : 0);
+  }
+
+  private boolean isSvg() {
+    return endsWith(".svg");
+  }
+
+  private boolean endsWith(String ending) {
+    return out.toString().toLowerCase(Locale.ROOT).endsWith(ending);
+  }
+
+  private void write(Plot plot) {
+    byte[] picture = isSvg() ? plot.toSvg().getBytes(StandardCharsets.UTF_8) : plot.toPng();
+    try {
+      Files.createDirectories(out.toAbsolutePath().getParent());
+      Files.write(out, picture);
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot write " + out + ": " + fault.getMessage(), fault);
+    }
+    console.people().println("picture     " + out);
+  }
+}

@@ -1,0 +1,12 @@
+package dev.starling.ops.launch;
+
+import dev.starling.ops.process.Versions;
+import picocli.CommandLine.IVersionProvider;
+
+/** What {@code --version} prints. */
+public final class VersionLines implements IVersionProvider {
+  @Override
+  public String[] getVersion() {
+    return Versions.lines().toArray(String[]::new);
+  }
+}

@@ -1,0 +1,196 @@
+package dev.starling.ops.options;
+
+import dev.starling.config.RunConfig;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.resume.DetachedRun;
+import dev.starling.ops.resume.EarlierRun;
+import dev.starling.ops.resume.StoppedRun;
+import dev.starling.ops.runs.RunId;
+import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.RunDescription;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.SystemEpochClock;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * The options of a command that makes a run: its file, its keys, and what is told of it. With those
+ * of {@link TrainKeyOption} they are all that {@code train} and {@code simulate} take, so that a
+ * run moves between real and virtual time by one word.
+ */
+public final class TrainOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "A configuration file (HOCON); --set and options override it.")
+  private Path file;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Sets any key of the configuration; may be repeated.")
+  private List<String> sets = List.of();
+
+  @Option(
+      names = "--resume",
+      paramLabel = "RUN_DIR",
+      description =
+          "Goes on with a run that was stopped, by whatever, from its learners' checkpoints. With"
+              + " --cluster it follows, into RUN_DIR, the run that was submitted from there, when"
+              + " that is under way or was the last to end. Takes no option that changes the run;"
+              + " train only.")
+  private Path resumed;
+
+  @Option(
+      names = "--format",
+      paramLabel = "text|json",
+      description = "json: prints summary.json and nothing else on standard output.",
+      defaultValue = "text")
+  private OutputFormat format;
+
+  @Option(names = "--quiet", description = "Prints the summary only.")
+  private boolean quiet;
+
+  @Option(
+      names = "--average",
+      description = "Also writes the mean of all models, as model-average.npy.")
+  private boolean average;
+
+  @Option(
+      names = "--compare",
+      paramLabel = "RUN",
+      description =
+          "An earlier run to draw beside this one, by its directory or short name; may be"
+              + " repeated.")
+  private List<Path> compared = List.of();
+
+  @Mixin private WebOption web;
+
+  @Mixin private TimelineOption timeline;
+
+  /**
+   * What was asked for, checked.
+   *
+   * @throws IllegalArgumentException when it cannot be; the message is one line
+   */
+  public TrainRequest request(Console console) {
+    return resumed == null ? newRun(console) : goingOn(StoppedRun.find(resumed));
+  }
+
+  /**
+   * The run that is to go on, as it was submitted to a cluster.
+   *
+   * @return empty when its results are there, so that it cannot be followed
+   * @throws IllegalArgumentException as {@link #request}
+   */
+  public Optional<TrainRequest> abandoned() {
+    return DetachedRun.find(resumed).map(this::goingOn);
+  }
+
+  /** Whether a run is to go on that was stopped. */
+  public boolean isResume() {
+    return resumed != null;
+  }
+
+  private TrainRequest newRun(Console console) {
+    Map<TrainKeyOption, String> given = TrainKeyOption.given(spec.commandLine().getParseResult());
+    RunConfig config;
+    RunDescription run;
+    try {
+      config = RunConfig.load(Optional.ofNullable(file), TrainKeyOption.overrides(sets, given));
+      run = config.describe();
+      run = run.named(RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), run.seed()));
+    } catch (IllegalArgumentException fault) {
+      throw namingTheOption(fault, given);
+    }
+    config.warnings().forEach(line -> console.people().println("starling: " + line));
+    Path directory = config.outputDirectory().orElse(RunShelf.DEFAULT.resolve(run.id()));
+    return request(
+        config, run.with(StoppedRun.inside(directory, run.checkpoints())), directory, null);
+  }
+
+  /** All that decides how a run goes on is in its directory: no option may say something else. */
+  private TrainRequest goingOn(EarlierRun begun) {
+    Stream<String> typed =
+        Stream.concat(
+            TrainKeyOption.given(spec.commandLine().getParseResult()).keySet().stream()
+                .map(TrainKeyOption::option),
+            Stream.of("--config", "--set")
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption));
+    typed
+        .findFirst()
+        .ifPresent(
+            option -> {
+              throw new IllegalArgumentException(
+                  option
+                      + " cannot go with --resume: the run goes on as "
+                      + begun.directory().config()
+                      + " has it");
+            });
+    return request(begun.config(), begun.run(), begun.directory().root(), begun);
+  }
+
+  private TrainRequest request(
+      RunConfig config, RunDescription run, Path directory, EarlierRun begun) {
+    List<Path> earlier = compared.stream().map(RunShelf::locate).toList();
+    ComparedRuns runs = ComparedRuns.of(directory, run.steps().schedule(), earlier);
+    return new TrainRequest(
+        config,
+        run,
+        directory,
+        format == OutputFormat.JSON,
+        quiet,
+        isVerbose(),
+        average,
+        runs.name(),
+        runs.others(),
+        command(),
+        web.address(),
+        timeline.file(directory),
+        begun);
+  }
+
+  /** An option of the whole program. */
+  private boolean isVerbose() {
+    OptionSpec verbose = spec.root().findOption("--verbose");
+    return verbose != null && Boolean.TRUE.equals(verbose.getValue());
+  }
+
+  /** Messages name keys; who typed an option should read its name too. */
+  private static IllegalArgumentException namingTheOption(
+      IllegalArgumentException fault, Map<TrainKeyOption, String> given) {
+    String message = String.valueOf(fault.getMessage());
+    return given.keySet().stream()
+        .filter(option -> message.contains(option.key()))
+        .findFirst()
+        .map(
+            option ->
+                new IllegalArgumentException(
+                    message + " (" + option.option() + " sets " + option.key() + ")", fault))
+        .orElse(fault);
+  }
+
+  private String command() {
+    return Stream.concat(
+            Stream.of(spec.root().name()),
+            // These begin with the name of the command.
+            spec.commandLine().getParseResult().originalArgs().stream())
+        .map(ShellWord::of)
+        .collect(Collectors.joining(" "));
+  }
+}

@@ -1,0 +1,115 @@
+package dev.starling.ops.options;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.starling.config.KeyDoc;
+import dev.starling.config.RunConfig;
+import dev.starling.data.partition.Partitioners;
+import dev.starling.data.source.DataSources;
+import dev.starling.run.RunDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TrainKeyOptionTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldStandForAKeyThatExists(TrainKeyOption option) {
+    assertThat(RunConfig.keys()).extracting(KeyDoc::key).contains(option.key());
+  }
+
+  @Test
+  void shouldNameEverySplitAndEverySourceOfData() {
+    assertThat(helpOf(TrainKeyOption.SPLIT)).contains(Partitioners.describe());
+    assertThat(helpOf(TrainKeyOption.DATA)).contains(DataSources.describe());
+  }
+
+  private static String helpOf(TrainKeyOption option) {
+    return String.join(" ", option.spec().description());
+  }
+
+  @Test
+  void shouldWinOverSetAndThatOverTheFile(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("my.conf"), "run { seed = 1, learners = 1, updates = 11 }\n");
+    RunDescription run =
+        describe(
+            Optional.of(file),
+            List.of("run.seed=2", "run.learners=2"),
+            Map.of(TrainKeyOption.SEED, "3"));
+    assertThat(run.seed()).isEqualTo(3);
+    assertThat(run.learners()).isEqualTo(2);
+    assertThat(run.limits().updates()).isEqualTo(11);
+  }
+
+  @Test
+  void shouldMakeTheClockPacedWhenARateIsGiven() {
+    RunDescription run = describe(Map.of(TrainKeyOption.UPDATE_RATE, "5"));
+    assertThat(run.clock().isPaced()).isTrue();
+    assertThat(run.clock().updateRate()).isEqualTo(5);
+    assertThat(
+            describe(Map.of(TrainKeyOption.UPDATE_RATE, "5", TrainKeyOption.CLOCK, "natural"))
+                .clock()
+                .isPaced())
+        .isFalse();
+  }
+
+  @Test
+  void shouldChooseBetweenAFixedRateAndTheLaw() {
+    assertThat(describe(Map.of(TrainKeyOption.GOSSIP_RATE, "7")).gossip().isFixedRate()).isTrue();
+    RunDescription law =
+        describe(
+            Optional.empty(),
+            List.of("gossip.rate=7"),
+            Map.of(TrainKeyOption.STALENESS_TARGET, "2"));
+    assertThat(law.gossip().isFixedRate()).isFalse();
+    assertThat(law.gossip().stalenessTarget()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldLetTimeAloneLimitARunThatIsGivenNoUpdates() {
+    assertThat(describe(Map.of(TrainKeyOption.SECONDS, "9")).limits().updates()).isZero();
+    assertThat(
+            describe(Map.of(TrainKeyOption.SECONDS, "9", TrainKeyOption.UPDATES, "8"))
+                .limits()
+                .updates())
+        .isEqualTo(8);
+    assertThat(
+            describe(
+                    Optional.empty(), List.of("run.updates=6"), Map.of(TrainKeyOption.SECONDS, "9"))
+                .limits()
+                .updates())
+        .isEqualTo(6);
+  }
+
+  @Test
+  void shouldRefuseTwoGossipRates() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                describe(
+                    Map.of(TrainKeyOption.GOSSIP_RATE, "1", TrainKeyOption.STALENESS_TARGET, "1")))
+        .withMessageContaining("exclude each other");
+  }
+
+  private static RunDescription describe(Map<TrainKeyOption, String> given) {
+    return describe(Optional.empty(), List.of(), given);
+  }
+
+  private static RunDescription describe(
+      Optional<Path> file, List<String> sets, Map<TrainKeyOption, String> given) {
+    return RunConfig.load(file, TrainKeyOption.overrides(sets, new EnumMap<>(given)))
+        .describe("run");
+  }
+}

@@ -1,0 +1,99 @@
+package dev.starling.ops.report;
+
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.text.KeyedFigures;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunSummary;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finished runs side by side on one page: their curves over each other against updates, seconds and
+ * bytes, and every figure of their summaries in one table. One file with its style and pictures
+ * inside, no script, no address outside; all text is escaped. Stateless.
+ */
+public final class ComparisonPage {
+  private static final int WIDE_WIDTH = 960;
+  private static final int WIDE_HEIGHT = 520;
+  private static final int HALF_WIDTH = 560;
+  private static final int HALF_HEIGHT = 420;
+
+  private ComparisonPage() {}
+
+  /**
+   * The page as text.
+   *
+   * @param summaries of the runs
+   * @param series their rows in the same order, each under the name of its run
+   * @param first the axis of the large picture
+   * @param command what makes this page again; null when there is none
+   */
+  public static String render(
+      List<RunSummary> summaries, List<MetricsSeries> series, XAxis first, String command) {
+    Markup page = new Markup();
+    PageHead.open(page, "Starling: " + series.size() + " runs compared");
+    page.open("header").element("p", "Starling", "class", "kicker");
+    page.element("h1", series.size() + " runs side by side");
+    page.element(
+        "p",
+        String.join(" · ", series.stream().map(MetricsSeries::name).toList()),
+        "class",
+        "facts");
+    page.close("header").line();
+    page.open("section").element("h2", "Learning").line();
+    boolean accuracy = summaries.get(0).accuracy() != null;
+    Plots.comparison(series, accuracy, first)
+        .ifPresent(plot -> page.figure(plot, WIDE_WIDTH, WIDE_HEIGHT));
+    page.open("div", "class", "pair");
+    Arrays.stream(XAxis.values())
+        .filter(axis -> axis != first)
+        .forEach(
+            axis ->
+                Plots.comparison(series, accuracy, axis)
+                    .ifPresent(plot -> page.figure(plot, HALF_WIDTH, HALF_HEIGHT)));
+    page.close("div").close("section").line();
+    page.open("section").element("h2", "Figures").line();
+    table(page, summaries, series);
+    page.close("section").line();
+    if (command != null) {
+      page.open("section").element("h2", "Where this comes from").element("pre", command);
+      page.close("section").line();
+    }
+    return page.close("main").close("body").close("html").line().toString();
+  }
+
+  /** A row for each figure that any run has; a run without it shows a dash. */
+  private static void table(Markup page, List<RunSummary> summaries, List<MetricsSeries> series) {
+    page.open("div", "class", "wide").open("table").open("thead").open("tr").element("th", "");
+    series.forEach(run -> page.element("th", run.name()));
+    page.close("tr").close("thead").open("tbody").line();
+    figures(summaries)
+        .forEach(
+            (key, values) -> {
+              page.open("tr").element("th", key, "class", "key");
+              values.forEach(value -> page.element("td", value));
+              page.close("tr").line();
+            });
+    page.close("tbody").close("table").close("div").line();
+  }
+
+  private static Map<String, List<String>> figures(List<RunSummary> summaries) {
+    Map<String, List<String>> figures = new LinkedHashMap<>();
+    for (int run = 0; run < summaries.size(); run++) {
+      int column = run;
+      KeyedFigures.of(summaries.get(run))
+          .forEach(
+              (key, value) ->
+                  figures.computeIfAbsent(key, any -> dashes(summaries.size())).set(column, value));
+    }
+    return figures;
+  }
+
+  private static List<String> dashes(int runs) {
+    return new ArrayList<>(Collections.nCopies(runs, Figures.ABSENT));
+  }
+}

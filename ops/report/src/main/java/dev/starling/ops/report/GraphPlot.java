@@ -1,0 +1,78 @@
+package dev.starling.ops.report;
+
+import dev.starling.topology.MixingRounds;
+import dev.starling.topology.Topology;
+import java.awt.Color;
+import java.awt.Graphics2D;
+
+/**
+ * A graph as a picture: learners on a circle, and a line for each edge, the thicker the more of a
+ * model is taken, with an arrow to who reads unless both do. Of a graph that changes each of the
+ * first rounds has a circle. Stateless.
+ */
+public final class GraphPlot {
+  /** More learners make a picture in which nothing can be told. */
+  public static final int MOST_LEARNERS = 256;
+
+  private static final int MOST_ROUNDS = 12;
+  private static final int DRAWN_ROUNDS = 6;
+  private static final int TITLE_HEIGHT = 36;
+
+  private GraphPlot() {}
+
+  /**
+   * @param name what the graph is called
+   * @param columns of the learners' places, row by row; 0 for a circle
+   * @throws IllegalArgumentException when there are too many learners to draw
+   */
+  public static Plot of(Topology topology, String name, int columns) {
+    int size = topology.size();
+    if (size > MOST_LEARNERS) {
+      throw new IllegalArgumentException(
+          "a picture shows at most " + MOST_LEARNERS + " learners, not " + size);
+    }
+    MixingRounds rounds = topology.rounds();
+    int shown = rounds.period() == 0 ? DRAWN_ROUNDS : Math.min(MOST_ROUNDS, rounds.period());
+    String title =
+        name
+            + (size == 1 ? ", 1 learner" : ", " + size + " learners")
+            + (shown == 1 ? "" : ", rounds 1 to " + shown)
+            + (shown == rounds.period() ? "" : " of " + told(rounds.period()));
+    return new Plot(
+        "topology",
+        title,
+        (graphics, width, height) -> {
+          graphics.setColor(Color.WHITE);
+          graphics.fillRect(0, 0, width, height);
+          RoundDrawing.text(graphics, title, width / 2.0, TITLE_HEIGHT / 2.0);
+          paint(rounds, shown, columns, graphics, width, height);
+        });
+  }
+
+  private static String told(int period) {
+    return period == 0 ? "ever new ones" : Integer.toString(period);
+  }
+
+  /** Squares in rows, as large as fit. */
+  private static void paint(
+      MixingRounds rounds, int shown, int columns, Graphics2D graphics, int width, int height) {
+    int free = height - TITLE_HEIGHT;
+    int across = 1;
+    while (side(across, shown, width, free) < side(across + 1, shown, width, free)) {
+      across++;
+    }
+    double side = side(across, shown, width, free);
+    double left = (width - side * across) / 2;
+    for (int round = 0; round < shown; round++) {
+      int row = round / across;
+      double x = left + side * (round % across);
+      double y = TITLE_HEIGHT + side * row;
+      new RoundDrawing(rounds, round, columns, x, y, side).paint(graphics, shown > 1);
+    }
+  }
+
+  private static double side(int across, int shown, int width, int height) {
+    int down = (shown + across - 1) / across;
+    return Math.min((double) width / across, (double) height / down);
+  }
+}

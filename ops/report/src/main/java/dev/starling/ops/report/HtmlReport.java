@@ -1,0 +1,383 @@
+package dev.starling.ops.report;
+
+import dev.starling.data.text.TextCell;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.results.ReportInput;
+import dev.starling.ops.text.SummaryLines.Line;
+import dev.starling.ops.text.SummaryText;
+import dev.starling.rundir.SplitTable;
+import dev.starling.rundir.StalenessDetail;
+import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.Figures;
+import dev.starling.summary.Problem;
+import dev.starling.summary.RunIdentity;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.Spread;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The page that a run leaves for people: one file with its style and pictures inside, no script, no
+ * address outside, the same on a screen, on paper and without a network. All text is escaped. Used
+ * by one thread.
+ */
+public final class HtmlReport {
+  private static final int SPLIT_ROWS_MAX = 64;
+  private static final int SPLIT_CLASSES_MAX = 20;
+  private static final int NAME_COLUMNS_MAX = 20;
+
+  /** Room for a picture: the width of the page, or half of it. */
+  private enum Size {
+    WIDE(960, 480),
+    HALF(560, 380);
+
+    private final int width;
+    private final int height;
+
+    Size(int width, int height) {
+      this.width = width;
+      this.height = height;
+    }
+  }
+
+  private final ReportInput input;
+  private final Map<String, Plot> plots;
+  private final Markup page = new Markup();
+
+  private HtmlReport(ReportInput input, List<Plot> plots) {
+    this.input = input;
+    this.plots = plots.stream().collect(Collectors.toMap(Plot::name, Function.identity()));
+  }
+
+  /**
+   * The page as text.
+   *
+   * @param plots of {@link Plots#all}; those that are missing are left out
+   */
+  public static String render(ReportInput input, List<Plot> plots) {
+    return new HtmlReport(input, plots).render();
+  }
+
+  private String render() {
+    RunSummary summary = input.summary();
+    PageHead.open(page, title(summary));
+    header(summary);
+    classes(summary.classes());
+    learning();
+    comparison();
+    staleness(summary);
+    data();
+    split();
+    learners();
+    attendance(summary);
+    summaryTable(summary);
+    origin();
+    return page.close("main").close("body").close("html").line().toString();
+  }
+
+  private static String title(RunSummary summary) {
+    String state =
+        summary.learnersDiverged() > 0
+            ? " (diverged)"
+            : summary.run().isInterrupted() ? " (interrupted)" : "";
+    return "Starling run " + summary.run().id() + state;
+  }
+
+  private void header(RunSummary summary) {
+    Verdict verdict = Verdict.of(summary);
+    page.open("header", "class", verdict.outcome().name().toLowerCase(Locale.ROOT));
+    page.element("p", "Starling run " + summary.run().id(), "class", "kicker");
+    page.element("h1", verdict.headline());
+    problems(summary);
+    page.element("p", verdict.detail(), "class", "lead");
+    page.element("p", facts(summary.run()), "class", "facts");
+    page.close("header").line();
+    page.open("div", "class", "tiles");
+    scoreTiles(summary);
+    if (summary.staleness() != null && summary.staleness().mean() != null) {
+      Double law = summary.staleness().law();
+      tile(
+          "staleness, mean",
+          Figures.fixed(summary.staleness().mean(), 2),
+          law == null ? "updates" : "updates; law " + Figures.fixed(law, 2),
+          "");
+    }
+    if (summary.gossip() != null) {
+      tile(
+          "moved",
+          Figures.bytes(summary.gossip().bytes()),
+          Figures.count(summary.gossip().mixed()) + " pushes mixed",
+          "");
+    }
+    page.close("div").line();
+  }
+
+  private void problems(RunSummary summary) {
+    if (summary.problems() != null) {
+      for (Problem problem : summary.problems()) {
+        page.open("p", "class", "problem").element("strong", sentence(problem.what())).text(". ");
+        page.text("Likely, " + problem.cause() + ". Try " + problem.remedy() + ".");
+        page.close("p").line();
+      }
+    }
+  }
+
+  private static String sentence(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+
+  private void scoreTiles(RunSummary summary) {
+    boolean accuracy = summary.accuracy() != null;
+    Function<Double, String> words = accuracy ? Figures::share : Figures::precise;
+    BoundsSummary bounds = summary.bounds();
+    boolean shares = bounds != null && bounds.areAccuracies(summary.accuracy());
+    Function<Double, String> boundWords = shares ? Figures::share : Figures::precise;
+    String score = shares ? "test accuracy" : "test loss";
+    if (bounds != null && bounds.centralised() != null) {
+      tile("centralised SGD", boundWords.apply(bounds.centralised()), score, "centralised");
+    }
+    if (accuracy || summary.loss() != null) {
+      double worst = accuracy ? summary.accuracy().min() : summary.loss().max();
+      double median = accuracy ? summary.accuracy().median() : summary.loss().median();
+      tile("worst learner", words.apply(worst), "median " + words.apply(median), "gossip");
+    }
+    if (bounds != null && bounds.isolated() != null) {
+      tile("isolated, median", boundWords.apply(bounds.isolated().median()), score, "isolated");
+    }
+    if (summary.classes() != null) {
+      tile(
+          "largest class",
+          Figures.share(summary.classes().largestShare()),
+          "always answering " + TextCell.cut(summary.classes().largest(), NAME_COLUMNS_MAX),
+          "");
+    }
+    if (summary.r2() != null) {
+      tile(
+          "R², worst learner",
+          Figures.fixed(summary.r2().min(), 3),
+          "0 is what the mean gets",
+          "gossip");
+    }
+  }
+
+  private void tile(String name, String value, String note, String style) {
+    page.open("div", "class", ("tile " + style).strip());
+    page.element("div", name, "class", "name");
+    page.element("div", value, "class", "value");
+    page.element("div", note, "class", "note");
+    page.close("div");
+  }
+
+  private static String facts(RunIdentity run) {
+    return Stream.of(
+            Figures.count(run.learners()) + (run.learners() == 1 ? " learner" : " learners"),
+            run.data(),
+            run.split(),
+            run.model(),
+            Figures.count(run.updatesPerLearner()) + " updates each",
+            Figures.fixed(run.seconds(), 1)
+                + " s"
+                + ("virtual".equals(run.host()) ? " of virtual time" : ""),
+            "seed " + run.seed())
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(" · "));
+  }
+
+  private void classes(ClassesSummary classes) {
+    if (classes != null && classes.rows() != null) {
+      section("Classes");
+      paragraph(
+          "How model.npy tells the test part: the model of the learner in the middle. Its balanced"
+              + " accuracy, the mean over the classes of the share told right, is "
+              + Figures.share(classes.balancedAccuracy())
+              + ".");
+      LearnerTables.classes(page, classes.rows());
+      page.close("section").line();
+    }
+  }
+
+  private void learning() {
+    section("Learning");
+    figure("accuracy-seconds", Size.WIDE);
+    page.open("div", "class", "pair");
+    figure("accuracy-updates", Size.HALF);
+    figure("accuracy-bytes", Size.HALF);
+    figure("loss-seconds", Size.HALF);
+    figure("consensus-seconds", Size.HALF);
+    page.close("div").close("section").line();
+  }
+
+  private void comparison() {
+    if (plots.containsKey("comparison-updates")) {
+      section("Beside other runs");
+      figure("comparison-updates", Size.WIDE);
+      table(
+          Stream.concat(Stream.of(input.metrics()), input.others().stream())
+              .map(HtmlReport::ending)
+              .toList());
+      page.close("section").line();
+    }
+  }
+
+  /** Where a run's curves end. */
+  private static Line ending(MetricsSeries run) {
+    MetricsRow last =
+        run.rows().stream()
+            .filter(row -> row.accuracy() != null || row.loss() != null)
+            .reduce((first, next) -> next)
+            .orElse(null);
+    if (last == null) {
+      return new Line(run.name(), "no learner was evaluated", false);
+    }
+    Double seconds = run.worstSecondsTo(0.8);
+    Spread spread = last.accuracy() == null ? last.loss() : last.accuracy();
+    Function<Double, String> words = last.accuracy() == null ? Figures::precise : Figures::share;
+    return new Line(
+        run.name(),
+        "%s · %s · %s  smallest, median, largest on the validation part at %s s%s"
+            .formatted(
+                words.apply(spread.min()),
+                words.apply(spread.median()),
+                words.apply(spread.max()),
+                Figures.fixed(last.seconds(), 1),
+                seconds == null
+                    ? ""
+                    : "; worst learner at 80 % after " + Figures.fixed(seconds, 1) + " s"),
+        false);
+  }
+
+  private void staleness(RunSummary summary) {
+    if (summary.staleness() == null) {
+      return;
+    }
+    section("Staleness and the law");
+    paragraph(
+        "The staleness of an origin at a holder is the number of the origin's updates that the"
+            + " holder has not mixed yet. With n learners that update at rate r and push at rate λ,"
+            + " its mean is r·H(n−1)/λ, so λ must grow as log n to hold it.");
+    if (Boolean.TRUE.equals(summary.staleness().tooShort())) {
+      page.element(
+          "p",
+          "Too short: fewer than 500 updates per learner were measured after the burn-in, so the"
+              + " mean says little.",
+          "class",
+          "warning");
+    }
+    page.open("div", "class", "pair");
+    figure("staleness-seconds", Size.HALF);
+    figure("gossip-rate-seconds", Size.HALF);
+    figure("staleness-shares", Size.HALF);
+    figure("age-shares", Size.HALF);
+    page.close("div").line();
+    table(SummaryText.staleness(summary));
+    page.close("section").line();
+    links();
+  }
+
+  private void links() {
+    StalenessDetail detail = input.staleness();
+    if (detail != null && !detail.links().rows().isEmpty()) {
+      section("Links");
+      figure("links", Size.WIDE);
+      LearnerTables.links(page, detail.links());
+      page.close("section").line();
+    }
+  }
+
+  private void data() {
+    if (!input.dataNotes().isEmpty()) {
+      section("The data");
+      paragraph("What was guessed of them and done to them:");
+      page.open("ul").line();
+      input.dataNotes().forEach(note -> page.element("li", note).line());
+      page.close("ul").close("section").line();
+    }
+  }
+
+  private void split() {
+    SplitTable split = input.split();
+    if (split == null) {
+      return;
+    }
+    section("The split");
+    paragraph("Training samples of each class at each learner, split " + split.spec() + ".");
+    if (split.learners() > SPLIT_ROWS_MAX || split.classes().size() > SPLIT_CLASSES_MAX) {
+      figure("split", Size.WIDE);
+    } else {
+      LearnerTables.split(page, split);
+    }
+    page.close("section").line();
+  }
+
+  private void learners() {
+    if (!input.learners().isEmpty()) {
+      section("Learners");
+      LearnerTables.learners(page, input.learners());
+      page.close("section").line();
+    }
+  }
+
+  private void attendance(RunSummary summary) {
+    List<Line> lines = SummaryText.attendance(summary);
+    if (!lines.isEmpty()) {
+      section("Who came and went");
+      table(lines);
+      if (summary.returns() != null && !summary.returns().learners().isEmpty()) {
+        LearnerTables.returns(page, summary.returns().learners());
+      }
+      page.close("section").line();
+    }
+  }
+
+  private void summaryTable(RunSummary summary) {
+    section("Summary");
+    paragraph(
+        "All figures of the run, unrounded, are in summary.json; the rows behind the curves are in"
+            + " metrics.csv.");
+    table(
+        Stream.of(SummaryText.quality(summary), SummaryText.course(summary))
+            .flatMap(List::stream)
+            .toList());
+    page.close("section").line();
+  }
+
+  private void origin() {
+    section("Where this comes from");
+    if (input.command() != null) {
+      paragraph("The command that repeats this run:");
+      page.element("pre", input.command());
+    }
+    page.open("div", "class", "pair");
+    page.open("div").element("h3", "Configuration").element("pre", input.config()).close("div");
+    page.open("div").element("h3", "Versions and seed").element("pre", input.versions());
+    page.close("div").close("div").close("section").line();
+  }
+
+  private void table(List<Line> lines) {
+    page.open("table", "class", "keys").open("tbody").line();
+    lines.forEach(line -> page.row(line.name(), line.text()));
+    page.closeTable();
+  }
+
+  private void figure(String name, Size size) {
+    Plot plot = plots.get(name);
+    if (plot != null) {
+      page.figure(plot, size.width, size.height);
+    }
+  }
+
+  private void section(String title) {
+    page.open("section").element("h2", title).line();
+  }
+
+  private void paragraph(String text) {
+    page.element("p", text).line();
+  }
+}

@@ -1,0 +1,205 @@
+package dev.starling.ops.report;
+
+import dev.starling.data.text.TextCell;
+import dev.starling.measure.LinkTable;
+import dev.starling.rundir.LearnerRow;
+import dev.starling.rundir.SplitTable;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.Figures;
+import dev.starling.summary.ReturnedLearner;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The tables of a page that have a row for each learner, link or class. Stateless. */
+final class LearnerTables {
+  private static final int ROWS_MAX = 256;
+  private static final int LINK_ROWS_MAX = 10;
+  private static final int NAME_COLUMNS_MAX = 40;
+
+  private LearnerTables() {}
+
+  /** Samples by learner and class, the darker the more. */
+  static void split(Markup page, SplitTable split) {
+    page.open("table", "class", "split").open("thead").open("tr").element("th", "learner");
+    split.classes().forEach(name -> name(page, name, "label"));
+    page.element("th", "all", "class", "all").close("tr").close("thead").open("tbody").line();
+    for (int learner = 0; learner < split.learners(); learner++) {
+      page.open("tr").element("th", Integer.toString(learner));
+      for (int label = 0; label < split.classes().size(); label++) {
+        splitCell(page, split.samples(learner, label), split.largest());
+      }
+      page.element("td", Figures.count(split.total(learner)), "class", "all").close("tr").line();
+    }
+    page.closeTable();
+  }
+
+  /** A heading from the data; one that is cut can be read whole where the pointer rests. */
+  static void name(Markup page, String name, String style) {
+    String plain = TextCell.plain(name);
+    String cut = TextCell.cut(name, NAME_COLUMNS_MAX);
+    if (cut.equals(plain)) {
+      page.element("th", plain, "class", style);
+    } else {
+      page.element("th", cut, "class", style, "title", plain);
+    }
+  }
+
+  private static void splitCell(Markup page, int samples, int largest) {
+    double share = largest == 0 ? 0 : (double) samples / largest;
+    String color = Palette.hex(Palette.heat(share));
+    page.element(
+        "td",
+        samples == 0 ? "·" : Figures.count(samples),
+        "style",
+        "background:" + color + (share > 0.5 ? ";color:#fff" : ""));
+  }
+
+  /** Scores by learner, the worst one marked. */
+  static void learners(Markup page, List<LearnerRow> rows) {
+    if (rows.size() > ROWS_MAX) {
+      page.element(
+          "p", "The first %d of %s learners.".formatted(ROWS_MAX, Figures.count(rows.size())));
+    }
+    int worst = worst(rows);
+    page.openTable(
+        "learners",
+        "learner",
+        "samples",
+        "updates",
+        "validation accuracy",
+        "test accuracy",
+        "test loss",
+        "staleness as holder",
+        "state");
+    rows.stream().limit(ROWS_MAX).forEach(row -> learner(page, row, row.learner() == worst));
+    page.closeTable();
+  }
+
+  private static void learner(Markup page, LearnerRow row, boolean isWorst) {
+    page.open("tr", "class", isWorst ? "worst" : "plain");
+    page.element("th", row.learner() + (isWorst ? " (worst)" : ""));
+    Stream.of(
+            row.samples() == null ? Figures.ABSENT : Figures.count(row.samples()),
+            Figures.count(row.updates()),
+            Figures.share(row.validationAccuracy()),
+            Figures.share(row.testAccuracy()),
+            Figures.precise(row.testLoss()),
+            Figures.fixed(row.stalenessAsHolder(), 3),
+            row.state() == null ? Figures.ABSENT : row.state())
+        .forEach(cell -> page.element("td", cell));
+    page.close("tr").line();
+  }
+
+  /** The links across which staleness is largest. */
+  static void links(Markup page, LinkTable links) {
+    List<LinkTable.Link> stalest = links.stalest(LINK_ROWS_MAX);
+    page.element(
+        "p",
+        "The %d stalest of %s links%s; links.csv holds %s."
+            .formatted(
+                stalest.size(),
+                Figures.count(links.links()),
+                links.isOfAllOrigins() ? "" : ", those of tracked origins",
+                links.rows().size() == links.links()
+                    ? "all of them"
+                    : "the " + Figures.count(links.rows().size()) + " stalest"));
+    page.openTable(
+        "learners",
+        "origin → holder",
+        "mean staleness (updates)",
+        "pushes sent",
+        "pushes mixed",
+        "last heard (s of run time)");
+    for (LinkTable.Link link : stalest) {
+      page.row(
+          link.source() + " → " + link.target(),
+          Figures.fixed(link.staleness(), 2),
+          Figures.count(link.sent()),
+          Figures.count(link.mixed()),
+          Double.isNaN(link.lastHeardSeconds())
+              ? "never directly"
+              : Figures.fixed(link.lastHeardSeconds(), 2));
+    }
+    page.closeTable();
+  }
+
+  /** The classes in their order; of very many, those that are told worst. */
+  static void classes(Markup page, List<ClassScore> classes) {
+    List<ClassScore> shown = classes;
+    if (classes.size() > ROWS_MAX) {
+      shown =
+          classes.stream()
+              .filter(row -> row.recall() != null)
+              .sorted(Comparator.comparing(ClassScore::recall))
+              .limit(ROWS_MAX)
+              .toList();
+      page.element(
+          "p",
+          "The %d told worst of %s classes."
+              .formatted(shown.size(), Figures.count(classes.size())));
+    }
+    page.openTable("classes", "class", "test samples", "told right", "precision");
+    for (ClassScore row : shown) {
+      page.open("tr");
+      name(page, row.name(), "name");
+      page.element("td", Figures.count(row.samples()));
+      page.element("td", Figures.share(row.recall()));
+      page.element("td", Figures.share(row.precision())).close("tr").line();
+    }
+    page.closeTable();
+  }
+
+  /** How learners that were lost or have moved came to live again. */
+  static void returns(Markup page, List<ReturnedLearner> all) {
+    page.element(
+            "p",
+            "A version is the incarnation and the updates. The accuracy after is that of the model"
+                + " with which the learner goes on, before its first step or mixing; that before is"
+                + " as old as is told."
+                + (all.size() > ROWS_MAX ? " These are the first %d.".formatted(ROWS_MAX) : ""))
+        .line();
+    page.openTable(
+        "learners",
+        "learner",
+        "cause",
+        "from",
+        "to",
+        "version before",
+        "version after",
+        "model",
+        "accuracy before",
+        "its age (s)",
+        "accuracy after",
+        "live after (s)");
+    for (ReturnedLearner each : all.subList(0, Math.min(ROWS_MAX, all.size()))) {
+      page.row(
+          Integer.toString(each.learner()),
+          each.cause(),
+          each.from(),
+          each.to(),
+          each.incarnationBefore() + "." + each.updatesBefore(),
+          each.incarnationAfter() + "." + each.updatesAfter(),
+          each.giver() == null ? each.origin() : "pushes, the last of learner " + each.giver(),
+          Figures.share(each.accuracyBefore()),
+          Figures.fixed(each.accuracyAgeSeconds(), 1),
+          Figures.share(each.accuracyAfter()),
+          Figures.fixed(each.secondsToLive(), 1));
+    }
+    page.closeTable();
+  }
+
+  /** The id of the learner with the worst score on the test part, -1 when none has one. */
+  private static int worst(List<LearnerRow> rows) {
+    return rows.stream()
+        .filter(row -> row.testAccuracy() != null)
+        .min(Comparator.comparing(LearnerRow::testAccuracy))
+        .or(
+            () ->
+                rows.stream()
+                    .filter(row -> row.testLoss() != null)
+                    .max(Comparator.comparing(LearnerRow::testLoss)))
+        .map(LearnerRow::learner)
+        .orElse(-1);
+  }
+}

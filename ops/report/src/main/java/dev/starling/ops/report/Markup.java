@@ -1,0 +1,93 @@
+package dev.starling.ops.report;
+
+/**
+ * HTML under construction. Whatever comes from outside goes through {@link #text} or an attribute,
+ * which escape it. Used by one thread.
+ */
+public final class Markup {
+  private final StringBuilder out = new StringBuilder(1 << 16);
+
+  /**
+   * Opens an element.
+   *
+   * @param attributes names and values in turn; the values are escaped
+   */
+  public Markup open(String tag, String... attributes) {
+    out.append('<').append(tag);
+    for (int i = 0; i < attributes.length; i += 2) {
+      out.append(' ').append(attributes[i]).append("=\"");
+      out.append(escaped(attributes[i + 1])).append('"');
+    }
+    out.append('>');
+    return this;
+  }
+
+  public Markup close(String tag) {
+    out.append("</").append(tag).append('>');
+    return this;
+  }
+
+  public Markup line() {
+    out.append('\n');
+    return this;
+  }
+
+  public Markup text(String text) {
+    out.append(escaped(text));
+    return this;
+  }
+
+  /** An element with nothing but text in it, and its attributes. */
+  public Markup element(String tag, String text, String... attributes) {
+    return open(tag, attributes).text(text).close(tag);
+  }
+
+  /** Begins a table, as far as its rows. */
+  public Markup openTable(String style, String... titles) {
+    open("table", "class", style).open("thead").open("tr");
+    for (String title : titles) {
+      element("th", title);
+    }
+    return close("tr").close("thead").open("tbody").line();
+  }
+
+  /** A row whose first cell is its name. */
+  public Markup row(String name, String... cells) {
+    open("tr").element("th", name);
+    for (String cell : cells) {
+      element("td", cell);
+    }
+    return close("tr").line();
+  }
+
+  public Markup closeTable() {
+    return close("tbody").close("table").line();
+  }
+
+  /** A picture of that size, with its caption below. */
+  public Markup figure(Plot plot, int width, int height) {
+    open("figure").open("div", "role", "img", "aria-label", plot.caption());
+    raw(plot.toSvg(width, height)).close("div");
+    return element("figcaption", plot.caption()).close("figure").line();
+  }
+
+  /** Markup of our own making, as it is: a picture, the style sheet. */
+  public Markup raw(String markup) {
+    out.append(markup);
+    return this;
+  }
+
+  /** Text that no reader of HTML takes for markup, in an element or in a quoted attribute. */
+  static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
+  }
+
+  @Override
+  public String toString() {
+    return out.toString();
+  }
+}

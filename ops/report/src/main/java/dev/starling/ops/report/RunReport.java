@@ -1,0 +1,21 @@
+package dev.starling.ops.report;
+
+import dev.starling.ops.results.ReportInput;
+import dev.starling.ops.results.ReportWriter;
+import dev.starling.rundir.RunDirectory;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Writes the plots, as SVG and PNG, and the HTML report of a finished run. Stateless. */
+public final class RunReport implements ReportWriter {
+  @Override
+  public void write(RunDirectory directory, ReportInput input) {
+    List<Plot> plots = Plots.all(input);
+    for (Plot plot : plots) {
+      directory.write(
+          directory.plot(plot.name(), "svg"), plot.toSvg().getBytes(StandardCharsets.UTF_8));
+      directory.write(directory.plot(plot.name(), "png"), plot.toPng());
+    }
+    directory.write(directory.report(), HtmlReport.render(input, plots));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.starling.ops.report.experiment;
+
+import dev.starling.ops.report.Plot;
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.Ranking;
+import dev.starling.sim.sweep.SweepListener;
+import dev.starling.sim.sweep.SweepResult;
+import dev.starling.sim.sweep.SweepRows;
+import dev.starling.sim.sweep.SweepRunner;
+import dev.starling.sim.sweep.SweepSummary;
+import dev.starling.sim.sweep.SweepTable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs an experiment into a directory, or goes on with one that was stopped: {@code rows.csv} grows
+ * while it runs, all other files are made of it at the end. Used by one thread.
+ */
+public final class ExperimentRun {
+  /** What came of it, as a section of a Markdown page. */
+  public static final String SECTION = "results.md";
+
+  private ExperimentRun() {}
+
+  /**
+   * Runs what has no row yet, and writes summary, figure and report.
+   *
+   * @param jobs runs at a time, at least 1; memory is that of one run times the jobs
+   * @param command that repeats it, for the report
+   * @return the table for people, a line per result
+   */
+  public static List<String> run(
+      Experiment experiment, Path directory, int jobs, String command, SweepListener listener)
+      throws InterruptedException {
+    if (jobs < 1) {
+      throw new IllegalArgumentException("jobs must be at least 1, was " + jobs);
+    }
+    try {
+      Files.createDirectories(directory);
+      SweepRows rows = SweepRows.open(directory, experiment);
+      SweepRunner.run(experiment, rows, jobs, listener);
+      rows.sort();
+      List<SweepResult> results = SweepResult.all(experiment, rows);
+      Files.writeString(directory.resolve("summary.csv"), SweepSummary.csv(experiment, results));
+      Files.writeString(directory.resolve("columns.csv"), SweepSummary.dictionary(experiment));
+      Files.writeString(directory.resolve("experiment.conf"), experiment.text());
+      List<Plot> pictures = pictures(experiment, results);
+      for (Plot picture : pictures) {
+        Files.write(directory.resolve(picture.name() + ".png"), picture.toPng());
+        Files.writeString(directory.resolve(picture.name() + ".svg"), picture.toSvg());
+      }
+      SweepTable table = new SweepTable(experiment, results);
+      Files.writeString(
+          directory.resolve("report.html"), SweepPage.of(experiment, table, pictures, command));
+      Files.writeString(
+          directory.resolve(SECTION), ResultsSection.of(experiment, results, command));
+      List<String> lines = new ArrayList<>(table.lines());
+      experiment.refused().forEach(each -> lines.add("left out: " + each));
+      ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
+      return lines;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write to " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** A picture for each figure, or for each condition where arms are ranked. */
+  private static List<Plot> pictures(Experiment experiment, List<SweepResult> results) {
+    List<Plot> pictures = new ArrayList<>();
+    if (experiment.ranking().isPresent()) {
+      for (Ranking ranking :
+          Ranking.of(experiment.ranking().get(), experiment.figures().get(0), results)) {
+        pictures.add(RankingPicture.plot(experiment.name() + "-" + ranking.condition(), ranking));
+      }
+      return pictures;
+    }
+    for (SweptFigure figure : experiment.figures()) {
+      String name = experiment.name() + (pictures.isEmpty() ? "" : "-" + figure.key());
+      pictures.add(SweepChart.plot(name, experiment, figure, results));
+    }
+    return pictures;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.starling.ops.report.experiment;
+
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.experiment.SweepKey;
+import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.experiment.SweptFigure;
+import dev.starling.sim.sweep.Ranking;
+import dev.starling.sim.sweep.SweepResult;
+import dev.starling.sim.sweep.SweepTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What an experiment gave, as a section of a Markdown page: a row for each point, and in it each
+ * figure as <em>measured / theory</em>. Stateless.
+ */
+final class ResultsSection {
+  private static final String ABSENT = "–";
+  private static final int DIGITS = 4;
+  private static final int DECIMALS_MAX = 6;
+
+  private ResultsSection() {}
+
+  /**
+   * Writes the section.
+   *
+   * @param command that repeats the experiment
+   */
+  static String of(Experiment experiment, List<SweepResult> results, String command) {
+    StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
+    text.append("```\n").append(command).append("\n```\n\n");
+    text.append(escaped(experiment.claim())).append("\n\n");
+    if (!experiment.remark().isEmpty()) {
+      text.append(escaped(experiment.remark())).append("\n\n");
+    }
+    List<List<String>> best = best(experiment, results);
+    if (!best.isEmpty()) {
+      text.append("The best by each figure; those within two standard errors are equally good, and")
+          .append(" the simplest stands first:\n\n");
+      line(text, List.of("condition", "figure", "best"));
+      line(text, List.of("---", "---", "---"));
+      best.forEach(cells -> line(text, cells));
+      text.append('\n');
+    }
+    List<SweepKey> settings = SweepTable.settings(experiment, results);
+    line(text, header(experiment, settings));
+    line(text, header(experiment, settings).stream().map(cell -> "---").toList());
+    byPoint(results).forEach((point, ofPoint) -> line(text, row(point, settings, ofPoint)));
+    if (!experiment.refused().isEmpty()) {
+      text.append("\nLeft out, because it cannot work:\n\n");
+      experiment.refused().forEach(each -> text.append("- ").append(escaped(each)).append('\n'));
+    }
+    return text.toString();
+  }
+
+  /** Condition, figure and who is best by it; nothing where arms are not ranked. */
+  static List<List<String>> best(Experiment experiment, List<SweepResult> results) {
+    List<String> conditions =
+        experiment.ranking().stream()
+            .flatMap(key -> results.stream().map(result -> result.point().setting(key)))
+            .distinct()
+            .toList();
+    return experiment.ranking().stream()
+        .flatMap(
+            key ->
+                experiment.figures().stream()
+                    .filter(SweptFigure::isRanked)
+                    .flatMap(figure -> Ranking.of(key, figure, results).stream()))
+        .sorted(Comparator.comparingInt(each -> conditions.indexOf(each.condition())))
+        .map(each -> List.of(each.condition(), each.figure().key(), each.winners()))
+        .toList();
+  }
+
+  private static Map<SweepPoint, List<SweepResult>> byPoint(List<SweepResult> results) {
+    Map<SweepPoint, List<SweepResult>> points = new LinkedHashMap<>();
+    results.forEach(
+        result -> points.computeIfAbsent(result.point(), point -> new ArrayList<>()).add(result));
+    return points;
+  }
+
+  private static List<String> header(Experiment experiment, List<SweepKey> settings) {
+    List<String> cells = new ArrayList<>(List.of("arm"));
+    settings.forEach(key -> cells.add(key.key()));
+    experiment.figures().forEach(figure -> cells.add(figure.key()));
+    cells.add("runs");
+    return cells;
+  }
+
+  private static List<String> row(
+      SweepPoint point, List<SweepKey> settings, List<SweepResult> results) {
+    List<String> cells = new ArrayList<>(List.of(point.arm()));
+    settings.forEach(key -> cells.add(SweepTable.setting(point, key)));
+    results.forEach(result -> cells.add(cell(result)));
+    cells.add(Integer.toString(point.seeds()));
+    return cells;
+  }
+
+  /** Says beside the numbers what is not simply met. */
+  private static String cell(SweepResult result) {
+    String measured = number(result.measured().mean());
+    String theory = number(result.theory());
+    return switch (result.verdict()) {
+      case "NO THEORY" -> measured + " ± " + number(result.halfWidth());
+      case "ESTIMATE" -> measured + " / ≈ " + theory;
+      case "TOO COARSE" -> measured + " / " + theory + " (too coarse)";
+      case "NOT MET" -> measured + " / " + theory + " (not met)";
+      default -> measured + " / " + theory;
+    };
+  }
+
+  /** Four digits that count, but no more than six decimals. */
+  private static String number(double value) {
+    if (Double.isNaN(value)) {
+      return ABSENT;
+    }
+    int before = value == 0 ? 1 : 1 + (int) Math.floor(StrictMath.log10(Math.abs(value)));
+    int decimals = Math.max(0, Math.min(DECIMALS_MAX, DIGITS - before));
+    return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+  }
+
+  private static void line(StringBuilder text, List<String> cells) {
+    text.append('|');
+    cells.forEach(cell -> text.append(' ').append(escaped(cell)).append(" |"));
+    text.append('\n');
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace("|", "\\|")
+        .replace("*", "\\*")
+        .replace("_", "\\_");
+  }
+}

@@ -1,0 +1,78 @@
+package dev.starling.ops.report.experiment;
+
+import dev.starling.ops.report.Markup;
+import dev.starling.ops.report.PageHead;
+import dev.starling.ops.report.Plot;
+import dev.starling.sim.experiment.Experiment;
+import dev.starling.sim.sweep.SweepTable;
+import java.util.List;
+
+/**
+ * The page that an experiment leaves for people: one file with its style and its pictures inside,
+ * no script, no address outside. All text is escaped. Stateless.
+ */
+final class SweepPage {
+  private SweepPage() {}
+
+  static String of(Experiment experiment, SweepTable table, List<Plot> pictures, String command) {
+    Markup page = new Markup();
+    PageHead.open(page, "Starling experiment " + experiment.name());
+    page.open("header").element("p", "Starling experiment", "class", "kicker");
+    page.element("h1", experiment.name()).element("p", experiment.claim(), "class", "lead");
+    page.element("p", "It would be refuted by: " + experiment.refutedBy());
+    page.element("p", verdicts(table), "class", "facts").close("header").line();
+    page.open("section");
+    if (!experiment.remark().isEmpty()) {
+      page.element("p", experiment.remark());
+    }
+    pictures.forEach(each -> page.figure(each, SweepCanvas.WIDTH, SweepCanvas.HEIGHT));
+    page.close("section").open("section").element("h2", "Measured beside theory");
+    page.element(
+        "p",
+        "Intervals are over seeds (Student's t). MET: within 3 % or four standard errors of an"
+            + " exact value or of a bound, from at least 20 seeds and a standard error of at most 1"
+            + " %; TOO COARSE: fewer seeds or a larger error, so that nothing is shown. ESTIMATE:"
+            + " theory gives the leading order only, so the difference is told and not judged.");
+    table(page, table.cells());
+    if (!experiment.refused().isEmpty()) {
+      page.close("section").open("section").element("h2", "Left out, because it cannot work");
+      experiment.refused().forEach(each -> page.element("p", each));
+    }
+    page.close("section").open("section").element("h2", "Where this comes from");
+    page.element("p", "The command that repeats it; rows.csv holds a row per run and seed:");
+    page.element("pre", command);
+    page.element("p", "The experiment; seeds count up from 'seed' and are the same in all arms:");
+    page.element("pre", experiment.text()).close("section");
+    return page.close("main").close("body").close("html").line().toString();
+  }
+
+  private static String verdicts(SweepTable table) {
+    List<List<String>> rows = table.cells().subList(1, table.cells().size());
+    StringBuilder words = new StringBuilder();
+    rows.stream()
+        .map(row -> row.get(row.size() - 1))
+        .distinct()
+        .forEach(
+            verdict ->
+                words
+                    .append(words.isEmpty() ? "" : " · ")
+                    .append(verdict)
+                    .append(' ')
+                    .append(rows.stream().filter(row -> row.contains(verdict)).count()));
+    return words.toString();
+  }
+
+  private static void table(Markup page, List<List<String>> cells) {
+    page.open("div", "class", "wide");
+    page.openTable("sweep", cells.get(0).toArray(String[]::new));
+    for (List<String> row : cells.subList(1, cells.size())) {
+      page.open("tr");
+      for (String cell : row) {
+        boolean bad = cell.equals("NOT MET") || cell.equals("TOO COARSE");
+        page.element("td", cell, bad ? new String[] {"class", "bad"} : new String[0]);
+      }
+      page.close("tr").line();
+    }
+    page.closeTable().close("div").line();
+  }
+}

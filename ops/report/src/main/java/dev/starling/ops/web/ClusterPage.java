@@ -1,0 +1,135 @@
+package dev.starling.ops.web;
+
+import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.cluster.tls.ReloadingIdentity;
+import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.ops.process.ProcessMemory;
+import dev.starling.ops.results.MetricsRows;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.SystemEpochClock;
+
+/**
+ * The page of a node that stays: its cluster, and the run that is under way there. A node that
+ * starts anew keeps its page. Used by the node's thread; what the cluster says comes by another.
+ */
+public final class ClusterPage implements AutoCloseable {
+  private static final String NO_RUN = "no run is under way";
+
+  private final String cluster;
+  private final RunBoard board;
+  private final WatchServer server;
+  private final AtomicReference<Runnable> endRun = new AtomicReference<>(() -> {});
+  private ClusterPoll poll;
+  private ReloadingIdentity identity;
+
+  /** Of the poll's thread, which is another one after the node has started anew. */
+  private String runId = "";
+
+  private double shownSeconds;
+  private int departures;
+
+  private ClusterPage(String cluster, InetSocketAddress address) {
+    this.cluster = cluster;
+    board = new RunBoard(facts(0, ""));
+    server = WatchServer.start(address, board, () -> endRun.get().run());
+  }
+
+  /**
+   * Opens it.
+   *
+   * @param cluster its name
+   */
+  public static ClusterPage open(InetSocketAddress address, String cluster) {
+    return new ClusterPage(cluster, address);
+  }
+
+  /** What to open in a browser. */
+  public String url() {
+    return server.url();
+  }
+
+  /**
+   * Exports the expiry of the node's certificate as a metric, following renewals of the files.
+   *
+   * @throws dev.starling.cluster.NodeException if the files are not usable
+   */
+  public synchronized void exportExpiryOf(TlsSettings files) {
+    // The node's TLS engine logs the warnings.
+    identity = new ReloadingIdentity(files, now(), warning -> {});
+    updateExpiry();
+  }
+
+  private synchronized void updateExpiry() {
+    if (identity != null) {
+      board.setCertificateExpiry(identity.current(now()).expiry());
+    }
+  }
+
+  /**
+   * Shows what a node tells from now on.
+   *
+   * @param status may fail or wait some seconds
+   * @param stop ends the run of this name early, with a result
+   */
+  public void follow(Supplier<ClusterStatus> status, Consumer<String> stop) {
+    if (poll != null) {
+      poll.close();
+    }
+    poll = ClusterPoll.start(status, next -> show(next, stop), board::onSilence);
+  }
+
+  private synchronized void show(ClusterStatus status, Consumer<String> stop) {
+    updateExpiry();
+    board.add(status);
+    if (!status.runId().equals(runId)) {
+      runId = status.runId();
+      shownSeconds = -1;
+      departures = 0;
+      if (!runId.isEmpty()) {
+        board.clear();
+        board.know(facts(status.learners(), "run " + runId));
+      }
+    }
+    // A node that has started anew has another way to stop the same run.
+    String shown = runId;
+    endRun.set(() -> stop.accept(shown));
+    board.enter(
+        runId.isEmpty() ? NO_RUN : status.phase().toLowerCase(Locale.ROOT),
+        !status.progress().isEmpty() && !runId.isEmpty());
+    for (; !runId.isEmpty() && departures < status.departures().size(); departures++) {
+      NodeDeparture gone = status.departures().get(departures);
+      board.add(gone.atSeconds(), gone.text());
+    }
+    for (RunProgress progress : status.progress()) {
+      if (progress.elapsedSeconds() > shownSeconds) {
+        shownSeconds = progress.elapsedSeconds();
+        board.add(progress);
+        board.add(MetricsRows.of(progress, status.learners(), ProcessMemory.now()));
+      }
+    }
+  }
+
+  private RunFacts facts(int learners, String run) {
+    return new RunFacts("cluster " + cluster, learners, List.of(run), 0, 0, null);
+  }
+
+  @Override
+  public void close() {
+    if (poll != null) {
+      poll.close();
+    }
+    server.close();
+  }
+
+  private static Instant now() {
+    return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time());
+  }
+}

@@ -1,0 +1,106 @@
+package dev.starling.ops.web;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.summary.Spread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The rows of a run as a page draws them: at most {@value #MAX_POINTS}, evenly spread, and always
+ * the newest. When there are too many, every other one is dropped, and of those to come as well.
+ * Used by one thread at a time.
+ */
+final class Curves {
+  static final int MAX_POINTS = 400;
+
+  private final List<MetricsRow> kept = new ArrayList<>();
+  private MetricsRow newest;
+  private long rows;
+  private long stride = 1;
+
+  void add(MetricsRow row) {
+    newest = row;
+    if (rows++ % stride != 0) {
+      return;
+    }
+    if (kept.size() == MAX_POINTS) {
+      List<MetricsRow> everyOther = new ArrayList<>();
+      for (int i = 0; i < kept.size(); i += 2) {
+        everyOther.add(kept.get(i));
+      }
+      kept.clear();
+      kept.addAll(everyOther);
+      stride *= 2;
+    }
+    kept.add(row);
+  }
+
+  void clear() {
+    kept.clear();
+    newest = null;
+    rows = 0;
+    stride = 1;
+  }
+
+  /** Null before the first. */
+  MetricsRow newest() {
+    return newest;
+  }
+
+  int size() {
+    return points().size();
+  }
+
+  private List<MetricsRow> points() {
+    if (newest == null || kept.get(kept.size() - 1).equals(newest)) {
+      return kept;
+    }
+    List<MetricsRow> all = new ArrayList<>(kept);
+    all.add(newest);
+    return all;
+  }
+
+  /** Arrays of the same length; what was not known at some point is null there. */
+  void writeTo(ObjectNode json) {
+    List<MetricsRow> points = points();
+    put(json, "seconds", points, MetricsRow::seconds);
+    put(json, "updates", points, row -> row.updates().mean());
+    putSpread(json, "accuracy", points, MetricsRow::accuracy);
+    putSpread(json, "loss", points, MetricsRow::loss);
+    put(json, "staleness", points, row -> staleness(row, MetricsRow.Staleness::recent));
+    put(json, "law", points, row -> staleness(row, MetricsRow.Staleness::law));
+    put(json, "bytes", points, row -> row.gossip() == null ? null : (Long) row.gossip().bytes());
+  }
+
+  private static Double staleness(MetricsRow row, Function<MetricsRow.Staleness, Double> figure) {
+    return row.staleness() == null ? null : figure.apply(row.staleness());
+  }
+
+  private static void putSpread(
+      ObjectNode json, String key, List<MetricsRow> points, Function<MetricsRow, Spread> spread) {
+    if (points.stream().noneMatch(row -> spread.apply(row) != null)) {
+      return;
+    }
+    ObjectNode parts = json.putObject(key);
+    put(parts, "min", points, row -> part(spread.apply(row), Spread::min));
+    put(parts, "median", points, row -> part(spread.apply(row), Spread::median));
+    put(parts, "max", points, row -> part(spread.apply(row), Spread::max));
+  }
+
+  private static Double part(Spread spread, Function<Spread, Double> part) {
+    return spread == null ? null : part.apply(spread);
+  }
+
+  private static void put(
+      ObjectNode json, String key, List<MetricsRow> points, Function<MetricsRow, Number> figure) {
+    ArrayNode values = json.putArray(key);
+    for (MetricsRow row : points) {
+      Number value = figure.apply(row);
+      // As many digits as a screen shows, and half the bytes.
+      values.add(value == null ? null : (Float) value.floatValue());
+    }
+  }
+}

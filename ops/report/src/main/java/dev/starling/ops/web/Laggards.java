@@ -1,0 +1,54 @@
+package dev.starling.ops.web;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.measure.LastLearners;
+import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.Symptom;
+import dev.starling.ops.text.Symptoms;
+import dev.starling.summary.LaggingLearner;
+
+/**
+ * Tells which learners are behind the others, and why. Somebody is always last: they are named only
+ * where something is behind it. Stateless.
+ */
+final class Laggards {
+  /** More squares than that are no map any more. */
+  private static final int MAX_LEARNERS = 5_000;
+
+  private Laggards() {}
+
+  static void write(ObjectNode json, RunFacts facts, LastLearners last) {
+    ArrayNode behind = json.putArray("behind");
+    if (last.worst().isKnown() && facts.learners() > 1) {
+      String why = WorstModelReason.of(last.worst(), last.staleness(), facts);
+      ObjectNode worst = behind.addObject().put("what", "worst model").put("why", why);
+      if (!last.worst().isByChance()) {
+        worst.put("learner", last.worst().learner());
+      }
+    }
+    add(behind, last.slowest(), last.stalest());
+    if (last.staleness().length <= MAX_LEARNERS) {
+      ArrayNode each = json.putArray("staleness");
+      for (double value : last.staleness()) {
+        each.add(Double.isFinite(value) ? (Float) (float) value : null);
+      }
+    }
+  }
+
+  /** The slowest and the stalest learner of some, where something is behind it. */
+  static void add(ArrayNode behind, LearnerDiagnosis slowest, LearnerDiagnosis stalest) {
+    add(behind, "slowest", slowest);
+    add(behind, "stalest", stalest);
+  }
+
+  private static void add(ArrayNode behind, String what, LearnerDiagnosis found) {
+    if (found.isKnown() && found.symptom() != Symptom.NONE) {
+      add(behind, what, found.learner(), Symptoms.plainly(LaggingLearner.of(found)));
+    }
+  }
+
+  private static void add(ArrayNode behind, String what, int learner, String why) {
+    behind.addObject().put("what", what).put("learner", learner).put("why", why);
+  }
+}

@@ -1,0 +1,138 @@
+package dev.starling.ops.web;
+
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.summary.Spread;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A run as Prometheus reads it: names with their units, counters that end in {@code _total}. Where
+ * learners differ, the label {@code of} tells whose figure it is. What is not known is left out.
+ * Used by one thread.
+ */
+final class PrometheusText {
+  static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+
+  private final List<MetricSnapshot> metrics = new ArrayList<>();
+
+  private PrometheusText() {}
+
+  static byte[] of(RunReading reading) {
+    PrometheusText text = new PrometheusText();
+    text.gauge("starling_training", "1 while learners train.", reading.isTraining() ? 1 : 0);
+    reading.row().ifPresent(row -> text.add(row, reading.facts().learners()));
+    reading
+        .progress()
+        .ifPresent(
+            now -> {
+              text.gauge("starling_learners", "Learners that are there.", now.learners());
+              if (reading.isTraining()) {
+                text.gauge(
+                    "starling_learners_diverged",
+                    "Learners whose model has diverged.",
+                    now.quarantined());
+              }
+            });
+    reading.cluster().ifPresent(cluster -> text.addNodes(cluster));
+    reading
+        .certificateExpiry()
+        .ifPresent(
+            expiry ->
+                text.gauge(
+                    "starling_certificate_expiry_timestamp_seconds",
+                    "Unix time at which this node's certificate chain expires.",
+                    expiry.getEpochSecond()));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      PrometheusTextFormatWriter.create().write(out, new MetricSnapshots(text.metrics));
+    } catch (IOException never) {
+      throw new UncheckedIOException(never);
+    }
+    return out.toByteArray();
+  }
+
+  private void add(MetricsRow row, int learners) {
+    gauge("starling_run_seconds", "Run time so far.", row.seconds());
+    counter("starling_updates", "Updates of all learners.", row.updates().mean() * learners);
+    spread("starling_accuracy_ratio", "Share of the validation part told right.", row.accuracy());
+    spread("starling_loss", "Mean loss on the validation part.", row.loss());
+    if (row.staleness() != null) {
+      gauge(
+          "starling_staleness_updates",
+          "Updates that learners lack of each other, in the mean.",
+          row.staleness().recent());
+      gauge(
+          "starling_staleness_law_updates",
+          "What the law gives for the rates achieved.",
+          row.staleness().law());
+    }
+    if (row.gossip() != null) {
+      counter("starling_models_sent", "Models sent.", row.gossip().sent());
+      counter("starling_models_mixed", "Models that arrived whole.", row.gossip().mixed());
+      counter("starling_sent_bytes", "Bytes sent with models.", row.gossip().bytes());
+      counter("starling_frames_dropped", "Parts of models dropped.", row.gossip().dropped());
+    }
+  }
+
+  private void spread(String name, String help, Spread spread) {
+    if (spread != null) {
+      metrics.add(
+          GaugeSnapshot.builder()
+              .name(name)
+              .help(help)
+              .dataPoint(point(spread.min(), Labels.of("of", "min")))
+              .dataPoint(point(spread.median(), Labels.of("of", "median")))
+              .dataPoint(point(spread.max(), Labels.of("of", "max")))
+              .build());
+    }
+  }
+
+  private void addNodes(ClusterStatus cluster) {
+    GaugeSnapshot.Builder up =
+        GaugeSnapshot.builder().name("starling_node_up").help("1 while the node answers.");
+    Map<Labels, Integer> known = new LinkedHashMap<>();
+    // A node that has started anew is there twice until its run has given up the old one.
+    cluster.nodes().forEach(node -> known.merge(labels(node), node.answers() ? 1 : 0, Math::max));
+    // An alarm needs a series that goes on.
+    cluster.lost().forEach(node -> known.putIfAbsent(labels(node), 0));
+    known.forEach((labels, value) -> up.dataPoint(point(value, labels)));
+    metrics.add(up.build());
+  }
+
+  /** Two nodes may have one name. */
+  private static Labels labels(NodeStatus node) {
+    return Labels.of("node", node.name(), "address", node.address());
+  }
+
+  private void gauge(String name, String help, Number value) {
+    if (value != null) {
+      GaugeDataPointSnapshot point = point(value.doubleValue(), Labels.EMPTY);
+      metrics.add(GaugeSnapshot.builder().name(name).help(help).dataPoint(point).build());
+    }
+  }
+
+  private void counter(String name, String help, Number value) {
+    CounterDataPointSnapshot point =
+        CounterDataPointSnapshot.builder().value(value.doubleValue()).build();
+    metrics.add(CounterSnapshot.builder().name(name).help(help).dataPoint(point).build());
+  }
+
+  private static GaugeDataPointSnapshot point(double value, Labels labels) {
+    return GaugeDataPointSnapshot.builder().value(value).labels(labels).build();
+  }
+}

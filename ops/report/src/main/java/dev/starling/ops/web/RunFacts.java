@@ -1,0 +1,126 @@
+package dev.starling.ops.web;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.SplitTable;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunIdentity;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What a run is, as a page tells it.
+ *
+ * @param name of the run
+ * @param learners n
+ * @param about words such as its data, its model and its algorithm
+ * @param updates after which it ends; 0 for no such limit
+ * @param seconds after which it ends; 0 for no such limit
+ * @param table who has how many samples of what; null when not known
+ */
+public record RunFacts(
+    String name, int learners, List<String> about, long updates, double seconds, SplitTable table) {
+  /** More rows than that are no picture any more. */
+  private static final int MAX_LEARNERS_SPLIT = 2_000;
+
+  private static final double UNUSUAL_SHARE = 0.2;
+
+  public RunFacts {
+    about = List.copyOf(about);
+  }
+
+  /** Of a run that is about to start. */
+  public static RunFacts of(RunDescription run, SplitTable table) {
+    return new RunFacts(
+        run.id(),
+        run.learners(),
+        List.of(
+            run.data().source(),
+            run.model(),
+            run.gossip().algorithm().name(),
+            run.topology(),
+            run.data().split()),
+        run.limits().updates(),
+        run.limits().seconds(),
+        table);
+  }
+
+  /** Of a run that is over. */
+  public static RunFacts of(String name, RunIdentity run) {
+    return new RunFacts(
+        name,
+        run.learners(),
+        Stream.of(run.data(), run.model(), run.algorithm(), run.topology(), run.split())
+            .filter(Objects::nonNull)
+            .toList(),
+        0,
+        0,
+        null);
+  }
+
+  void writeTo(ObjectNode json) {
+    json.put("name", name).put("learners", learners).put("hasSplit", table != null);
+    ArrayNode words = json.putArray("about");
+    about.forEach(words::add);
+  }
+
+  /** How much of the run is done, from 0 to 1, by the limit that is nearest. */
+  double shareDone(MetricsRow row) {
+    double byUpdates = updates > 0 ? (double) row.updates().min() / updates : 0;
+    double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
+    return Math.min(1, Math.max(byUpdates, bySeconds));
+  }
+
+  /** What a learner has to learn from, in words; empty where that is not known. */
+  String dataOf(int learner) {
+    if (table == null || learner >= table.learners()) {
+      return "";
+    }
+    int classes = table.classes().size();
+    long had = IntStream.range(0, classes).filter(k -> table.samples(learner, k) > 0).count();
+    String samples = "it has %s samples".formatted(Figures.count(table.total(learner)));
+    return classes < 2 ? samples : samples + " of %d of %d classes".formatted(had, classes);
+  }
+
+  /**
+   * Whether a learner has fewer than half of the samples that are usual, or another mixture of
+   * classes than all learners together: a fifth of its samples would have to be of other ones, and
+   * more of them where it has few.
+   */
+  boolean hasUnusualData(int learner) {
+    double all = IntStream.range(0, table.learners()).mapToLong(table::total).sum();
+    double own = table.total(learner);
+    double difference = 0;
+    for (int k = 0; k < table.classes().size(); k++) {
+      int ofClass = k;
+      double together =
+          IntStream.range(0, table.learners()).mapToLong(i -> table.samples(i, ofClass)).sum();
+      difference += Math.abs(table.samples(learner, k) / own - together / all) / 2;
+    }
+    // Of few samples equally divided ones differ by about that much too.
+    double byChance = Math.sqrt(table.classes().size() / own) / 2;
+    return own < all / table.learners() / 2 || difference > UNUSUAL_SHARE + byChance;
+  }
+
+  /** Class names, and for each learner its samples of each. */
+  String split() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ArrayNode classes = json.putArray("classes");
+    ArrayNode samples = json.putArray("samples");
+    if (table != null) {
+      table.classes().forEach(classes::add);
+      for (int i = 0; i < Math.min(table.learners(), MAX_LEARNERS_SPLIT); i++) {
+        ArrayNode row = samples.addArray();
+        for (int k = 0; k < table.classes().size(); k++) {
+          row.add(table.samples(i, k));
+        }
+      }
+    }
+    return json.toString();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.starling.ops.web;
+
+import dev.starling.measure.WorstModel;
+import dev.starling.summary.Figures;
+import java.util.Arrays;
+
+/**
+ * Says in words for newcomers why a learner has the worst model: the first that is true of
+ * diverged, chance, slow, stale, and data unlike those of the others. Stateless.
+ */
+final class WorstModelReason {
+  /** So much less than the learner in the middle has made is slow. */
+  private static final double SLOW = 0.2;
+
+  /** So many times the mean is stale. */
+  private static final double STALE = 1.5;
+
+  private WorstModelReason() {}
+
+  /**
+   * One clause.
+   *
+   * @param staleness by learner, in updates; NaN and missing where it is not known
+   * @param facts with the data of each learner, where they are known
+   */
+  static String of(WorstModel worst, double[] staleness, RunFacts facts) {
+    if (worst.isDiverged()) {
+      return "diverged: its steps were too large, and its model is of no use";
+    }
+    if (worst.isByChance()) {
+      return "none stands out; " + within(worst);
+    }
+    String behind = behind(worst);
+    if (worst.updates() < (1 - SLOW) * worst.medianUpdates()) {
+      return "%s; slow: it has made %s updates, and the learner in the middle %s"
+          .formatted(
+              behind,
+              Figures.count(worst.updates()),
+              Figures.count(Math.round(worst.medianUpdates())));
+    }
+    double own = worst.learner() < staleness.length ? staleness[worst.learner()] : Double.NaN;
+    double mean = Arrays.stream(staleness).filter(Double::isFinite).average().orElse(Double.NaN);
+    if (own > STALE * mean) {
+      return "%s; stale: it lacks %s updates of each other learner, where %s are usual"
+          .formatted(behind, Figures.compact(own), Figures.compact(mean));
+    }
+    return behind + "; " + data(facts, worst.learner());
+  }
+
+  private static String within(WorstModel worst) {
+    return worst.isOfClasses()
+        ? "the last one is within %s points of the others, and %s samples tell no less"
+            .formatted(Figures.percent(worst.chance()), Figures.count(worst.samples()))
+        : "the highest loss is within %s of the others".formatted(Figures.share(worst.chance()));
+  }
+
+  private static String behind(WorstModel worst) {
+    return worst.isOfClasses()
+        ? Figures.percent(worst.behind()) + " points behind the others"
+        : "its loss is %s above the others'".formatted(Figures.share(worst.behind()));
+  }
+
+  private static String data(RunFacts facts, int learner) {
+    String own = facts.dataOf(learner);
+    if (own.isEmpty()) {
+      return "neither slow nor stale, so its own data may differ";
+    }
+    return facts.hasUnusualData(learner)
+        ? "its own data differ: " + own
+        : "neither slow nor stale, and its data are like those of the others";
+  }
+}

@@ -1,0 +1,34 @@
+package dev.starling.ops.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsRow;
+import org.junit.jupiter.api.Test;
+
+class CurvesTest {
+  @Test
+  void shouldKeepALongRunInFewPointsWithTheNewestAmongThem() {
+    Curves curves = new Curves();
+    for (int i = 0; i < 10_000; i++) {
+      curves.add(
+          new MetricsRow(
+              i,
+              new MetricsRow.Updates(i, i, i, null, null),
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null));
+    }
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    curves.writeTo(json);
+    assertThat(curves.size()).isBetween(Curves.MAX_POINTS / 2, Curves.MAX_POINTS + 1);
+    assertThat(json.get("seconds").get(0).asInt()).isZero();
+    assertThat(json.get("seconds").get(curves.size() - 1).asInt()).isEqualTo(9_999);
+    assertThat(json.has("accuracy")).as("nobody was scored").isFalse();
+  }
+}

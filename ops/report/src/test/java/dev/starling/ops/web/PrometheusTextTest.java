@@ -1,0 +1,78 @@
+package dev.starling.ops.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.training.LiveLineTest;
+import dev.starling.summary.Spread;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PrometheusTextTest {
+  @Test
+  void shouldNameWhatIsKnownAsPrometheusDoes() {
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    board.enter("training", true);
+    board.add(
+        new MetricsRow(
+            2.5,
+            new MetricsRow.Updates(10, 9, 11, null, null),
+            new Spread(0.5, 0.6, 0.7),
+            null,
+            null,
+            null,
+            new MetricsRow.Gossip(null, null, 1000, 7, 6, 0, 1, 0, 3),
+            null,
+            null));
+    assertThat(linesOf(board))
+        .contains(
+            "# TYPE starling_updates_total counter",
+            "starling_updates_total 40.0",
+            "starling_training 1.0",
+            "starling_accuracy_ratio{of=\"min\"} 0.5",
+            "starling_sent_bytes_total 1000.0")
+        .noneMatch(line -> line.startsWith("starling_loss"));
+  }
+
+  @Test
+  void shouldTellNodesOfOneNameApartAndKeepThoseThatAreLost() {
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    List<NodeStatus> nodes =
+        List.of(
+            node("ward \"3\"", 1, true),
+            node("ward \"3\"", 2, false),
+            node("n5", 5, false),
+            node("n5", 5, true));
+    List<NodeStatus> lost = List.of(node("n4", 3, false));
+    board.add(new ClusterStatus(nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), ""));
+    assertThat(linesOf(board))
+        .contains(
+            "starling_node_up{address=\"host:1\",node=\"ward \\\"3\\\"\"} 1.0",
+            "starling_node_up{address=\"host:2\",node=\"ward \\\"3\\\"\"} 0.0",
+            "starling_node_up{address=\"host:3\",node=\"n4\"} 0.0",
+            "starling_node_up{address=\"host:5\",node=\"n5\"} 1.0");
+    board.onSilence();
+    assertThat(linesOf(board)).noneMatch(line -> line.startsWith("starling_node_up"));
+  }
+
+  @Test
+  void shouldTellOfDivergedLearnersOnlyWhileTheyTrain() {
+    RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
+    board.add(LiveLineTest.progress(12, 1000, 0));
+    board.enter("training", true);
+    assertThat(linesOf(board)).contains("starling_learners_diverged 0.0");
+    board.enter("comparing", "Skip it");
+    assertThat(linesOf(board)).noneMatch(line -> line.startsWith("starling_learners_diverged"));
+  }
+
+  private static NodeStatus node(String name, int port, boolean isReachable) {
+    return new NodeStatus(name, "host:" + port, isReachable, "", 0, List.of());
+  }
+
+  private static List<String> linesOf(RunBoard board) {
+    return new String(PrometheusText.of(board.reading()), StandardCharsets.UTF_8).lines().toList();
+  }
+}

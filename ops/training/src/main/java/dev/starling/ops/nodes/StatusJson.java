@@ -1,0 +1,93 @@
+package dev.starling.ops.nodes;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.cluster.messages.NodeReport;
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.ops.results.PushTotals;
+import dev.starling.ops.text.Symptoms;
+import dev.starling.summary.LaggingLearner;
+import java.util.Locale;
+
+/** The state of a cluster as JSON for other programs; what is not known is left out. Stateless. */
+public final class StatusJson {
+  private StatusJson() {}
+
+  /** One line, with its end. */
+  public static String of(ClusterStatus status) {
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    ArrayNode nodes = root.putArray("nodes");
+    status.nodes().forEach(node -> add(nodes.addObject(), node));
+    if (!status.runId().isEmpty()) {
+      addRun(root.putObject("run"), status);
+    }
+    ArrayNode departures = root.putArray("departures");
+    status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
+    if (!status.isOfKeeper()) {
+      root.put("seenBy", status.seenBy());
+    }
+    return root + "\n";
+  }
+
+  private static void add(ObjectNode json, NodeStatus node) {
+    json.put("name", node.name())
+        .put("address", node.address())
+        .put("state", StatusText.state(node));
+    for (NodeReport report : node.report()) {
+      json.put("lanes", report.lanes())
+          .put("learners", report.learners())
+          .put("updates", report.totals().get(Tally.UPDATES))
+          .put("pushesMixed", report.totals().get(Tally.PUSHES_MIXED))
+          .put("framesDropped", PushTotals.of(report.totals()).droppedFrames());
+    }
+  }
+
+  private static void addRun(ObjectNode json, ClusterStatus status) {
+    json.put("id", status.runId())
+        .put("phase", status.phase().toLowerCase(Locale.ROOT))
+        .put("learners", status.learners())
+        .put("learnersLive", status.learnersLive());
+    put(json, "stalenessTarget", status.stalenessTarget());
+    for (RunProgress now : status.progress()) {
+      put(json, "seconds", now.elapsedSeconds());
+      json.put("updates", now.updatesMin());
+      putSpread(json, "accuracy", now.accuracyMin(), now.accuracyMedian(), now.accuracyMax());
+      putSpread(json, "loss", now.lossMin(), now.lossMedian(), now.lossMax());
+      put(json, "staleness", now.stalenessRecent());
+      put(json, "stalenessLaw", now.stalenessLaw());
+      put(json, "gossipRate", now.gossipRate());
+      putLast(json, "slowest", now.slowest());
+      putLast(json, "stalest", now.stalest());
+    }
+  }
+
+  private static void putSpread(
+      ObjectNode json, String key, double min, double median, double max) {
+    if (Double.isFinite(median)) {
+      ObjectNode spread = json.putObject(key);
+      put(spread, "min", min);
+      put(spread, "median", median);
+      put(spread, "max", max);
+    }
+  }
+
+  private static void putLast(ObjectNode json, String key, LearnerDiagnosis found) {
+    if (found.isKnown()) {
+      json.putObject(key)
+          .put("learner", found.learner())
+          .put("why", Symptoms.why(LaggingLearner.of(found)));
+    }
+  }
+
+  private static void put(ObjectNode json, String key, double value) {
+    if (Double.isFinite(value)) {
+      json.put(key, value);
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package dev.starling.ops.results;
+
+import dev.starling.baseline.Bounds;
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.metrics.SettlingJudge;
+import dev.starling.ops.process.Versions;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.text.ProblemText;
+import dev.starling.ops.text.SummaryText;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.StalenessDetail;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ServiceLoader;
+
+/**
+ * Writes the files of a run and prints its summary. Numbers come first, as soon as they are known,
+ * and pictures last. Used by one thread.
+ */
+public final class ResultFiles {
+  private static final double GOOD = 0.8;
+
+  private final TrainRequest request;
+  private final RunDirectory directory;
+  private final Split split;
+  private final MetricsSeries metrics;
+  private final Outcome outcome;
+  private final ModelFiles model;
+  private final RunJudge judge;
+
+  /** Null for a learner alone. */
+  private final StalenessDetail detail;
+
+  private RunSummary summary;
+
+  public ResultFiles(
+      TrainRequest request,
+      RunDirectory directory,
+      Outcome outcome,
+      Split split,
+      MetricsSeries metrics,
+      ModelFiles model,
+      RunJudge judge) {
+    this.request = request;
+    this.directory = directory;
+    this.split = split;
+    this.metrics = metrics;
+    this.outcome = outcome;
+    this.judge = judge;
+    this.model = model;
+    detail = outcome.stalenessDetail();
+  }
+
+  /** Writes all that is known as soon as the clocks stand. */
+  public void writeNumbers() {
+    directory.write(directory.config(), request.config().render());
+    directory.write(directory.split(), split.text() + "\n");
+    directory.write(directory.versions(), versions());
+    model.writeJson();
+    if (detail != null) {
+      directory.writeStaleness(detail);
+    }
+    writeSummary(null);
+  }
+
+  /**
+   * Writes the summary, in place of one that knew less.
+   *
+   * @param bounds null as long as they are not known
+   */
+  public void writeSummary(Bounds bounds) {
+    RunSummary measured =
+        outcome.summary(Versions.starling(), metrics.worstSecondsTo(GOOD), bounds).toBuilder()
+            .settling(SettlingJudge.judge(metrics.rows(), request.run()))
+            .resumed(request.resumed().orElse(null))
+            .build();
+    summary = judge.judge(measured, outcome, metrics.rows());
+    directory.writeSummary(summary);
+  }
+
+  /** Prints the summary; what is wrong with the run comes first, and wherever people look. */
+  public void print(Console console, PrintStream text) {
+    if (request.json()) {
+      console.result().print(SummaryJson.write(summary));
+      console.result().flush();
+    } else {
+      text.print(console.alarming(ProblemText.of(summary)));
+      text.print(SummaryText.of(summary, judge.model(), request.verbose()));
+    }
+    outcome.hashes().ifPresent(hashes -> text.println("hashes      " + hashes.text()));
+    if (request.json() || !console.hasColours()) {
+      ProblemText.lines(summary).forEach(line -> console.people().println("starling: " + line));
+    }
+  }
+
+  public boolean hasDiverged() {
+    return outcome.hasDiverged();
+  }
+
+  /**
+   * Draws the plots and the report, if a {@link ReportWriter} is on the class path. A JVM without
+   * fonts cannot draw; that is reported but is no failure, because the run's numbers and models
+   * have been written.
+   */
+  public void draw(PrintStream people) {
+    try {
+      ServiceLoader.load(ReportWriter.class, ReportWriter.class.getClassLoader())
+          .findFirst()
+          .ifPresent(writer -> writer.write(directory, reportInput()));
+    } catch (UncheckedIOException cannotWrite) {
+      throw cannotWrite;
+    } catch (RuntimeException | LinkageError | InternalError cannotDraw) {
+      people.println(
+          "starling: no plots and no report.html, because this Java cannot draw ("
+              + cannotDraw
+              + "): install fontconfig and a font");
+    }
+  }
+
+  private String versions() {
+    return Versions.text(request.run().seed())
+        + TrainedData.line(judge.data())
+        + outcome.hashes().map(RunHashes::lines).orElse("")
+        + outcome.draws().map(DrawHashes::lines).orElse("");
+  }
+
+  private ReportInput reportInput() {
+    return new ReportInput(
+        summary,
+        metrics,
+        request.others(),
+        split.table(),
+        outcome.learnerRows(split.table()),
+        request.config().render(),
+        versions(),
+        request.command(),
+        detail,
+        split.notes());
+  }
+
+  /**
+   * Takes back the directory of a run that ended before there was anything to tell.
+   *
+   * @param reason why; it also takes up why the directory had to stay
+   */
+  public static void discard(RunDirectory directory, Throwable reason) {
+    try {
+      Files.deleteIfExists(directory.metrics());
+      Files.deleteIfExists(directory.metricsColumns());
+      Files.deleteIfExists(directory.resume());
+      Files.deleteIfExists(directory.config());
+      Files.deleteIfExists(directory.lock());
+      Files.deleteIfExists(directory.root());
+    } catch (IOException fault) {
+      reason.addSuppressed(fault);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.starling.ops.resume;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import dev.starling.ops.process.Versions;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.ResumeSummary;
+import java.util.Optional;
+
+/**
+ * The file in a run's directory that says, beside the configuration, how to resume the run. It is
+ * written before a part of the run starts, so that no two parts have one number.
+ *
+ * @param id of the run
+ * @param version of Starling that started the last part; only shown in errors
+ * @param part that was started last, from 0
+ * @param data the print of what it trains on; "" where the note has none
+ * @param resumed how that part went on; empty for the first
+ */
+public record ResumeNote(
+    String id, String version, int part, String data, Optional<ResumeSummary> resumed) {
+  /** Version of the file's format; raise it only together with a migration. */
+  private static final int FORMAT = 1;
+
+  /** Of a part that is about to start. */
+  public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
+    return new ResumeNote(
+        run.id(), Versions.starling(), run.checkpoints().part(), run.data().print(), resumed);
+  }
+
+  /**
+   * Reads the note of a stopped run.
+   *
+   * @throws IllegalArgumentException when the file is not a note, or has an unknown format
+   */
+  static ResumeNote read(RunDirectory directory) {
+    try {
+      Config note = ConfigFactory.parseFile(directory.resume().toFile());
+      requireKnownFormat(note, directory);
+      int part = note.getInt("part");
+      return new ResumeNote(
+          note.getString("id"),
+          note.getString("version"),
+          part,
+          note.hasPath("data") ? note.getString("data") : "",
+          part == 0
+              ? Optional.empty()
+              : Optional.of(
+                  new ResumeSummary(
+                      part,
+                      note.getDouble("at-seconds"),
+                      note.getInt("from-checkpoint"),
+                      note.getInt("from-push"),
+                      note.getLong("updates-lost"))));
+    } catch (ConfigException fault) {
+      throw new IllegalArgumentException(
+          directory.resume() + " cannot be read: " + fault.getMessage(), fault);
+    }
+  }
+
+  public void write(RunDirectory directory) {
+    StringBuilder text = new StringBuilder("# For starling train --resume.\n");
+    line(text, "format", FORMAT);
+    line(text, "id", ConfigUtil.quoteString(id));
+    line(text, "version", ConfigUtil.quoteString(version));
+    line(text, "part", part);
+    if (!data.isEmpty()) {
+      line(text, "data", ConfigUtil.quoteString(data));
+    }
+    resumed.ifPresent(
+        how -> {
+          line(text, "at-seconds", how.atSeconds());
+          line(text, "from-checkpoint", how.fromCheckpoint());
+          line(text, "from-push", how.fromPush());
+          line(text, "updates-lost", how.updatesLost());
+        });
+    directory.write(directory.resume(), text.toString());
+  }
+
+  private static void line(StringBuilder text, String key, Object value) {
+    text.append(key).append(" = ").append(value).append('\n');
+  }
+
+  private static void requireKnownFormat(Config note, RunDirectory directory) {
+    // Notes of format 1 did not always state their format.
+    int format = note.hasPath("format") ? note.getInt("format") : 1;
+    if (format != FORMAT) {
+      throw new IllegalArgumentException(
+          "%s has format %d, and this Starling reads format %d: resume the run with Starling %s, which wrote it"
+              .formatted(directory.resume(), format, FORMAT, note.getString("version")));
+    }
+  }
+}

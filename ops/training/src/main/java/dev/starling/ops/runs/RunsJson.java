@@ -1,0 +1,48 @@
+package dev.starling.ops.runs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.summary.SummaryJson;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Kept runs as JSON for other programs: what a list tells, and keys of their summaries. */
+public final class RunsJson {
+  private static final Set<String> LISTED = Set.of("run", "accuracy", "rmse", "r2", "loss");
+
+  private RunsJson() {}
+
+  /** An array with what a list tells of each. */
+  public static String list(List<KeptRun> runs) {
+    return array(runs, false);
+  }
+
+  /** An array with all keys of their summaries. */
+  public static String whole(List<KeptRun> runs) {
+    return array(runs, true);
+  }
+
+  private static String array(List<KeptRun> runs, boolean whole) {
+    ArrayNode array = JsonNodeFactory.instance.arrayNode();
+    for (KeptRun run : runs) {
+      ObjectNode node = array.addObject();
+      node.put("name", run.name());
+      node.put("directory", run.directory().toString());
+      node.put("begun", run.begun().toString());
+      node.put("bytes", run.bytes());
+      run.summary().ifPresent(summary -> addAll(node, SummaryJson.tree(summary), whole));
+    }
+    return array.toPrettyString() + "\n";
+  }
+
+  private static void addAll(ObjectNode node, JsonNode summary, boolean whole) {
+    for (Map.Entry<String, JsonNode> entry : summary.properties()) {
+      if (whole || LISTED.contains(entry.getKey())) {
+        node.set(entry.getKey(), entry.getValue());
+      }
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.starling.ops.runs;
+
+import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunIdentity;
+import dev.starling.summary.RunSummary;
+import java.nio.file.Path;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Kept runs as a table for a terminal, a row for each. Stateless. */
+public final class RunsTable {
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+  private static final Set<Integer> WORDS = Set.of(0, 1, 2, 3);
+  private static final int DATA_WIDTH = 30;
+
+  private RunsTable() {}
+
+  /** Lines, each with its end. */
+  public static String of(List<KeptRun> runs) {
+    AlignedTable table = new AlignedTable(WORDS);
+    table.add(List.of("run", "begun", "data", "algorithm", "learners", "result", "size"));
+    for (KeptRun run : runs) {
+      table.add(
+          run.summary()
+              .map(summary -> row(run, summary))
+              .orElseGet(
+                  () -> row(run, Figures.ABSENT, Figures.ABSENT, Figures.ABSENT, "unfinished")));
+    }
+    return table.text();
+  }
+
+  private static List<String> row(KeptRun run, RunSummary summary) {
+    RunIdentity ran = summary.run();
+    return row(
+        run,
+        ran.data() == null ? Figures.ABSENT : data(ran.data()),
+        ran.algorithm() == null ? Figures.ABSENT : ran.algorithm(),
+        Figures.count(ran.learners()),
+        result(summary));
+  }
+
+  private static List<String> row(
+      KeptRun run, String data, String algorithm, String learners, String result) {
+    return List.of(
+        run.name(),
+        MINUTE.format(run.begun()),
+        data,
+        algorithm,
+        learners,
+        result,
+        Figures.bytes(run.bytes()));
+  }
+
+  /** Of the learner in the middle: its accuracy, or R², or what is left, its loss. */
+  private static String result(RunSummary summary) {
+    if (summary.accuracy() != null) {
+      return Figures.share(summary.accuracy().median());
+    }
+    if (summary.r2() != null) {
+      return "R² " + Figures.precise(summary.r2().median());
+    }
+    return summary.loss() == null
+        ? Figures.ABSENT
+        : "loss " + Figures.compact(summary.loss().median());
+  }
+
+  /** Of a file its name alone. */
+  private static String data(String source) {
+    String plain = source.contains("?") ? source.substring(0, source.indexOf('?')) : source;
+    String name = plain.contains("/") ? String.valueOf(Path.of(plain).getFileName()) : plain;
+    return name.length() <= DATA_WIDTH ? name : name.substring(0, DATA_WIDTH - 1) + "…";
+  }
+}

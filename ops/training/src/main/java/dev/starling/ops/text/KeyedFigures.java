@@ -1,0 +1,36 @@
+package dev.starling.ops.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.starling.summary.Figures;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SummaryJson;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The values of a summary by their keys in {@code summary.json}, rounded for people. Stateless. */
+public final class KeyedFigures {
+  private KeyedFigures() {}
+
+  /** In the order of the keys, such as {@code accuracy.min}; lists are left out. */
+  public static Map<String, String> of(RunSummary summary) {
+    Map<String, String> figures = new LinkedHashMap<>();
+    add("", SummaryJson.tree(summary), figures);
+    return figures;
+  }
+
+  private static void add(String key, JsonNode value, Map<String, String> figures) {
+    if (value.isObject()) {
+      String path = key.isEmpty() ? "" : key + ".";
+      value.properties().forEach(each -> add(path + each.getKey(), each.getValue(), figures));
+    } else if (!value.isArray()) {
+      figures.put(key, text(value));
+    }
+  }
+
+  private static String text(JsonNode value) {
+    if (value.isIntegralNumber()) {
+      return Figures.count(value.longValue());
+    }
+    return value.isNumber() ? Figures.precise(value.doubleValue()) : value.asText();
+  }
+}

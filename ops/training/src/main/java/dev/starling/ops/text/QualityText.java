@@ -1,0 +1,126 @@
+package dev.starling.ops.text;
+
+import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.Figures;
+import dev.starling.summary.FitSummary;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.Spread;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What a summary tells on a terminal of the models: how good they are, beside what they are to be
+ * held against, and where they lie. Used by one thread.
+ */
+final class QualityText {
+  private final SummaryLines lines;
+
+  private QualityText(SummaryLines lines) {
+    this.lines = lines;
+  }
+
+  /**
+   * Adds what there is to {@code lines}.
+   *
+   * @param model the file that stands for all models; empty when there is none
+   */
+  static void add(RunSummary summary, Optional<Path> model, SummaryLines lines) {
+    QualityText text = new QualityText(lines);
+    text.accuracy(summary);
+    text.numbers(summary);
+    text.loss(summary.loss());
+    SummaryText.overfitted(summary).ifPresent(line -> lines.add("overfitted", "%s", line));
+    if (summary.bounds() != null) {
+      text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
+    }
+    model.ifPresent(
+        file -> lines.add("model", "%s  the learner in the middle; models/ has all", file));
+  }
+
+  static String overfitted(FitSummary fit) {
+    boolean isOfClasses = fit.measure().equals("accuracy");
+    return "%s on samples that it has trained on, %s on others: more data, fewer --updates or a smaller --model may help"
+        .formatted(
+            isOfClasses
+                ? "the model has " + Figures.share(fit.training()) + " right"
+                : "R² of the model is " + Figures.fixed(fit.training(), 3),
+            isOfClasses ? Figures.share(fit.test()) : Figures.fixed(fit.test(), 3));
+  }
+
+  private void accuracy(RunSummary summary) {
+    if (summary.accuracy() == null) {
+      return;
+    }
+    lines.add(
+        "accuracy",
+        "%s  of each learner's own model, test part",
+        shares(summary.accuracy().spread()));
+    if (summary.classes() != null) {
+      lines.add("", "%s", ScoreText.largest(summary.classes()));
+    }
+    Double seconds = summary.accuracy().worstSecondsTo80();
+    lines.detail(
+        "",
+        "worst learner at 80 %% on the validation part: %s",
+        seconds == null ? "never" : "after " + Figures.fixed(seconds, 1) + " s");
+  }
+
+  private void numbers(RunSummary summary) {
+    if (summary.rmse() == null) {
+      return;
+    }
+    lines.add(
+        "rmse",
+        "%s%s",
+        compacts(summary.rmse()),
+        ScoreText.unit(summary.target() == null ? "" : summary.target()));
+    if (summary.r2() == null) {
+      lines.add("R²", "none: all test samples have the same target");
+    } else {
+      lines.add(
+          "R²",
+          "worst %s  median %s  best %s  %s",
+          Figures.fixed(summary.r2().min(), 3),
+          Figures.fixed(summary.r2().median(), 3),
+          Figures.fixed(summary.r2().max(), 3),
+          ScoreText.R2_MEANING);
+    }
+  }
+
+  private void loss(Spread loss) {
+    lines.add("loss", "%s", loss == null ? "none is finite" : compacts(loss));
+  }
+
+  private void bounds(BoundsSummary bounds, boolean accuracy) {
+    if (bounds.centralised() != null) {
+      lines.add(
+          "centralised",
+          "%s  one model, trained on all data in one place",
+          accuracy
+              ? Figures.percent(bounds.centralised()) + " %"
+              : "loss " + Figures.compact(bounds.centralised()));
+    }
+    if (bounds.isolated() != null) {
+      lines.add(
+          "alone",
+          "%s  the same learners without gossip",
+          accuracy ? shares(bounds.isolated()) : "loss " + compacts(bounds.isolated()));
+    }
+  }
+
+  private static String compacts(Spread spread) {
+    return "min %s  median %s  max %s"
+        .formatted(
+            Figures.compact(spread.min()),
+            Figures.compact(spread.median()),
+            Figures.compact(spread.max()));
+  }
+
+  private static String shares(Spread spread) {
+    return "worst %s %%  median %s %%  best %s %%"
+        .formatted(
+            Figures.percent(spread.min()),
+            Figures.percent(spread.median()),
+            Figures.percent(spread.max()));
+  }
+}

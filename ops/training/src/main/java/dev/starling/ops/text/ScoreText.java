@@ -1,0 +1,115 @@
+package dev.starling.ops.text;
+
+import dev.starling.data.Target;
+import dev.starling.data.text.TextCell;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.Figures;
+import dev.starling.summary.ModelScore;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * How well one model does, for a terminal, beside what it is to be held against. Names from the
+ * data are cut to fit.
+ */
+public final class ScoreText {
+  static final String R2_MEANING = "1 is perfect, 0 no better than always answering the mean";
+  private static final int CLASS_ROWS_MAX = 20;
+  private static final int NAME_COLUMNS_MAX = 32;
+  private static final String CLASS = "class";
+
+  private ScoreText() {}
+
+  /**
+   * Lines, each with its end.
+   *
+   * @param target what the model tells
+   */
+  public static String of(ModelScore score, Target target) {
+    SummaryLines lines = new SummaryLines();
+    if (score.accuracy() != null) {
+      lines.add("accuracy", "%s %%", Figures.percent(score.accuracy()));
+    }
+    addDetails(score, target, lines);
+    lines.add("loss", "%s", score.loss() == null ? "not finite" : Figures.compact(score.loss()));
+    return lines.text(true);
+  }
+
+  /** As {@link #of}, where accuracy and loss are told already. */
+  public static String details(ModelScore score, Target target) {
+    SummaryLines lines = new SummaryLines();
+    addDetails(score, target, lines);
+    return lines.text(true);
+  }
+
+  private static void addDetails(ModelScore score, Target target, SummaryLines lines) {
+    if (score.classes() != null) {
+      lines.add("", "%s", largest(score.classes()));
+      addClasses(score.classes(), lines);
+    }
+    if (score.rmse() != null) {
+      lines.add("rmse", "%s%s", Figures.compact(score.rmse()), unit(target.name()));
+    }
+    if (score.r2() != null) {
+      lines.add("R²", "%s  %s", Figures.fixed(score.r2(), 3), R2_MEANING);
+    }
+  }
+
+  /** In the words of the data; "" where the column of the target has no name. */
+  static String unit(String target) {
+    return target.isEmpty() ? "" : "  in the unit of " + name(target);
+  }
+
+  /** What an accuracy has to beat. */
+  static String largest(ClassesSummary classes) {
+    return "always answering %s, the largest class, would have %s %%"
+        .formatted(name(classes.largest()), Figures.percent(classes.largestShare()));
+  }
+
+  /** A row for each class, or for those that are told worst; nothing where no model was judged. */
+  static void addClasses(ClassesSummary classes, SummaryLines lines) {
+    if (classes.rows() == null) {
+      return;
+    }
+    if (classes.balancedAccuracy() != null) {
+      lines.add(
+          "balanced",
+          "%s %%  of this model: mean over the classes of the share told right",
+          Figures.percent(classes.balancedAccuracy()));
+    }
+    List<ClassScore> rows = shown(classes.rows());
+    int columns =
+        rows.stream()
+            .mapToInt(row -> TextCell.width(name(row.name())))
+            .reduce(CLASS.length(), Math::max);
+    lines.add("", "%s  samples  told right  precision", TextCell.left(CLASS, columns));
+    for (ClassScore row : rows) {
+      lines.add(
+          "",
+          "%s  %7s  %10s  %9s",
+          TextCell.left(row.name(), columns),
+          Figures.count(row.samples()),
+          Figures.share(row.recall()),
+          Figures.share(row.precision()));
+    }
+    if (rows.size() < classes.rows().size()) {
+      lines.add(
+          "", "the %d told worst of %s classes", rows.size(), Figures.count(classes.rows().size()));
+    }
+  }
+
+  private static List<ClassScore> shown(List<ClassScore> rows) {
+    return rows.size() <= CLASS_ROWS_MAX
+        ? rows
+        : rows.stream()
+            .filter(row -> row.recall() != null)
+            .sorted(Comparator.comparing(ClassScore::recall))
+            .limit(CLASS_ROWS_MAX)
+            .toList();
+  }
+
+  private static String name(String ofData) {
+    return TextCell.cut(ofData, NAME_COLUMNS_MAX);
+  }
+}

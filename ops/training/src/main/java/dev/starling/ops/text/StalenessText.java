@@ -1,0 +1,112 @@
+package dev.starling.ops.text;
+
+import static dev.starling.ops.text.SummaryLines.figure;
+
+import dev.starling.summary.Figures;
+import dev.starling.summary.InformationAge;
+import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.Settling;
+
+/** What a summary tells of how stale the models were. Used by one thread. */
+final class StalenessText {
+  private final SummaryLines lines;
+
+  private StalenessText(SummaryLines lines) {
+    this.lines = lines;
+  }
+
+  /** Adds what there is to {@code lines}. */
+  static void add(RunSummary summary, SummaryLines lines) {
+    StalenessText text = new StalenessText(lines);
+    if (summary.staleness() != null) {
+      text.staleness(summary.staleness());
+    }
+    if (summary.settling() != null) {
+      text.settling(summary.settling());
+    }
+  }
+
+  private void staleness(MeasuredStaleness staleness) {
+    if (staleness.mean() == null) {
+      lines.add("staleness", "not measured: the run was too short");
+      return;
+    }
+    lines.add(
+        "staleness",
+        "%s%s updates%s%s",
+        Figures.fixed(staleness.mean(), 3),
+        staleness.se() == null ? "" : " ± " + Figures.fixed(staleness.se(), 3),
+        law(staleness),
+        staleness.tooShort() == null ? "" : "; too short a run to say much");
+    lines.detail(
+        "",
+        "median %s, p99 %s, max %s, worst holder %s, learners' own samples %s",
+        figure(staleness.p50()),
+        figure(staleness.p99()),
+        figure(staleness.max()),
+        figure(staleness.worstHolder()),
+        figure(staleness.local()));
+    if (staleness.neverHeard() != null && staleness.neverHeard() > 0) {
+      lines.detail(
+          "",
+          "%s of the pairs have never heard of each other's updates: coverage %s %%",
+          Figures.count(staleness.neverHeard()),
+          Figures.percent(staleness.coverage()));
+    }
+    if (staleness.age() != null) {
+      age(staleness.age());
+    }
+    if (staleness.stalest() != null && staleness.stalest().staleness() != null) {
+      lines.last(
+          "stalest",
+          staleness.stalest(),
+          Figures.fixed(staleness.stalest().staleness(), 2) + " updates");
+    }
+  }
+
+  private void age(InformationAge age) {
+    lines.detail(
+        "",
+        "news is %s ms old, %s ms of it on the way%s",
+        figure(age.mean()),
+        figure(age.travelled()),
+        age.law() == null ? "" : " (the law says " + figure(age.law()) + ")");
+  }
+
+  private static String law(MeasuredStaleness staleness) {
+    String law =
+        staleness.law() == null
+            ? ""
+            : "%s %s"
+                .formatted(
+                    Boolean.TRUE.equals(staleness.lawIsBound())
+                        ? "the law allows at most"
+                        : "the law says",
+                    Figures.fixed(staleness.law(), 3));
+    String target =
+        staleness.target() == null ? "" : "target " + Figures.compact(staleness.target());
+    String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;
+    return both.isEmpty() ? "" : " (" + both + ")";
+  }
+
+  private void settling(Settling settling) {
+    lines.add(
+        "settling",
+        "within ±%.0f %% of the target, by means over %s s",
+        100 * settling.band(),
+        Figures.compact(settling.windowSeconds()));
+    for (Settling.Change change : settling.changes()) {
+      lines.add(
+          "",
+          "%s s, %s: %s; %s %% over and %s %% under the target at most",
+          Figures.fixed(change.atSeconds(), 1),
+          change.event(),
+          change.settlingSeconds() == null
+              ? "not again"
+              : "after " + Figures.fixed(change.settlingSeconds(), 1) + " s",
+          Figures.percent(change.overshoot()),
+          Figures.percent(change.undershoot()));
+    }
+  }
+}

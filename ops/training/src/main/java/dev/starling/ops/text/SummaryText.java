@@ -1,0 +1,258 @@
+package dev.starling.ops.text;
+
+import static dev.starling.ops.text.SummaryLines.figure;
+import static dev.starling.ops.text.SummaryLines.late;
+
+import dev.starling.ops.text.SummaryLines.Line;
+import dev.starling.summary.CheckpointSummary;
+import dev.starling.summary.ChurnSummary;
+import dev.starling.summary.ConsensusSummary;
+import dev.starling.summary.DivergenceSummary;
+import dev.starling.summary.Figures;
+import dev.starling.summary.FitSummary;
+import dev.starling.summary.LaneShares;
+import dev.starling.summary.MemorySummary;
+import dev.starling.summary.ResumeSummary;
+import dev.starling.summary.RunIdentity;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.StagesSummary;
+import dev.starling.summary.UpdateSummary;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A run's summary as a small table: how good its models are, and then how it went. What is wrong
+ * with it is told by {@link ProblemText}. Used by one thread.
+ */
+public final class SummaryText {
+  private final SummaryLines lines = new SummaryLines();
+
+  private SummaryText() {}
+
+  /**
+   * For a terminal: lines, each with its end.
+   *
+   * @param model the file that stands for all models; empty when there is none
+   * @param isWhole whether with what only those need who know how Starling works
+   */
+  public static String of(RunSummary summary, Optional<Path> model, boolean isWhole) {
+    SummaryLines lines = new SummaryLines();
+    QualityText.add(summary, model, lines);
+    if (summary.classes() != null) {
+      ScoreText.addClasses(summary.classes(), lines);
+    }
+    lines.addAll(course(summary));
+    lines.addAll(staleness(summary));
+    lines.addAll(attendance(summary));
+    return lines.text(isWhole);
+  }
+
+  /** How good the models are, but for single classes. */
+  public static List<Line> quality(RunSummary summary) {
+    SummaryLines lines = new SummaryLines();
+    QualityText.add(summary, Optional.empty(), lines);
+    return lines.all();
+  }
+
+  /** That the model has learnt samples by heart, in one line; empty where that is not clear. */
+  public static Optional<String> overfitted(RunSummary summary) {
+    return Optional.ofNullable(summary.fit())
+        .filter(FitSummary::isOverfitted)
+        .map(QualityText::overfitted);
+  }
+
+  /** How stale the models were, and how they came back to their target; empty where not known. */
+  public static List<Line> staleness(RunSummary summary) {
+    SummaryLines lines = new SummaryLines();
+    StalenessText.add(summary, lines);
+    return lines.all();
+  }
+
+  /** Who came, went and was cut off; empty where nobody was. */
+  public static List<Line> attendance(RunSummary summary) {
+    SummaryLines lines = new SummaryLines();
+    AttendanceText.add(summary, lines);
+    return lines.all();
+  }
+
+  /** How the run went, but for {@link #staleness} and {@link #attendance}. */
+  public static List<Line> course(RunSummary summary) {
+    SummaryText table = new SummaryText();
+    table.run(summary.run());
+    if (summary.consensus() != null) {
+      table.consensus(summary.consensus());
+    }
+    if (summary.updates() != null) {
+      table.updates(summary);
+    }
+    if (summary.stages() != null) {
+      table.stages(summary.stages());
+    }
+    if (summary.gossip() != null) {
+      GossipText.add(summary.gossip(), summary.updates(), table.lines);
+    }
+    if (summary.lanes() != null) {
+      table.lanes(summary.lanes());
+    }
+    if (summary.divergence() != null) {
+      table.divergence(summary.divergence(), summary.run().learners());
+    }
+    if (summary.memory() != null) {
+      table.memory(summary.memory());
+    }
+    if (summary.churn() != null) {
+      table.churn(summary.churn());
+    }
+    if (summary.checkpoints() != null) {
+      table.checkpoints(summary.checkpoints());
+    }
+    if (summary.resumed() != null) {
+      table.resumed(summary.resumed());
+    }
+    return table.lines.all();
+  }
+
+  private void run(RunIdentity run) {
+    add(
+        "run",
+        "%s: %s%s",
+        run.id(),
+        Stream.of(Figures.learners(run.learners()), run.data(), run.model(), run.split())
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(", ")),
+        algorithm(run));
+    add(
+        "",
+        "clocks ran for %s s on %d %s, end: %s",
+        Figures.fixed(run.seconds(), 1),
+        run.nodes(),
+        run.nodes() == 1 ? "node" : "nodes",
+        run.exit());
+  }
+
+  /** Only what is not usual. */
+  private static String algorithm(RunIdentity run) {
+    boolean isUsual = run.algorithm() == null || run.algorithm().equals("gossip");
+    boolean isComplete = run.topology() == null || run.topology().equals("complete");
+    return (isUsual ? "" : ", " + run.algorithm()) + (isComplete ? "" : " on " + run.topology());
+  }
+
+  private void consensus(ConsensusSummary consensus) {
+    lines.detail("consensus", "rms %s from the mean model", figure(consensus.rms()));
+  }
+
+  private void updates(RunSummary summary) {
+    UpdateSummary updates = summary.updates();
+    add(
+        "updates",
+        "%s by the slowest learner, %s in all, %s per second and learner%s",
+        Figures.count(summary.run().updatesPerLearner()),
+        Figures.count(updates.total()),
+        figure(updates.rate()),
+        updates.configuredRate() == null
+            ? ""
+            : " (configured " + figure(updates.configuredRate()) + ")");
+    if (updates.lateMs() != null) {
+      lines.detail("", "%s", late(updates.lateMs()));
+    }
+    if (updates.slowest() != null) {
+      lines.last(
+          "slowest",
+          updates.slowest(),
+          "%s updates while the median learner made %s"
+              .formatted(
+                  Figures.count(updates.slowest().updates()),
+                  Figures.fixed(updates.slowest().medianUpdates(), 0)));
+    }
+  }
+
+  private void stages(StagesSummary stages) {
+    add(
+        "stages",
+        "%d, in %d %s of the model; stage by stage, gradients come %s updates late (%s when all are busy)",
+        stages.delay().size(),
+        stages.copies(),
+        stages.copies() == 1 ? "copy" : "copies",
+        stages.delay().stream()
+            .map(delay -> Figures.fixed(delay, 2))
+            .collect(Collectors.joining(", ")),
+        stages.expected().stream().map(String::valueOf).collect(Collectors.joining(", ")));
+  }
+
+  private void memory(MemorySummary memory) {
+    lines.detail(
+        "memory",
+        "per learner %s%s outside the heap, %s of transport logs",
+        memory.heapBytesPerLearner() == null
+            ? ""
+            : Figures.bytes(Math.round(memory.heapBytesPerLearner())) + " of heap, ",
+        Figures.bytes(Math.round(memory.offHeapBytesPerLearner())),
+        Figures.bytes(Math.round(memory.logBytesPerLearner())));
+  }
+
+  private void lanes(LaneShares lanes) {
+    lines.detail(
+        "lanes",
+        "%d: steps %s %%, receiving %s %%, sending %s %%, evaluation %s %%, idle %s %%",
+        lanes.count(),
+        Figures.percent(lanes.step()),
+        Figures.percent(lanes.poll()),
+        Figures.percent(lanes.send()),
+        Figures.percent(lanes.evaluation()),
+        Figures.percent(lanes.idle()));
+  }
+
+  private void divergence(DivergenceSummary divergence, int learners) {
+    add(
+        "diverged",
+        "%s of %s at the end, %s in all",
+        Figures.learners(divergence.learners()),
+        Figures.count(learners),
+        divergence.times() == 1 ? "once" : Figures.count(divergence.times()) + " times");
+  }
+
+  private void checkpoints(CheckpointSummary checkpoints) {
+    add(
+        "checkpoints",
+        "%s taken; the disk was too slow for %s, and refused %s",
+        Figures.count(checkpoints.saved()),
+        Figures.count(checkpoints.skipped()),
+        Figures.count(checkpoints.failed()));
+    lines.detail(
+        "",
+        "%s bytes and %s µs of lane time each",
+        checkpoints.bytes() == null ? "–" : Figures.count(Math.round(checkpoints.bytes())),
+        Figures.fixed(checkpoints.laneMicros(), 0));
+  }
+
+  private void resumed(ResumeSummary resumed) {
+    add(
+        "resumed",
+        "%s, last at %s s: %s from checkpoints, %s from a push; %s updates lost",
+        resumed.times() == 1 ? "once" : Figures.count(resumed.times()) + " times",
+        Figures.fixed(resumed.atSeconds(), 1),
+        Figures.learners(resumed.fromCheckpoint()),
+        Figures.count(resumed.fromPush()),
+        Figures.count(resumed.updatesLost()));
+  }
+
+  private void churn(ChurnSummary churn) {
+    add(
+        "churn",
+        "%s went; came back: %s from a checkpoint, %s from a push, %s with nothing; %s updates"
+            + " lost",
+        Figures.count(churn.departures()),
+        Figures.count(churn.fromCheckpoint()),
+        Figures.count(churn.fromPush()),
+        Figures.count(churn.anew()),
+        Figures.count(churn.updatesLost()));
+  }
+
+  private void add(String name, String format, Object... values) {
+    lines.add(name, format, values);
+  }
+}

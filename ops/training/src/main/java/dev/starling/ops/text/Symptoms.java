@@ -1,0 +1,52 @@
+package dev.starling.ops.text;
+
+import dev.starling.summary.Figures;
+import dev.starling.summary.LaggingLearner;
+import java.util.Map;
+
+/** What people are told of a learner that is last. Stateless. */
+public final class Symptoms {
+  private static final Map<String, String> WORDS =
+      Map.of(
+          "few-updates", "it made %s fewer updates than its clock or the others let expect",
+          "busy-lane", "its lane was busy %s of the time",
+          "unsent-pushes", "%s of its gossip ticks found the last push unsent",
+          "failed-pushes", "%s of its pushes were broken off or found nobody",
+          "lost-pushes", "%s of the pushes to it did not arrive whole",
+          "late-ticks", "%s of its gossip ticks ran when the next was already due");
+
+  private static final Map<String, String> PLAIN_WORDS =
+      Map.of(
+          "few-updates", "it has made %s fewer updates than expected",
+          "busy-lane", "the processor that it runs on was busy %s of the time",
+          "unsent-pushes", "slow network: for %s of its models the one before was not sent yet",
+          "failed-pushes", "poor network: %s of the models that it sent reached nobody",
+          "lost-pushes", "poor network: %s of the models sent to it did not arrive whole",
+          "late-ticks", "too much to do on its node: %s of its models were sent late");
+
+  private Symptoms() {}
+
+  /** The evidence, for who does not know how Starling works. */
+  public static String plainly(LaggingLearner last) {
+    return last.symptom() == null
+        ? "no more than chance: somebody is always last"
+        : PLAIN_WORDS
+            .getOrDefault(last.symptom(), last.symptom() + " %s")
+            .formatted(Figures.percent(last.share()) + " %");
+  }
+
+  /**
+   * The cause with its evidence, such as "link: 31 % of its ticks found the last push unsent". A
+   * symptom of a later version is told by its name.
+   */
+  public static String why(LaggingLearner last) {
+    String symptom = last.symptom();
+    return last.cause()
+        + ": "
+        + (symptom == null
+            ? "nothing about it stands out"
+            : WORDS
+                .getOrDefault(symptom, symptom + " %s")
+                .formatted(Figures.percent(last.share()) + " %"));
+  }
+}

@@ -1,0 +1,131 @@
+package dev.starling.ops.text;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.summary.Figures;
+import dev.starling.topology.GraphFacts;
+import dev.starling.topology.GraphFacts.Span;
+import java.util.Locale;
+import java.util.Map;
+
+/** What is known of a graph, for people and for programs. Stateless. */
+public final class TopologyText {
+  /** Agreement as people mean it: what is left of the spread around the mean. */
+  private static final double MILLIONTH = 1e-6;
+
+  /** Above it a percentage of one decimal says 100. */
+  private static final double NEARLY_ALL = 0.9995;
+
+  private TopologyText() {}
+
+  /** A line for each graph that can be asked for. */
+  public static String list(Map<String, String> forms) {
+    int width = forms.keySet().stream().mapToInt(String::length).max().orElse(0);
+    StringBuilder text = new StringBuilder();
+    forms.forEach(
+        (form, meaning) ->
+            text.append(String.format(Locale.ROOT, "%-" + (width + 2) + "s%s%n", form, meaning)));
+    return text.toString();
+  }
+
+  /** Lines, each with its end. */
+  public static String of(String name, int learners, GraphFacts facts) {
+    SummaryLines lines = new SummaryLines();
+    lines.add("graph", "%s, %s", name, Figures.learners(learners));
+    boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
+    lines.add(
+        "neighbours",
+        isPlain ? "%s each" : "%2$s each in a round, %1$s on clocks of their own",
+        span(facts.peers()),
+        span(facts.reads()));
+    lines.add(
+        "edges",
+        "%s; %s",
+        facts.isDirected()
+            ? "one way"
+            : "both ways, with "
+                + (facts.isSymmetric() ? "the same weight" : "weights of their own"),
+        facts.keepsMean()
+            ? "the mean of all models stays where it is"
+            : "a round moves the mean of all models");
+    lines.add("rounds", "%s", rounds(facts.period()));
+    lines.add("exact mean", "%s", exact(facts));
+    if (facts.exactAfter() == 0) {
+      lines.add("spread", "%s", spread(facts));
+    }
+    return lines.text(true);
+  }
+
+  private static String span(Span span) {
+    return span.least() == span.most()
+        ? Figures.count(span.least())
+        : Figures.count(span.least()) + " to " + Figures.count(span.most());
+  }
+
+  private static String rounds(int period) {
+    return switch (period) {
+      case 0 -> "each is drawn anew";
+      case 1 -> "all alike";
+      default -> "begin again after " + period;
+    };
+  }
+
+  private static String exact(GraphFacts facts) {
+    if (facts.exactAfter() == 0) {
+      return "never";
+    }
+    return "after "
+        + facts.exactAfter()
+        + (facts.exactAfter() == 1 ? " round" : " rounds")
+        + (facts.vectors() == 1 ? "" : ", with two vectors at each learner");
+  }
+
+  private static String spread(GraphFacts facts) {
+    if (Double.isNaN(facts.rho())) {
+      return "not found in time: too many learners, or they mix too slowly";
+    }
+    int rounds = Math.max(1, facts.period());
+    double turns = Math.ceil(StrictMath.log(MILLIONTH) / StrictMath.log(facts.rho()));
+    String left =
+        facts.rho() > NEARLY_ALL
+            ? "nearly all"
+            : (facts.period() == 0 ? "on average " : "at most ")
+                + Figures.percent(facts.rho())
+                + " %";
+    return "%s is left after %s (spectral gap %s); a millionth after about %s"
+        .formatted(
+            left,
+            rounds == 1 ? "a round" : rounds + " rounds",
+            Figures.compact(1 - facts.rho()),
+            Figures.count((long) (turns * rounds)));
+  }
+
+  /** One object; what is not known, or never, has no key. */
+  public static String json(String name, int learners, GraphFacts facts) {
+    ObjectNode root = new ObjectMapper().createObjectNode();
+    root.put("topology", name);
+    root.put("learners", learners);
+    put(root.putObject("neighbours"), facts.peers());
+    put(root.putObject("neighboursInARound"), facts.reads());
+    root.put("directed", facts.isDirected());
+    root.put("symmetric", facts.isSymmetric());
+    root.put("keepsMean", facts.keepsMean());
+    if (facts.period() > 0) {
+      root.put("period", facts.period());
+    }
+    if (facts.exactAfter() > 0) {
+      root.put("exactAfterRounds", facts.exactAfter());
+      root.put("vectors", facts.vectors());
+    }
+    if (!Double.isNaN(facts.rho())) {
+      root.put("rho", facts.rho());
+      root.put("spectralGap", 1 - facts.rho());
+    }
+    return root.toString();
+  }
+
+  private static void put(ObjectNode node, Span span) {
+    node.put("min", span.least());
+    node.put("max", span.most());
+  }
+}

@@ -1,0 +1,2 @@
+/** A run's summary in words: the small table that a command prints at its end. */
+package dev.starling.ops.text;

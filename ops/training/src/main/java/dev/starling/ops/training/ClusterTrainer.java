@@ -1,0 +1,129 @@
+package dev.starling.ops.training;
+
+import com.typesafe.config.Config;
+import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.measure.LinkTable;
+import dev.starling.ops.nodes.LaneCount;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.terminal.Console;
+import dev.starling.run.InputLogs;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/** Trains in real time, on a node of its own that is gone when it returns. Used by one thread. */
+public final class ClusterTrainer implements Trainer {
+  private final TrainRequest request;
+  private final Console console;
+  private final Interruption interruption;
+
+  public ClusterTrainer(TrainRequest request, Console console, Interruption interruption) {
+    this.request = request;
+    this.console = console;
+    this.interruption = interruption;
+  }
+
+  @Override
+  public void train(
+      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      throws InterruptedException {
+    NodeSettings settings = nodeSettings();
+    // The recordings are closed after the node: the lanes write to them until that is gone.
+    try (FollowedRun followed = new FollowedRun(request, console, interruption);
+        Recording recording =
+            // What a learner did before it was saved cannot be replayed from here.
+            Recording.of(
+                console,
+                directory,
+                request.isResumed() ? OptionalInt.empty() : request.config().recordedLearner());
+        TimelineOutput timeline =
+            TimelineOutput.ofLanes(console, request.timeline(), settings.name());
+        ClusterNode node =
+            ClusterNode.start(
+                settings,
+                recording == null ? InputLogs.NONE : recording,
+                timeline.timeline(),
+                Optional.of(assembly),
+                followed::onFault)) {
+      followed.train(assembly, new OwnNode(node), directory, rows, finished);
+    }
+  }
+
+  private NodeSettings nodeSettings() {
+    Path directory = request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
+    return new NodeSettings(
+        request.config().clusterName(),
+        request.config().clusterHost(),
+        request.config().clusterPort(),
+        lanes(directory),
+        directory,
+        akka());
+  }
+
+  /** The user's settings of Akka, under TLS where there are certificates. */
+  private Config akka() {
+    Config akka = request.config().akka();
+    return ControlTls.of(request.config())
+        .map(tls -> tls.requireUsable().config().withFallback(akka))
+        .orElse(akka);
+  }
+
+  /** No more than there are learners: a lane without any has nothing to do. */
+  private int lanes(Path directory) {
+    int processors = Runtime.getRuntime().availableProcessors();
+    int spared = LaneCount.spared();
+    int asked = Math.min(request.config().lanes().orElse(spared), request.run().learners());
+    if (request.config().lanes().isEmpty()) {
+      LaneCount count = LaneCount.ofSingleNode(directory, asked);
+      count.note(directory).ifPresent(note -> console.people().println("starling: " + note));
+      return count.lanes();
+    }
+    if (asked > processors) {
+      console
+          .people()
+          .println(
+              "starling: %d lanes on %d processors take time from each other; %d would do"
+                  .formatted(asked, processors, spared));
+    }
+    return asked;
+  }
+
+  private record OwnNode(ClusterNode node) implements ClusterAccess {
+    @Override
+    public void submit(RunDescription run, Consumer<RunEvent> listener) {
+      node.submit(run, listener);
+    }
+
+    @Override
+    public void endRun(String runId) {
+      node.endRun(runId);
+    }
+
+    @Override
+    public ClusterStatus status() {
+      return node.status();
+    }
+
+    @Override
+    public LinkTable readLinks(RunDescription run, RunResult result) {
+      return node.readLinks().orElse(new LinkTable(run.learners(), 0, List.of()));
+    }
+
+    @Override
+    public void readModels(RunResult result, LearnerModels models) {
+      node.readLearners(models::keep);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.terminal.Console;
+import dev.starling.run.RunAssembly;
+import dev.starling.rundir.RunDirectory;
+import java.util.function.Consumer;
+
+/**
+ * Follows a run that another process has submitted to a standing cluster, and fetches its results.
+ * Used by one thread.
+ */
+public final class FollowingTrainer implements Trainer {
+  private final TrainRequest request;
+  private final ClusterClient cluster;
+  private final FollowedRun followed;
+
+  /**
+   * @param cluster is closed when the results are there
+   */
+  public FollowingTrainer(
+      TrainRequest request, ClusterClient cluster, Console console, Interruption interruption) {
+    this.request = request;
+    this.cluster = cluster;
+    followed = new FollowedRun(request, console, interruption);
+  }
+
+  /**
+   * Becomes the one who hears of the run.
+   *
+   * @return what its keeper says first, as {@link ClusterClient#follow}
+   */
+  public RunEvent takeUp() {
+    return cluster.follow(
+        request.run().id(), request.run().checkpoints().part(), followed::onEvent);
+  }
+
+  @Override
+  public void train(
+      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      throws InterruptedException {
+    try (followed;
+        cluster) {
+      followed.follow(assembly, new StandingCluster(cluster), directory, rows, finished);
+    }
+  }
+
+  @Override
+  public boolean goesOnAlone() {
+    return true;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.ops.terminal.Console;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.Figures;
+
+/**
+ * Shows how a run stands while it runs: one line that is written over on a terminal, else a plain
+ * line every {@value #PLAIN_SECONDS} seconds of run time; and a line for each node that comes or
+ * goes, above it. Used by one thread.
+ */
+final class LiveView {
+  static final double PLAIN_SECONDS = 5;
+  private static final double PLAIN_SHARE = 0.25;
+  private static final int PLAIN_WIDTH = 200;
+  private static final String CLEAR_LINE = "\r\u001b[K";
+
+  private final Console console;
+  private final ProgressLine line;
+  private final boolean quiet;
+  private double elapsedSeconds;
+  private double nextPlainSeconds;
+  private double nextPlainShare;
+  private boolean drawn;
+
+  /**
+   * @param quiet whether nothing is to be shown
+   * @param verbose whether the line has the figures of gossip
+   */
+  LiveView(Console console, RunDescription run, boolean quiet, boolean verbose) {
+    this.console = console;
+    this.quiet = quiet;
+    line = verbose ? new LiveLine(run) : new PlainLine(run);
+  }
+
+  void show(RunProgress progress) {
+    if (quiet) {
+      return;
+    }
+    elapsedSeconds = progress.elapsedSeconds();
+    if (console.isTerminal()) {
+      // The last column stays free: writing there would wrap the line.
+      console.people().print(CLEAR_LINE + line.render(progress, console.width() - 1));
+      console.people().flush();
+      drawn = true;
+    } else if (progress.elapsedSeconds() >= nextPlainSeconds) {
+      console.people().println(line.render(progress, PLAIN_WIDTH));
+      nextPlainSeconds = progress.elapsedSeconds() + PLAIN_SECONDS;
+    }
+  }
+
+  /**
+   * Shows how something stands that comes after the training.
+   *
+   * @param share that is done, in [0, 1]
+   */
+  void show(String text, double share) {
+    if (quiet) {
+      return;
+    }
+    if (console.isTerminal()) {
+      console.people().print(CLEAR_LINE + text);
+      console.people().flush();
+      drawn = true;
+    } else if (share >= nextPlainShare) {
+      console.people().println(text);
+      nextPlainShare = share + PLAIN_SHARE;
+    }
+  }
+
+  /** One line, which stays. */
+  void tell(RunEvent.Attended event) {
+    if (quiet) {
+      return;
+    }
+    double at = Double.isNaN(event.atSeconds()) ? elapsedSeconds : event.atSeconds();
+    // Of what stood there before, the rest of this line shall not remain.
+    String clear = drawn ? CLEAR_LINE : "";
+    console.people().println(clear + Figures.clock(at) + "  " + event.text());
+    drawn = false;
+  }
+
+  /** Leaves the last line standing. */
+  void end() {
+    if (drawn) {
+      console.people().println();
+      drawn = false;
+    }
+  }
+}

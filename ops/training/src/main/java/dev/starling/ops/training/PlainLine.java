@@ -1,0 +1,92 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.CarriedGossip;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.Figures;
+import dev.starling.summary.Spread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a run stands, in words that need no explanation: how much of it is done, how good the models
+ * are, when it will end. What does not fit the width is left out from the end. Immutable.
+ */
+final class PlainLine implements ProgressLine {
+  private static final String GAP = "  ";
+
+  /** One learner in more than so many may be held back without a word. */
+  private static final int HICCUP = 10;
+
+  private final TimeLeft timeLeft;
+  private final int learners;
+
+  PlainLine(RunDescription run) {
+    timeLeft = new TimeLeft(run.limits());
+    learners = run.learners();
+  }
+
+  @Override
+  public String render(RunProgress now, int width) {
+    List<String> parts = new ArrayList<>(List.of(progress(now)));
+    if (!Double.isNaN(now.accuracyMedian())) {
+      parts.add(accuracy(now.accuracyMedian(), now.accuracyMin(), learners));
+    } else if (!Double.isNaN(now.lossMedian())) {
+      parts.add(loss(now.lossMedian(), now.lossMax(), learners));
+    }
+    if (now.quarantined() > 0) {
+      parts.add(Figures.learners(now.quarantined()) + " diverged");
+    }
+    if (now.learners() != learners) {
+      parts.add(Figures.count(now.learners()) + " of " + Figures.learners(learners) + " there");
+    }
+    heldBack(now.carried()).ifPresent(parts::add);
+    parts.add(Figures.count(now.updatesMin()) + " updates each");
+    while (parts.size() > 1 && String.join(GAP, parts).length() > width) {
+      parts.remove(parts.size() - 1);
+    }
+    String line = String.join(GAP, parts);
+    return line.substring(0, Math.min(width, line.length()));
+  }
+
+  /** The same of a run whose progress is told as a share. */
+  static String of(MetricsRow row, int learners) {
+    String updates = Figures.count(row.updates().min()) + " updates each";
+    Spread accuracy = row.accuracy();
+    Spread loss = row.loss();
+    if (accuracy != null) {
+      return accuracy(accuracy.median(), accuracy.min(), learners) + GAP + updates;
+    }
+    return loss == null ? updates : loss(loss.median(), loss.max(), learners) + GAP + updates;
+  }
+
+  /** That links or threads carry fewer models than wanted, and what will come of it. */
+  private static Optional<String> heldBack(CarriedGossip carried) {
+    double lag = carried.predictedStaleness();
+    boolean isWorthTelling =
+        carried.clamped() > 0 && HICCUP * carried.clamped() >= carried.learners();
+    return isWorthTelling && Double.isFinite(lag)
+        ? Optional.of("models are held back, and will lag by " + Figures.fixed(lag, 1) + " updates")
+        : Optional.empty();
+  }
+
+  private String progress(RunProgress now) {
+    double elapsed = now.elapsedSeconds();
+    double left = timeLeft.seconds(now);
+    return Double.isFinite(left)
+        ? "%3.0f %%  %s left".formatted(100 * elapsed / (elapsed + left), Figures.clock(left))
+        : "after " + Figures.clock(elapsed);
+  }
+
+  private static String accuracy(double median, double worst, int learners) {
+    String own = "accuracy " + Figures.percent(median) + " %";
+    return learners == 1 ? own : own + " (worst learner " + Figures.percent(worst) + " %)";
+  }
+
+  private static String loss(double median, double worst, int learners) {
+    String own = "loss " + Figures.compact(median);
+    return learners == 1 ? own : own + " (worst learner " + Figures.compact(worst) + ")";
+  }
+}

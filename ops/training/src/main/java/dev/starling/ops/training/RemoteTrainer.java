@@ -1,0 +1,48 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.terminal.Console;
+import dev.starling.run.RunAssembly;
+import dev.starling.rundir.RunDirectory;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Has a standing cluster train, follows the run, and fetches its results. Used by one thread. */
+public final class RemoteTrainer implements Trainer {
+  private final TrainRequest request;
+  private final Supplier<ClusterClient> cluster;
+  private final Console console;
+  private final Interruption interruption;
+
+  /**
+   * @param cluster reaches the cluster when the run is to start
+   */
+  public RemoteTrainer(
+      TrainRequest request,
+      Supplier<ClusterClient> cluster,
+      Console console,
+      Interruption interruption) {
+    this.request = request;
+    this.cluster = cluster;
+    this.console = console;
+    this.interruption = interruption;
+  }
+
+  @Override
+  public void train(
+      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      throws InterruptedException {
+    try (FollowedRun followed = new FollowedRun(request, console, interruption);
+        ClusterClient client = cluster.get()) {
+      followed.train(assembly, new StandingCluster(client), directory, rows, finished);
+    }
+  }
+
+  @Override
+  public boolean goesOnAlone() {
+    return true;
+  }
+}

@@ -1,0 +1,57 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.data.DataSet;
+import dev.starling.model.Evaluation;
+import dev.starling.run.RunAssembly;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.NpyFile;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Scores learners that hold stages by the copy of the model that they share. No node can: the parts
+ * meet only in the run directory. Used by one thread.
+ */
+record StagedScores(RunAssembly assembly, RunDirectory directory) {
+  private static final Evaluation NONE = new Evaluation(Double.NaN, Double.NaN, 0);
+
+  /** The result with these scores, once the stages are in the directory. */
+  RunResult in(RunResult result) {
+    return result.scored(
+        score(result.validation(), assembly.data().validation()),
+        score(result.test(), assembly.data().test()));
+  }
+
+  private List<LearnerScore> score(List<LearnerScore> scores, DataSet part) {
+    int stages = assembly.description().stages();
+    Map<Integer, Evaluation> copies = new HashMap<>();
+    return scores.stream()
+        .map(
+            score -> {
+              int first = score.learner() - score.learner() % stages;
+              Evaluation copy = copies.computeIfAbsent(first, from -> evaluate(from, part));
+              return new LearnerScore(
+                  score.learner(),
+                  score.updates(),
+                  copy.loss(),
+                  copy.accuracy(),
+                  score.quarantined(),
+                  score.passDelay());
+            })
+        .toList();
+  }
+
+  private Evaluation evaluate(int first, DataSet part) {
+    boolean isWhole =
+        IntStream.range(first, first + assembly.description().stages())
+            .allMatch(learner -> Files.isRegularFile(directory.model(learner)));
+    return isWhole
+        ? assembly.evaluateStages(part, stage -> NpyFile.read(directory.model(first + stage)))
+        : NONE;
+  }
+}

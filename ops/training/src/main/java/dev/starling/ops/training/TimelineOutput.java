@@ -1,0 +1,81 @@
+package dev.starling.ops.training;
+
+import dev.starling.ops.terminal.Console;
+import dev.starling.summary.Figures;
+import dev.starling.timeline.Timeline;
+import dev.starling.timeline.TraceFile;
+import dev.starling.timeline.TraceQueue;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The file with the timeline of a run, or none. Opened and closed by the main thread. */
+public final class TimelineOutput implements AutoCloseable {
+  private final Console console;
+  private final Path path;
+  private final TraceFile file;
+  private final TraceQueue queue;
+
+  private TimelineOutput(Console console, Path path, TraceFile file, TraceQueue queue) {
+    this.console = console;
+    this.path = path;
+    this.file = file;
+    this.queue = queue;
+  }
+
+  /**
+   * Of the lanes of a node; to be closed after it.
+   *
+   * @param path empty when nobody wants one
+   */
+  public static TimelineOutput ofLanes(Console console, Optional<Path> path, String node) {
+    if (path.isEmpty()) {
+      return new TimelineOutput(console, null, null, null);
+    }
+    TraceFile file = TraceFile.create(path.get(), "node " + node, lane -> "lane " + lane);
+    return new TimelineOutput(console, path.get(), file, TraceQueue.start(file));
+  }
+
+  /** Of learners in virtual time, whose threads have these names; all else as for lanes. */
+  static TimelineOutput ofLearners(
+      Console console, Optional<Path> path, IntFunction<String> threads) {
+    return new TimelineOutput(
+        console,
+        path.orElse(null),
+        path.map(to -> TraceFile.create(to, "virtual time", threads)).orElse(null),
+        null);
+  }
+
+  /** Takes what is to be written. */
+  public Timeline timeline() {
+    return queue != null ? queue : file != null ? file : Timeline.NONE;
+  }
+
+  /** Says where it is, and whether something is missing. */
+  @Override
+  public void close() {
+    if (file == null) {
+      return;
+    }
+    if (queue == null) {
+      file.close();
+    } else {
+      queue.close();
+    }
+    if (file.fault() != null) {
+      console
+          .people()
+          .println("starling: the timeline %s is not whole: %s".formatted(path, file.fault()));
+      return;
+    }
+    String missing =
+        file.leftOut() == 0
+            ? ""
+            : ", which has %s of %s spans"
+                .formatted(
+                    Figures.count(file.spans()), Figures.count(file.leftOut() + file.spans()));
+    console
+        .people()
+        .println("starling: https://ui.perfetto.dev opens the timeline " + path + missing);
+  }
+}

@@ -1,0 +1,305 @@
+package dev.starling.ops.training;
+
+import dev.starling.baseline.Bounds;
+import dev.starling.metrics.MetricsCsv;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.process.Versions;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.ModelFiles;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.results.ResultFiles;
+import dev.starling.ops.results.RunJudge;
+import dev.starling.ops.results.Split;
+import dev.starling.ops.resume.EarlierRun;
+import dev.starling.ops.resume.ResumeNote;
+import dev.starling.ops.terminal.Console;
+import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
+import dev.starling.saved.ModelDescription;
+import dev.starling.summary.Figures;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+
+/**
+ * One training run from its description to its directory: data and split are checked before
+ * anything is started, the learners train where their trainer lets them, and the bounds are
+ * computed when that is over, so that they take nothing from the run. Used by one thread.
+ */
+public final class TrainingRun {
+  private static final int TABLE_LINES = 40;
+  private static final int PLAIN_COLUMNS = 100;
+
+  private final TrainRequest request;
+  private final RunDescription run;
+  private final Trainer trainer;
+  private final Supplier<RunDisplay> display;
+  private final Console console;
+  private final PrintStream text;
+  private final Interruption interruption;
+  private final List<MetricsRow> rows = new ArrayList<>();
+  private RunJudge judge;
+  private ResultFiles results;
+  private Outcome outcome;
+  private ModelFiles model;
+
+  /**
+   * @param display opened once the data have been read, and closed when the run is over
+   */
+  public TrainingRun(
+      TrainRequest request,
+      Trainer trainer,
+      Supplier<RunDisplay> display,
+      Console console,
+      Interruption interruption) {
+    this.display = display;
+    this.request = request;
+    this.trainer = trainer;
+    this.run = request.run();
+    this.console = console;
+    this.text = request.json() ? console.people() : console.result();
+    this.interruption = interruption;
+  }
+
+  /**
+   * Trains, and writes and prints the results.
+   *
+   * @throws InterruptedException when somebody interrupts this thread: nobody should
+   */
+  public ExitCode execute() throws InterruptedException {
+    if (run.isStaged() && !(trainer instanceof VirtualTrainer)) {
+      requireFitForStagesOnNodes();
+    }
+    RunAssembly assembly = RunAssembly.open(run);
+    requireClassesToReachAnAccuracy(assembly);
+    judge = new RunJudge(run, assembly.data());
+    try (RunDisplay page = display.get()) {
+      ExitCode code = execute(assembly, page);
+      stayOpen(page);
+      return code;
+    }
+  }
+
+  private ExitCode execute(RunAssembly assembly, RunDisplay page) throws InterruptedException {
+    RunDirectory directory = openDirectory();
+    try (RunLock held = RunLock.take(directory)) {
+      return execute(assembly, page, directory);
+    }
+  }
+
+  private ExitCode execute(RunAssembly assembly, RunDisplay page, RunDirectory directory)
+      throws InterruptedException {
+    model =
+        new ModelFiles(
+            directory,
+            ModelDescription.of(Versions.starling(), run.model(), assembly.data().schema()));
+    interruption.endAfter(() -> discard(directory, new RunFailedException("", null)));
+    interruption.noticeWith(
+        () ->
+            console
+                .people()
+                .println(
+                    (console.isTerminal() ? "\n" : "")
+                        + "starling: stopping: writing the results; press again to end now"));
+    Split split = tellSplit(assembly);
+    page.showPartitions(split.table());
+    try {
+      train(assembly, directory, split, page);
+    } catch (RuntimeException fault) {
+      if (results != null) {
+        text.println(where(directory));
+      } else if (fault instanceof LostContactException lost && trainer.goesOnAlone()) {
+        tellHowToFollow(directory, lost);
+      } else if (rows.isEmpty()) {
+        discard(directory, fault);
+      }
+      if (interruption.isRequested() && fault instanceof RunFailedException) {
+        console.people().println("starling: " + fault.getMessage());
+        return ExitCode.INTERRUPTED;
+      }
+      throw fault;
+    }
+    model.writeForOthers(console.people());
+    page.offer(directory);
+    boolean isStopped = interruption.isRequested();
+    page.enter("judging the model");
+    judge.look(directory, outcome);
+    Bounds bounds = new BoundsStep(request, console, page).run(assembly, outcome, interruption);
+    interruption.note();
+    page.enter("writing the report");
+    results.writeSummary(bounds);
+    page.offer(directory);
+    results.print(console, text);
+    if (request.config().isReportDrawn()) {
+      results.draw(console.people());
+    }
+    text.println(where(directory));
+    page.offer(directory);
+    page.enter(isStopped ? "stopped" : "finished");
+    // Who skips the comparison on the page has a run that has finished.
+    return exitCode(results, isStopped || (interruption.isRequested() && !page.hasStopped()));
+  }
+
+  /** Who has the page open reads the results and takes the model there. */
+  private void stayOpen(RunDisplay page) throws InterruptedException {
+    boolean isToEnd = interruption.isRequested() && !page.hasStopped();
+    if (isToEnd || !page.isWatched()) {
+      return;
+    }
+    CountDownLatch enough = new CountDownLatch(1);
+    interruption.noticeWith(() -> {});
+    interruption.answerWith(enough::countDown);
+    console.people().println("starling: ends when the page is closed, or with Ctrl-C");
+    page.awaitLastViewer(enough);
+  }
+
+  private RunDirectory openDirectory() {
+    if (request.isResumed()) {
+      request.begun().lines().forEach(line -> console.people().println("starling: " + line));
+      rows.addAll(request.begun().rows());
+      return request.begun().directory();
+    }
+    return RunDirectory.create(request.directory());
+  }
+
+  /** Of a run that goes on, what it was before stays. */
+  private void discard(RunDirectory directory, Throwable reason) {
+    if (!request.isResumed()) {
+      ResultFiles.discard(directory, reason);
+    }
+  }
+
+  /** What a next part needs, or who follows this one, whatever becomes of this process. */
+  private void prepareToGoOn(RunDescription submitted, RunDirectory directory) {
+    if (run.checkpoints().isOn() || trainer.goesOnAlone()) {
+      directory.write(directory.config(), request.config().render());
+      ResumeNote.of(submitted, request.resumed()).write(directory);
+    }
+  }
+
+  private void tellHowToFollow(RunDirectory directory, LostContactException lost) {
+    if (!lost.isFollowed()) {
+      String line = "starling: if it goes on, starling train --resume %s --cluster HOST follows it";
+      console.people().println(line.formatted(directory.root()));
+    }
+  }
+
+  private static ExitCode exitCode(ResultFiles results, boolean isInterrupted) {
+    if (isInterrupted) {
+      return ExitCode.INTERRUPTED;
+    }
+    return results.hasDiverged() ? ExitCode.DIVERGED : ExitCode.OK;
+  }
+
+  private static String where(RunDirectory directory) {
+    return "results     " + directory.root();
+  }
+
+  /** Numbers have no accuracy: such a run would never end. */
+  private void requireClassesToReachAnAccuracy(RunAssembly assembly) {
+    if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
+      throw new IllegalArgumentException(
+          "run.until names an accuracy, and %s has numbers as targets, not classes: give --updates"
+                  .formatted(run.data().source())
+              + " or --seconds");
+    }
+  }
+
+  /** No node can judge a model of which it has a part, nor replay what comes of the others. */
+  private void requireFitForStagesOnNodes() {
+    if (run.limits().untilAccuracy() > 0 || run.limits().patience() > 0) {
+      throw new IllegalArgumentException(
+          "run.until and run.patience need models that are judged in mid-run, and with run.stages = %d no node has a whole one: give --updates or --seconds"
+              .formatted(run.stages()));
+    }
+    if (request.config().recordedLearner().isPresent()) {
+      throw new IllegalArgumentException(
+          "record.learner does not go with run.stages = %d".formatted(run.stages()));
+    }
+  }
+
+  private Split tellSplit(RunAssembly assembly) {
+    Split split = Split.of(assembly, console.isTerminal() ? console.width() : PLAIN_COLUMNS);
+    if (run.data().placement().isLocal()) {
+      say(
+          "%s train on what their nodes have (%s); %s of %s judges: %d validation, %d test"
+              .formatted(
+                  Figures.learners(run.learners()),
+                  run.data().split(),
+                  run.data().source(),
+                  Figures.features(assembly.data().test().features()),
+                  assembly.data().validation().size(),
+                  assembly.data().test().size()));
+    } else {
+      say(
+          "%s: %s %s %d samples of %s (%s); %d validation, %d test"
+              .formatted(
+                  run.data().source(),
+                  Figures.learners(run.learners()),
+                  run.learners() == 1 ? "has" : "share",
+                  assembly.data().train().size(),
+                  Figures.features(assembly.data().train().features()),
+                  run.data().split(),
+                  assembly.data().validation().size(),
+                  assembly.data().test().size()));
+    }
+    assembly.data().notes().forEach(note -> say("  " + note));
+    if (!run.data().placement().isLocal()) {
+      say(shortened(split.shown()));
+    }
+    say("");
+    return split;
+  }
+
+  /** The whole table of many learners is in the run directory. */
+  private static String shortened(String table) {
+    List<String> lines = table.lines().toList();
+    return lines.size() <= TABLE_LINES
+        ? table
+        : String.join("\n", lines.subList(0, TABLE_LINES))
+            + "\n… and "
+            + Figures.count(lines.size() - TABLE_LINES)
+            + " more in split.txt";
+  }
+
+  private void train(RunAssembly assembly, RunDirectory directory, Split split, RunDisplay page)
+      throws InterruptedException {
+    prepareToGoOn(assembly.description(), directory);
+    EarlierRun begun = request.begun();
+    try (MetricsCsv metrics = begun == null ? directory.openMetrics() : begun.openMetrics()) {
+      trainer.train(
+          assembly,
+          directory,
+          page.showing(
+              row ->
+                  (begun == null ? Optional.of(row) : begun.following(row))
+                      .ifPresent(
+                          whole -> {
+                            metrics.append(whole);
+                            rows.add(whole);
+                          })),
+          result -> {
+            page.enter("fetching the models");
+            outcome = result;
+            MetricsSeries series = new MetricsSeries(request.name(), rows);
+            results = new ResultFiles(request, directory, result, split, series, model, judge);
+            results.writeNumbers();
+          });
+    }
+  }
+
+  private void say(String line) {
+    if (!request.quiet()) {
+      text.println(line);
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.starling.ops.training;
+
+import dev.starling.learning.Learner;
+import dev.starling.measure.LastLearners;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.results.SimulatedOutcome;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.WorkProgress;
+import dev.starling.run.RunAssembly;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.sim.LearnerTimeline;
+import dev.starling.sim.VirtualCluster;
+import dev.starling.sim.VirtualOptions;
+import dev.starling.sim.VirtualOutcome;
+import dev.starling.sim.VirtualRun;
+import dev.starling.sim.VirtualRunListener;
+import dev.starling.summary.Figures;
+import java.util.function.Consumer;
+
+/** Trains in virtual time, on the thread that asks for it. Used by one thread. */
+public final class VirtualTrainer implements Trainer {
+  private final TrainRequest request;
+  private final VirtualOptions options;
+  private final Console console;
+  private final Interruption interruption;
+
+  public VirtualTrainer(
+      TrainRequest request, VirtualOptions options, Console console, Interruption interruption) {
+    this.request = request;
+    this.options = options;
+    this.console = console;
+    this.interruption = interruption;
+  }
+
+  @Override
+  public void train(
+      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished) {
+    LearnerModels models = new LearnerModels(directory, request.run().stages());
+    // The run asks at each of its rows whether it is to end.
+    interruption.note();
+    try (TimelineOutput timeline =
+            TimelineOutput.ofLearners(console, request.timeline(), LearnerTimeline::threadName);
+        WorkProgress view = WorkProgress.on(console, "virtual time", request.quiet())) {
+      VirtualOutcome outcome =
+          VirtualRun.run(
+              assembly,
+              options,
+              new VirtualRunListener() {
+                @Override
+                public void onSeated(VirtualCluster cluster) {
+                  if (request.timeline().isPresent()) {
+                    LearnerTimeline.follow(cluster, timeline.timeline());
+                  }
+                }
+
+                @Override
+                public void onRow(MetricsRow row, double share) {
+                  rows.accept(row);
+                  view.show(share, request.verbose() ? line(row) : plain(row));
+                }
+
+                @Override
+                public void onLast(LastLearners last) {
+                  rows.onLast(last);
+                }
+
+                @Override
+                public void onStopped(Learner learner) {
+                  models.keep(learner);
+                }
+
+                @Override
+                public boolean isInterrupted() {
+                  return interruption.isRequested();
+                }
+              });
+      SimulatedOutcome result = new SimulatedOutcome(outcome, assembly.partitions());
+      finished.accept(result);
+      models.finish(result.validation(), request.average());
+    }
+  }
+
+  private String plain(MetricsRow row) {
+    return PlainLine.of(row, request.run().learners());
+  }
+
+  /** How the run stands, with the figures of gossip. */
+  public static String line(MetricsRow row) {
+    StringBuilder line =
+        new StringBuilder()
+            .append(Figures.fixed(row.seconds(), 1))
+            .append(" s  ")
+            .append(Figures.count(row.updates().min()))
+            .append(" updates");
+    if (row.accuracy() != null) {
+      line.append("  acc ").append(Figures.percent(row.accuracy().min()));
+      line.append('/').append(Figures.percent(row.accuracy().median()));
+      line.append('/').append(Figures.percent(row.accuracy().max())).append('%');
+    } else if (row.loss() != null) {
+      line.append("  loss ").append(Figures.compact(row.loss().min()));
+      line.append('/').append(Figures.compact(row.loss().median()));
+      line.append('/').append(Figures.compact(row.loss().max()));
+    }
+    if (row.staleness() != null && row.staleness().mean() != null) {
+      line.append("  S ").append(Figures.fixed(row.staleness().mean(), 2));
+    }
+    return line.toString();
+  }
+}

@@ -1,2 +1,0 @@
-/** A run's summary in words: the small table that a command prints at its end. */
-package dev.starling.sim.text;
