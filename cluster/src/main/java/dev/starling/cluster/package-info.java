@@ -11,12 +11,12 @@
  *   <li>{@code lane}: threads that run learners and poll their frames
  *   <li>{@code tls}: certificates of the control plane
  *   <li>{@code membership}: which nodes are in the cluster, and which are lost
- *   <li>{@code attendance}: who came and went in the course of a run
- *   <li>{@code messages}: what nodes, the keeper of a run and its submitter tell each other
+ *   <li>{@code membershipEvents}: who came and went in the course of a run
+ *   <li>{@code messages}: what nodes, the coordinator of a run and its submitter tell each other
  *   <li>{@code placement}: on which node a learner lives
  *   <li>{@code joining}: what is looked at before a node is let in
  *   <li>{@code reporter}: what each node does in a run
- *   <li>{@code keeper}: who keeps a run, from its submission to its result
+ *   <li>{@code coordinator}: who keeps a run, from its submission to its result
  *   <li>{@code client}: who submits a run or follows it, from outside the cluster
  *   <li>{@code node}: starting a node, with all of the above
  * </ul>

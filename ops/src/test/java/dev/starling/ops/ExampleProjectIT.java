@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class ExampleProjectIT {
-  private static final long PATIENCE_SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
   private static final String VERSION = "0.1.0-SNAPSHOT";
   private static final List<String> MODULES =
       List.of("actors", "serialization", "cluster", "sim", "ops");
@@ -46,7 +46,7 @@ class ExampleProjectIT {
             .redirectOutput(said.toFile());
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process build = maven.start();
-    boolean hasEnded = build.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    boolean hasEnded = build.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     build.destroyForcibly().waitFor();
     String text = Files.readString(said, StandardCharsets.UTF_8);
     assertThat(hasEnded).as(text).isTrue();

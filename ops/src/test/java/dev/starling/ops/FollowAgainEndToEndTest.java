@@ -38,7 +38,7 @@ class FollowAgainEndToEndTest {
   /** Longer than any test: a run here ends when it is told to. */
   private static final long SECONDS = 3_600;
 
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   @TempDir private Path folder;
 
@@ -55,7 +55,7 @@ class FollowAgainEndToEndTest {
       CompletableFuture<Capture> following = CompletableFuture.supplyAsync(() -> resume(node, out));
       await("more rows", () -> following.isDone() || rows(out) >= before.size() + 2);
       client.endRun("");
-      Capture followed = following.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      Capture followed = following.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertThat(followed.exit()).as(followed.err()).isEqualTo(ExitCode.OK);
       assertThat(followed.err()).contains(" is under way: following it");
       List<MetricsRow> rows = requireResults(out);
@@ -166,7 +166,7 @@ class FollowAgainEndToEndTest {
 
   private static void await(String what, BooleanSupplier isSo) {
     long deadlineNs =
-        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!isSo.getAsBoolean()) {
       assertThat(SystemNanoClock.INSTANCE.nanoTime()).as(what).isLessThan(deadlineNs);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

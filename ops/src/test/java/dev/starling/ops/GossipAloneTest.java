@@ -2,8 +2,8 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.baseline.Bounds;
-import dev.starling.baseline.BoundsRunner;
+import dev.starling.baseline.BaselineRunner;
+import dev.starling.baseline.Baselines;
 import dev.starling.baseline.Fingerprint;
 import dev.starling.config.RunConfig;
 import dev.starling.ops.process.ExitCode;
@@ -40,7 +40,7 @@ class GossipAloneTest {
     assertThat(deaf.gossip().sent()).isPositive();
     assertThat(deaf.gossip().mixed()).isZero();
 
-    Bounds bounds = isolated();
+    Baselines bounds = isolated();
     for (int learner = 0; learner < LEARNERS; learner++) {
       assertThat(fingerprint("deaf", learner))
           .as("θ of learner %d, to the bit", learner)
@@ -54,7 +54,7 @@ class GossipAloneTest {
     RunSummary hearing = train("hearing", "cluster.lanes=1");
     assertThat(hearing.gossip().mixed()).isPositive();
 
-    Bounds bounds = isolated();
+    Baselines bounds = isolated();
     for (int learner = 0; learner < LEARNERS; learner++) {
       assertThat(fingerprint("hearing", learner))
           .isNotEqualTo(bounds.isolated().get(learner).fingerprint());
@@ -76,10 +76,10 @@ class GossipAloneTest {
     return Fingerprint.of(NpyFile.read(RunDirectory.open(folder.resolve(name)).model(learner)));
   }
 
-  private static Bounds isolated() throws InterruptedException {
+  private static Baselines isolated() throws InterruptedException {
     RunDescription run = RunConfig.load(Optional.empty(), RUN).describe("isolated");
     long[] updates = new long[LEARNERS];
     Arrays.fill(updates, UPDATES);
-    return BoundsRunner.run(RunAssembly.open(run), updates, 1, 1, progress -> {});
+    return BaselineRunner.run(RunAssembly.open(run), updates, 1, 1, progress -> {});
   }
 }

@@ -62,13 +62,13 @@ public final class Installation {
   }
 
   /** Runs a program beside the installation, which may start this one. */
-  public Answer run(Map<String, String> environment, long patienceSeconds, List<String> command)
+  public Answer run(Map<String, String> environment, long timeoutSeconds, List<String> command)
       throws IOException, InterruptedException {
-    return run(folder, environment, patienceSeconds, command);
+    return run(folder, environment, timeoutSeconds, command);
   }
 
   private static Answer run(
-      Path folder, Map<String, String> environment, long patienceSeconds, List<String> command)
+      Path folder, Map<String, String> environment, long timeoutSeconds, List<String> command)
       throws IOException, InterruptedException {
     Path said = Files.createTempFile(folder, "said", ".txt");
     ProcessBuilder builder =
@@ -81,7 +81,7 @@ public final class Installation {
     builder.environment().remove("STARLING_CLASSPATH");
     builder.environment().putAll(environment);
     Process process = builder.start();
-    if (!process.waitFor(patienceSeconds, TimeUnit.SECONDS)) {
+    if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
       // By a signal that a script can answer: it ends what it has started.
       process.destroy();
       process.waitFor(10, TimeUnit.SECONDS);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node in a process of its own, started and stopped in a row at the same ports. */
 class NodeStartsAndStopsTest {
   private static final int TIMES = 4;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   /** Below those that systems give to whoever asks for any: nobody gets them by chance. */
   private static final int FIRST_PORT = 11_000;
@@ -46,7 +46,7 @@ class NodeStartsAndStopsTest {
         all.add(node.toHandle());
         node.descendants().forEach(all::add);
         node.destroy();
-        assertThat(node.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("stop %d", time).isTrue();
+        assertThat(node.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("stop %d", time).isTrue();
         assertThat(node.exitValue()).as("stop %d: %s", time, text(log)).isZero();
       } finally {
         node.destroyForcibly().waitFor();
@@ -99,7 +99,7 @@ class NodeStartsAndStopsTest {
 
   private static void await(String what, BooleanSupplier isSo) {
     long deadlineNs =
-        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!isSo.getAsBoolean()) {
       assertThat(SystemNanoClock.INSTANCE.nanoTime()).as(what).isLessThan(deadlineNs);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

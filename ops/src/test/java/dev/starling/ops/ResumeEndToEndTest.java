@@ -28,7 +28,7 @@ class ResumeEndToEndTest {
   /** Of a run that goes on for ten seconds, and of those that follow where that was too short. */
   private static final long[] UPDATES = {300, 1_500, 7_500};
 
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
   private static final int KILLED = 128 + 9;
 
   @TempDir private Path folder;
@@ -146,7 +146,7 @@ class ResumeEndToEndTest {
   private static boolean kill(Process process, Path out) throws Exception {
     try {
       long deadlineNs =
-          SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+          SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       while (process.isAlive() && (count(out.resolve("saved")) < 2 * LEARNERS || rows(out) == 0)) {
         assertThat(SystemNanoClock.INSTANCE.nanoTime())
             .as("no checkpoints came")

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RoundsOnNodesTest {
   private static final int LEARNERS = 5;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   /** Sums of float32 depend on the order in which models come. */
   private static final float ROUNDING = 1e-4f;
@@ -156,7 +156,7 @@ class RoundsOnNodesTest {
 
   private void awaitJoin(ClusterNode node, Process other) throws IOException {
     long deadlineNs =
-        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     try (ClusterClient client =
         ClusterClient.connect(
             cluster, HostPort.parse(node.address(), 0), Optional.empty(), ConfigFactory.empty())) {

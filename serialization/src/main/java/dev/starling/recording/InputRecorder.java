@@ -5,7 +5,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.params.ParameterView;
 import dev.starling.run.InputLog;
@@ -112,7 +112,7 @@ public final class InputRecorder implements InputLog {
     putInt(frame.target());
     putLong(frame.pushSequence());
     putLong(frame.sourceVersion());
-    putLong(Double.doubleToRawLongBits(frame.capacityTrim()));
+    putLong(Double.doubleToRawLongBits(frame.capacityIntegral()));
     putInt(frame.offset());
     putInt(frame.length());
     switch (frame.kind().payload()) {
@@ -200,7 +200,7 @@ public final class InputRecorder implements InputLog {
     }
 
     @Override
-    public void send(Parcel message) {
+    public void send(PeerMessage message) {
       putByte(InputLogFormat.SEND);
       putInt(message.target());
       putLong(message.sequence());

@@ -4,7 +4,7 @@ import dev.starling.baseline.Fingerprint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.run.LearnerSource;
 import java.io.BufferedInputStream;
@@ -212,7 +212,7 @@ public final class InputReplay {
     }
 
     @Override
-    public void send(Parcel message) {
+    public void send(PeerMessage message) {
       expect(
           InputLogFormat.SEND,
           () ->

@@ -21,7 +21,7 @@ final class RecordedFrame implements FrameView, AutoCloseable {
   private int target;
   private long pushSequence;
   private long sourceVersion;
-  private double capacityTrim;
+  private double capacityIntegral;
   private long value;
   private int offset;
   private int length;
@@ -46,7 +46,7 @@ final class RecordedFrame implements FrameView, AutoCloseable {
     target = in.readInt();
     pushSequence = in.readLong();
     sourceVersion = in.readLong();
-    capacityTrim = Double.longBitsToDouble(in.readLong());
+    capacityIntegral = Double.longBitsToDouble(in.readLong());
     offset = in.readInt();
     length = in.readInt();
     int room =
@@ -100,8 +100,8 @@ final class RecordedFrame implements FrameView, AutoCloseable {
   }
 
   @Override
-  public double capacityTrim() {
-    return capacityTrim;
+  public double capacityIntegral() {
+    return capacityIntegral;
   }
 
   @Override

@@ -22,7 +22,7 @@ public enum FrameFault {
   /** A learner, the push sequence, the source version, or the offset is below 0. */
   NEGATIVE_FIELD,
   /** The capacity trim is infinite or not a number. */
-  TRIM_NOT_FINITE,
+  INTEGRAL_NOT_FINITE,
   /** The length is below 1 or not that of the payload, or offset + length is beyond 2³¹ − 1. */
   LENGTH_MISMATCH
 }

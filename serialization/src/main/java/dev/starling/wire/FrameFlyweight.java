@@ -30,7 +30,7 @@ public final class FrameFlyweight implements FrameView {
   private int target;
   private long pushSequence;
   private long sourceVersion;
-  private double capacityTrim;
+  private double capacityIntegral;
   private FrameKind kind;
   private int offset;
   private int length;
@@ -55,10 +55,10 @@ public final class FrameFlyweight implements FrameView {
         || frameOffset > buffer.capacity() - frameBytes) {
       return FrameFault.TOO_SHORT;
     }
-    FrameFault fault = judgeForm(buffer, frameOffset, run);
+    FrameFault fault = validateForm(buffer, frameOffset, run);
     if (fault == FrameFault.NONE) {
       readHeader(buffer, frameOffset, session);
-      fault = judgeHeader(frameBytes);
+      fault = validateHeader(frameBytes);
     }
     if (fault == FrameFault.NONE) {
       this.buffer = buffer;
@@ -69,7 +69,7 @@ public final class FrameFlyweight implements FrameView {
     return fault;
   }
 
-  private static FrameFault judgeForm(DirectBuffer buffer, int frameOffset, long run) {
+  private static FrameFault validateForm(DirectBuffer buffer, int frameOffset, long run) {
     if (buffer.getInt(frameOffset + FrameLayout.PROTOCOL_OFFSET, ORDER) != FrameLayout.PROTOCOL) {
       return FrameFault.WRONG_PROTOCOL;
     }
@@ -96,17 +96,17 @@ public final class FrameFlyweight implements FrameView {
     target = buffer.getInt(frameOffset + FrameLayout.TARGET_OFFSET, ORDER);
     pushSequence = buffer.getLong(frameOffset + FrameLayout.PUSH_SEQUENCE_OFFSET, ORDER);
     sourceVersion = buffer.getLong(frameOffset + FrameLayout.SOURCE_VERSION_OFFSET, ORDER);
-    capacityTrim = buffer.getDouble(frameOffset + FrameLayout.CAPACITY_TRIM_OFFSET, ORDER);
+    capacityIntegral = buffer.getDouble(frameOffset + FrameLayout.CAPACITY_INTEGRAL_OFFSET, ORDER);
     offset = buffer.getInt(frameOffset + FrameLayout.OFFSET_OFFSET, ORDER);
     length = buffer.getInt(frameOffset + FrameLayout.LENGTH_OFFSET, ORDER);
   }
 
-  private FrameFault judgeHeader(int frameBytes) {
+  private FrameFault validateHeader(int frameBytes) {
     if (source < 0 || target < 0 || pushSequence < 0 || sourceVersion < 0 || offset < 0) {
       return FrameFault.NEGATIVE_FIELD;
     }
-    if (!Double.isFinite(capacityTrim)) {
-      return FrameFault.TRIM_NOT_FINITE;
+    if (!Double.isFinite(capacityIntegral)) {
+      return FrameFault.INTEGRAL_NOT_FINITE;
     }
     // In long arithmetic, since a length from the wire may be anything.
     long payloadBytes = (long) frameBytes - FrameLayout.HEADER_BYTES;
@@ -154,8 +154,8 @@ public final class FrameFlyweight implements FrameView {
   }
 
   @Override
-  public double capacityTrim() {
-    return capacityTrim;
+  public double capacityIntegral() {
+    return capacityIntegral;
   }
 
   @Override

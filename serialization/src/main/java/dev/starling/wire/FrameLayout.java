@@ -24,7 +24,7 @@ final class FrameLayout {
   static final int TARGET_OFFSET = 20;
   static final int PUSH_SEQUENCE_OFFSET = 24;
   static final int SOURCE_VERSION_OFFSET = 32;
-  static final int CAPACITY_TRIM_OFFSET = 40;
+  static final int CAPACITY_INTEGRAL_OFFSET = 40;
   static final int OFFSET_OFFSET = 48;
   static final int LENGTH_OFFSET = 52;
   static final int HEADER_BYTES = 56;

@@ -20,7 +20,7 @@ public final class FrameWriter {
   private int target;
   private long pushSequence;
   private long sourceVersion;
-  private double capacityTrim;
+  private double capacityIntegral;
 
   /** Bytes before the payload, a multiple of 8. */
   public static int headerBytes() {
@@ -68,7 +68,7 @@ public final class FrameWriter {
    * @param target learner that is to receive, 0 or more
    * @param pushSequence number of the push, counted by the source, 0 or more
    * @param sourceVersion the source's own version as the push begins, 0 or more
-   * @param capacityTrim the source's trim, finite; 0 where there is none
+   * @param capacityIntegral the source's trim, finite; 0 where there is none
    */
   public FrameWriter push(
       long run,
@@ -76,7 +76,7 @@ public final class FrameWriter {
       int target,
       long pushSequence,
       long sourceVersion,
-      double capacityTrim) {
+      double capacityIntegral) {
     if (source < 0 || target < 0 || pushSequence < 0 || sourceVersion < 0) {
       throw new IllegalArgumentException(
           "learners, sequence and version of a push must not be negative: source "
@@ -88,15 +88,16 @@ public final class FrameWriter {
               + ", version "
               + sourceVersion);
     }
-    if (!Double.isFinite(capacityTrim)) {
-      throw new IllegalArgumentException("the capacity trim must be finite, was " + capacityTrim);
+    if (!Double.isFinite(capacityIntegral)) {
+      throw new IllegalArgumentException(
+          "the capacity trim must be finite, was " + capacityIntegral);
     }
     this.run = run;
     this.source = source;
     this.target = target;
     this.pushSequence = pushSequence;
     this.sourceVersion = sourceVersion;
-    this.capacityTrim = capacityTrim;
+    this.capacityIntegral = capacityIntegral;
     return this;
   }
 
@@ -199,7 +200,7 @@ public final class FrameWriter {
     buffer.putInt(frameOffset + FrameLayout.TARGET_OFFSET, target, ORDER);
     buffer.putLong(frameOffset + FrameLayout.PUSH_SEQUENCE_OFFSET, pushSequence, ORDER);
     buffer.putLong(frameOffset + FrameLayout.SOURCE_VERSION_OFFSET, sourceVersion, ORDER);
-    buffer.putDouble(frameOffset + FrameLayout.CAPACITY_TRIM_OFFSET, capacityTrim, ORDER);
+    buffer.putDouble(frameOffset + FrameLayout.CAPACITY_INTEGRAL_OFFSET, capacityIntegral, ORDER);
     buffer.putInt(frameOffset + FrameLayout.OFFSET_OFFSET, offset, ORDER);
     buffer.putInt(frameOffset + FrameLayout.LENGTH_OFFSET, length, ORDER);
   }

@@ -55,8 +55,8 @@
  *     11  query                   1     ticket        the first parameter that is missing
  *     12  receipt                 1     ticket        0
  *     13  gone                    1     ticket        0
- *     14  number                  1     parcel        float64 that goes with a model of kinds 6 and 7
- *     15  packed model            P     parcel        words in place of parameters, 4 bytes each
+ *     14  number                  1     message        float64 that goes with a model of kinds 6 and 7
+ *     15  packed model            P     message        words in place of parameters, 4 bytes each
  * </pre>
  *
  * <p>A kind may be added without a new version of the protocol: a reader refuses those that it does

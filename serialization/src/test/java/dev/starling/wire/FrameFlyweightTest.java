@@ -23,7 +23,7 @@ class FrameFlyweightTest {
     assertThat(frame.target()).isEqualTo(FrameBytes.TARGET);
     assertThat(frame.pushSequence()).isEqualTo(FrameBytes.SEQUENCE);
     assertThat(frame.sourceVersion()).isEqualTo(FrameBytes.VERSION);
-    assertThat(frame.capacityTrim()).isEqualTo(FrameBytes.TRIM);
+    assertThat(frame.capacityIntegral()).isEqualTo(FrameBytes.TRIM);
     assertThat(frame)
         .hasToString(
             "PUSH_VERSIONS 7 to 10 of "
@@ -96,7 +96,7 @@ class FrameFlyweightTest {
       assertThat(spoilt(b -> b.putLong(field, -1))).isEqualTo(FrameFault.NEGATIVE_FIELD);
     }
     assertThat(spoilt(b -> b.putDouble(40, Double.POSITIVE_INFINITY)))
-        .isEqualTo(FrameFault.TRIM_NOT_FINITE);
+        .isEqualTo(FrameFault.INTEGRAL_NOT_FINITE);
   }
 
   @Test

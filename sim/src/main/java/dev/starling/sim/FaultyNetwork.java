@@ -6,14 +6,14 @@ import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * Carries pushes, and the messages of exchanges, between the seats of a {@link VirtualCluster}, and
+ * Carries pushes, and the messages of exchanges, between the slots of a {@link VirtualCluster}, and
  * does to them what {@link NetworkOptions} say. What arrives at once is handed over from its
  * source's own memory; all else is copied, each frame as it leaves, into a pooled block outside the
  * heap. Used by one thread.
@@ -22,14 +22,14 @@ final class FaultyNetwork implements AutoCloseable {
   private static final double NANOS = 1e9;
 
   private final NetworkOptions options;
-  private final Seat[] seats;
+  private final VirtualSlot[] slots;
   private final FrameCut cut;
   private final PushFaults[] faults;
   private final TraceHash trace;
   private final VirtualFrame frame;
-  private final SentParcel parcel = new SentParcel();
+  private final SentMessage peerMessage = new SentMessage();
   private final ParameterView slice = new ParameterView();
-  private final ParcelPool flights;
+  private final MessagePool flights;
   private final FramesInFlight arrivals = new FramesInFlight();
   private final Link[] links;
   private final DeadlineQueue linkTurns;
@@ -39,28 +39,33 @@ final class FaultyNetwork implements AutoCloseable {
   private final boolean lends;
 
   private final LentPush lent = new LentPush();
-  private final NetworkTally tally = new NetworkTally();
+  private final NetworkAccumulator tally = new NetworkAccumulator();
 
   /**
    * @param loss share of the pushes lost whole, over all causes
    */
   FaultyNetwork(
-      NetworkOptions options, double loss, long seed, Seat[] seats, FrameCut cut, TraceHash trace) {
+      NetworkOptions options,
+      double loss,
+      long seed,
+      VirtualSlot[] slots,
+      FrameCut cut,
+      TraceHash trace) {
     this.options = options;
-    this.seats = seats;
+    this.slots = slots;
     this.cut = cut;
     this.trace = trace;
     frame = new VirtualFrame(cut);
-    flights = new ParcelPool(cut);
+    flights = new MessagePool(cut);
     instant = options.isInstant();
-    faults = new PushFaults[seats.length];
-    for (int i = 0; i < seats.length; i++) {
+    faults = new PushFaults[slots.length];
+    for (int i = 0; i < slots.length; i++) {
       // Where nothing is drawn one serves all, and stays in the cache.
       faults[i] =
           i > 0 && faults[0].isHarmless() ? faults[0] : new PushFaults(options, loss, seed, i);
     }
     lends = instant && faults[0].isHarmless() && cut.isUncut();
-    links = new Link[options.bytesPerSecond() > 0 ? seats.length : 0];
+    links = new Link[options.bytesPerSecond() > 0 ? slots.length : 0];
     for (int i = 0; i < links.length; i++) {
       links[i] = new Link();
     }
@@ -75,7 +80,7 @@ final class FaultyNetwork implements AutoCloseable {
   /** Lets happen what is next; frames arrive before frames leave at one instant. */
   void advance(long nowNs) {
     if (arrivals.nextNs() <= linkTurns.nextDeadlineNs()) {
-      ParcelInFlight flight = arrivals.nextFlight();
+      MessageInFlight flight = arrivals.nextFlight();
       int from = arrivals.nextFromFrame();
       int to = arrivals.nextToFrame();
       arrivals.removeNext();
@@ -86,20 +91,20 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   /** Takes over the push that the learner in {@code source} has just asked for. */
-  void push(Seat source, int target, long nowNs) {
+  void push(VirtualSlot source, int target, long nowNs) {
     Learner learner = source.learner();
-    Seat taker = seats[target];
+    VirtualSlot taker = slots[target];
     if (lends && !taker.isAway() && !taker.isRecorded() && learner.parameters().length() > 0) {
       lend(source, taker, nowNs);
     } else {
-      parcel.push(learner, target);
+      peerMessage.push(learner, target);
       send(source, learner.versions(), null, learner.parameters(), nowNs);
     }
   }
 
   /** Takes over the message that the learner in {@code source} has just asked for. */
-  void message(Seat source, Parcel message, long nowNs) {
-    parcel.message(source.learner(), message);
+  void message(VirtualSlot source, PeerMessage message, long nowNs) {
+    peerMessage.message(source.learner(), message);
     send(source, null, message.versions(), message.parameters(), nowNs);
   }
 
@@ -126,7 +131,7 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   /** As {@link #send} would, with the same trace and counts, but mostly in one input. */
-  private void lend(Seat source, Seat target, long nowNs) {
+  private void lend(VirtualSlot source, VirtualSlot target, long nowNs) {
     Learner learner = source.learner();
     lent.aim(learner, target.id());
     tally.sent++;
@@ -135,7 +140,7 @@ final class FaultyNetwork implements AutoCloseable {
     if (target.onFrame(lent, nowNs)) {
       noteFrame(lent, 1, nowNs);
     } else {
-      frame.live(parcel.push(learner, target.id()), learner.versions(), learner.parameters());
+      frame.live(peerMessage.push(learner, target.id()), learner.versions(), learner.parameters());
       hand(target, 1, nowNs);
     }
     tally.settle(true);
@@ -143,9 +148,9 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   private void send(
-      Seat source, VersionVector live, long[] captured, ParameterVector from, long nowNs) {
+      VirtualSlot source, VersionVector live, long[] captured, ParameterVector from, long nowNs) {
     PushFaults fate = faults[source.id()];
-    int frames = cut.frames(parcel);
+    int frames = cut.frames(peerMessage);
     boolean loses = fate.losesPush();
     boolean doubles = !loses && fate.duplicatesPush();
     tally.sent++;
@@ -155,15 +160,15 @@ final class FaultyNetwork implements AutoCloseable {
       tally.framesFaulty += frames;
     }
     if (links.length > 0) {
-      ParcelInFlight first = loses ? null : take(frames, live, captured);
-      ParcelInFlight second = doubles ? take(frames, live, captured) : null;
+      MessageInFlight first = loses ? null : take(frames, live, captured);
+      MessageInFlight second = doubles ? take(frames, live, captured) : null;
       queue(
           source,
-          new Link.Sending(new SentParcel().copy(parcel), from, frames, first, second),
+          new Link.Sending(new SentMessage().copy(peerMessage), from, frames, first, second),
           nowNs);
       return;
     }
-    tally.bytes += cut.bytes(parcel);
+    tally.bytes += cut.bytes(peerMessage);
     for (int copies = loses ? 0 : doubles ? 2 : 1; copies > 0; copies--) {
       if (instant) {
         deliverLive(frames, live, captured, from, fate, nowNs);
@@ -181,15 +186,15 @@ final class FaultyNetwork implements AutoCloseable {
       ParameterVector from,
       PushFaults fate,
       long nowNs) {
-    Seat target = seats[parcel.target];
+    VirtualSlot target = slots[peerMessage.target];
     boolean reached = false;
     if (live != null) {
-      frame.live(parcel, live, from);
+      frame.live(peerMessage, live, from);
     } else {
-      frame.captured(parcel, captured, from);
+      frame.captured(peerMessage, captured, from);
     }
     for (int i = 0; i < frames; i++) {
-      if (fate.losesFrame(parcel.source, parcel.target, nowNs)) {
+      if (fate.losesFrame(peerMessage.source, peerMessage.target, nowNs)) {
         tally.framesFaulty++;
       } else {
         reached |= hand(target, i, nowNs);
@@ -198,19 +203,19 @@ final class FaultyNetwork implements AutoCloseable {
     tally.settle(reached);
   }
 
-  private ParcelInFlight take(int frames, VersionVector live, long[] captured) {
-    ParcelInFlight flight = flights.take();
-    flight.begin(parcel, frames, faults[parcel.source].latencyNs(), live, captured);
+  private MessageInFlight take(int frames, VersionVector live, long[] captured) {
+    MessageInFlight flight = flights.take();
+    flight.begin(peerMessage, frames, faults[peerMessage.source].latencyNs(), live, captured);
     return flight;
   }
 
-  private void emitWhole(ParcelInFlight flight, int frames, ParameterVector from, long nowNs) {
-    int parameters = flight.parcel.endParameter - flight.parcel.firstParameter;
+  private void emitWhole(MessageInFlight flight, int frames, ParameterVector from, long nowNs) {
+    int parameters = flight.message.endParameter - flight.message.firstParameter;
     if (parameters > 0) {
-      flight.capture(from, flight.parcel.firstParameter, parameters);
+      flight.capture(from, flight.message.firstParameter, parameters);
       tally.copiedBytes += (long) parameters * Float.BYTES;
     }
-    if (faults[flight.parcel.source].keepsFramesTogether()) {
+    if (faults[flight.message.source].keepsFramesTogether()) {
       arrivals.add(nowNs + flight.latencyNs, flight, 0, frames);
       return;
     }
@@ -219,9 +224,9 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  private void emit(ParcelInFlight flight, int index, long nowNs) {
-    PushFaults fate = faults[flight.parcel.source];
-    if (fate.losesFrame(flight.parcel.source, flight.parcel.target, nowNs)) {
+  private void emit(MessageInFlight flight, int index, long nowNs) {
+    PushFaults fate = faults[flight.message.source];
+    if (fate.losesFrame(flight.message.source, flight.message.target, nowNs)) {
       tally.framesFaulty++;
       account(flight, 1);
     } else {
@@ -229,16 +234,16 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  private void arrive(ParcelInFlight flight, int from, int to, long nowNs) {
-    Seat target = seats[flight.parcel.target];
-    frame.captured(flight.parcel, flight.versions, flight.theta);
+  private void arrive(MessageInFlight flight, int from, int to, long nowNs) {
+    VirtualSlot target = slots[flight.message.target];
+    frame.captured(flight.message, flight.versions, flight.theta);
     for (int i = from; i < to; i++) {
       flight.delivered |= hand(target, i, nowNs);
     }
     account(flight, to - from);
   }
 
-  private boolean hand(Seat target, int index, long nowNs) {
+  private boolean hand(VirtualSlot target, int index, long nowNs) {
     if (target.isAway()) {
       tally.framesAbsent++;
       return false;
@@ -254,7 +259,7 @@ final class FaultyNetwork implements AutoCloseable {
     trace.add(delivered.pushSequence() ^ (long) delivered.source() << Integer.SIZE ^ index);
   }
 
-  private void account(ParcelInFlight flight, int frames) {
+  private void account(MessageInFlight flight, int frames) {
     flight.framesPending -= frames;
     if (flight.framesPending == 0) {
       tally.settle(flight.delivered);
@@ -262,7 +267,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  private void queue(Seat source, Link.Sending sending, long nowNs) {
+  private void queue(VirtualSlot source, Link.Sending sending, long nowNs) {
     Link link = links[source.id()];
     boolean idle = link.isIdle();
     link.add(sending);
@@ -271,7 +276,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  private void beginFrame(Seat source, long nowNs) {
+  private void beginFrame(VirtualSlot source, long nowNs) {
     Link link = links[source.id()];
     Link.Sending sending = link.current();
     int index = sending.nextFrame;
@@ -285,30 +290,30 @@ final class FaultyNetwork implements AutoCloseable {
     }
     capture(sending.first, sending, index);
     capture(sending.second, sending, index);
-    double bytes = cut.bytes(sending.parcel, index);
+    double bytes = cut.bytes(sending.message, index);
     linkTurns.set(source.id(), nowNs + (long) Math.ceil(bytes * NANOS / options.bytesPerSecond()));
   }
 
   /** The source trains on while its push leaves, so what it checked then may be gone. */
   private boolean isFitToLeave(Learner source, Link.Sending sending, int index) {
     // Packed words may look like anything, and were made of a model that was checked.
-    if (!carriesParameters(sending.parcel, index)
-        || sending.parcel.parametersKind == FrameKind.PACKED_MODEL) {
+    if (!carriesParameters(sending.message, index)
+        || sending.message.parametersKind == FrameKind.PACKED_MODEL) {
       return true;
     }
     slice.wrap(
-        sending.parameters, cut.offset(sending.parcel, index), cut.length(sending.parcel, index));
+        sending.parameters, cut.offset(sending.message, index), cut.length(sending.message, index));
     return source.state() != LearnerState.QUARANTINED && Kernels.isSane(slice, Float.MAX_VALUE);
   }
 
-  private boolean carriesParameters(SentParcel sent, int index) {
+  private boolean carriesParameters(SentMessage sent, int index) {
     return cut.kind(sent, index) == sent.parametersKind;
   }
 
-  private void capture(ParcelInFlight flight, Link.Sending sending, int index) {
-    if (flight != null && carriesParameters(flight.parcel, index)) {
-      int length = cut.length(flight.parcel, index);
-      flight.capture(sending.parameters, cut.offset(flight.parcel, index), length);
+  private void capture(MessageInFlight flight, Link.Sending sending, int index) {
+    if (flight != null && carriesParameters(flight.message, index)) {
+      int length = cut.length(flight.message, index);
+      flight.capture(sending.parameters, cut.offset(flight.message, index), length);
       tally.copiedBytes += (long) length * Float.BYTES;
     }
   }
@@ -317,7 +322,7 @@ final class FaultyNetwork implements AutoCloseable {
     Link link = links[id];
     Link.Sending sending = link.current();
     int index = sending.nextFrame;
-    tally.bytes += cut.bytes(sending.parcel, index);
+    tally.bytes += cut.bytes(sending.message, index);
     if (sending.first != null) {
       emit(sending.first, index, nowNs);
     }
@@ -326,10 +331,10 @@ final class FaultyNetwork implements AutoCloseable {
     }
     link.turn();
     if (!link.isIdle()) {
-      beginFrame(seats[id], nowNs);
+      beginFrame(slots[id], nowNs);
     }
     if (sending.nextFrame == sending.frames) {
-      seats[id].onSent(Offer.SENT, nowNs);
+      slots[id].onSent(Offer.SENT, nowNs);
     }
   }
 
@@ -339,7 +344,7 @@ final class FaultyNetwork implements AutoCloseable {
     return abandon(sending.first, frames) + abandon(sending.second, frames);
   }
 
-  private long abandon(ParcelInFlight flight, int frames) {
+  private long abandon(MessageInFlight flight, int frames) {
     if (flight == null) {
       return 0;
     }

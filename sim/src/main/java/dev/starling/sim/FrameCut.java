@@ -4,7 +4,7 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.wire.FrameWriter;
 
 /**
- * How parcels are cut into frames: the head, those of the versions, those of the parameters, each
+ * How messages are cut into frames: the head, those of the versions, those of the parameters, each
  * of at most so many bytes as {@code frameParameters} float32 values take, and a header as on the
  * wire. Immutable.
  */
@@ -46,57 +46,59 @@ final class FrameCut {
     return (long) FrameWriter.versionFrameBytes(versions) + FrameWriter.parameterFrameBytes(pushed);
   }
 
-  /** Frames of a parcel, at least 1. */
-  int frames(SentParcel parcel) {
-    int sent = parcel.endParameter - parcel.firstParameter;
-    return beforeParameters(parcel) + pieces(sent, parametersPerFrame);
+  /** Frames of a message, at least 1. */
+  int frames(SentMessage peerMessage) {
+    int sent = peerMessage.endParameter - peerMessage.firstParameter;
+    return beforeParameters(peerMessage) + pieces(sent, parametersPerFrame);
   }
 
-  FrameKind kind(SentParcel parcel, int frame) {
-    if (frame >= beforeParameters(parcel)) {
-      return parcel.parametersKind;
+  FrameKind kind(SentMessage peerMessage, int frame) {
+    if (frame >= beforeParameters(peerMessage)) {
+      return peerMessage.parametersKind;
     }
-    return frame < heads(parcel) ? parcel.headKind : parcel.versionsKind;
+    return frame < heads(peerMessage) ? peerMessage.headKind : peerMessage.versionsKind;
   }
 
   /** First column or parameter of a frame. */
-  int offset(SentParcel parcel, int frame) {
-    int parameterFrame = frame - beforeParameters(parcel);
+  int offset(SentMessage peerMessage, int frame) {
+    int parameterFrame = frame - beforeParameters(peerMessage);
     if (parameterFrame >= 0) {
-      return parcel.firstParameter + parameterFrame * parametersPerFrame;
+      return peerMessage.firstParameter + parameterFrame * parametersPerFrame;
     }
-    return frame < heads(parcel) ? 0 : (frame - heads(parcel)) * versionsPerFrame;
+    return frame < heads(peerMessage) ? 0 : (frame - heads(peerMessage)) * versionsPerFrame;
   }
 
   /** Columns, parameters or values of a frame. */
-  int length(SentParcel parcel, int frame) {
-    if (frame >= beforeParameters(parcel)) {
-      return Math.min(parametersPerFrame, parcel.endParameter - offset(parcel, frame));
+  int length(SentMessage peerMessage, int frame) {
+    if (frame >= beforeParameters(peerMessage)) {
+      return Math.min(parametersPerFrame, peerMessage.endParameter - offset(peerMessage, frame));
     }
-    return frame < heads(parcel) ? 1 : Math.min(versionsPerFrame, versions - offset(parcel, frame));
+    return frame < heads(peerMessage)
+        ? 1
+        : Math.min(versionsPerFrame, versions - offset(peerMessage, frame));
   }
 
   /** Bytes of a frame, header included. */
-  int bytes(SentParcel parcel, int frame) {
-    if (frame >= beforeParameters(parcel)) {
-      return FrameWriter.parameterFrameBytes(length(parcel, frame));
+  int bytes(SentMessage peerMessage, int frame) {
+    if (frame >= beforeParameters(peerMessage)) {
+      return FrameWriter.parameterFrameBytes(length(peerMessage, frame));
     }
-    return frame < heads(parcel)
+    return frame < heads(peerMessage)
         ? FrameWriter.valueFrameBytes()
-        : FrameWriter.versionFrameBytes(length(parcel, frame));
+        : FrameWriter.versionFrameBytes(length(peerMessage, frame));
   }
 
-  /** Bytes of all frames of a parcel. */
-  long bytes(SentParcel parcel) {
+  /** Bytes of all frames of a message. */
+  long bytes(SentMessage peerMessage) {
     long sum = 0;
-    for (int frame = frames(parcel) - 1; frame >= 0; frame--) {
-      sum += bytes(parcel, frame);
+    for (int frame = frames(peerMessage) - 1; frame >= 0; frame--) {
+      sum += bytes(peerMessage, frame);
     }
     return sum;
   }
 
-  private int beforeParameters(SentParcel parcel) {
-    return heads(parcel) + (parcel.versionsKind == null ? 0 : versionFrames);
+  private int beforeParameters(SentMessage peerMessage) {
+    return heads(peerMessage) + (peerMessage.versionsKind == null ? 0 : versionFrames);
   }
 
   /** Mostly one, which is told without a division. */
@@ -104,7 +106,7 @@ final class FrameCut {
     return all <= most ? Math.min(all, 1) : (all + most - 1) / most;
   }
 
-  private static int heads(SentParcel parcel) {
-    return parcel.headKind == null ? 0 : 1;
+  private static int heads(SentMessage peerMessage) {
+    return peerMessage.headKind == null ? 0 : 1;
   }
 }

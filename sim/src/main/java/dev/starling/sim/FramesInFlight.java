@@ -11,7 +11,7 @@ final class FramesInFlight {
 
   private long[] timeNs = new long[FIRST_CAPACITY];
   private long[] order = new long[FIRST_CAPACITY];
-  private ParcelInFlight[] flight = new ParcelInFlight[FIRST_CAPACITY];
+  private MessageInFlight[] flight = new MessageInFlight[FIRST_CAPACITY];
 
   /** First frame in the upper half, the one after the last in the lower. */
   private long[] frames = new long[FIRST_CAPACITY];
@@ -24,7 +24,7 @@ final class FramesInFlight {
     return size == 0 ? Long.MAX_VALUE : timeNs[0];
   }
 
-  ParcelInFlight nextFlight() {
+  MessageInFlight nextFlight() {
     return flight[0];
   }
 
@@ -37,7 +37,7 @@ final class FramesInFlight {
   }
 
   /** Frames {@code from} to {@code to} − 1 of {@code copy} arrive at {@code atNs}. */
-  void add(long atNs, ParcelInFlight copy, int from, int to) {
+  void add(long atNs, MessageInFlight copy, int from, int to) {
     if (size == timeNs.length) {
       grow();
     }
@@ -59,7 +59,7 @@ final class FramesInFlight {
     size--;
     long atNs = timeNs[size];
     long number = order[size];
-    ParcelInFlight copy = flight[size];
+    MessageInFlight copy = flight[size];
     long cut = frames[size];
     flight[size] = null;
     if (size == 0) {
@@ -91,7 +91,7 @@ final class FramesInFlight {
     put(to, timeNs[from], order[from], flight[from], frames[from]);
   }
 
-  private void put(int at, long atNs, long number, ParcelInFlight copy, long cut) {
+  private void put(int at, long atNs, long number, MessageInFlight copy, long cut) {
     timeNs[at] = atNs;
     order[at] = number;
     flight[at] = copy;

@@ -4,7 +4,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.run.InputLog;
 import dev.starling.timeline.Occupation;
@@ -120,10 +120,10 @@ public final class LearnerTimeline implements InputLog {
       }
 
       @Override
-      public void send(Parcel parcel) {
+      public void send(PeerMessage peerMessage) {
         sendFromNs = nowNs;
-        target = parcel.target();
-        performing.send(parcel);
+        target = peerMessage.target();
+        performing.send(peerMessage);
       }
 
       @Override

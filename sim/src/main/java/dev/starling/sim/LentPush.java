@@ -28,7 +28,7 @@ final class LentPush implements FrameView {
     target = to;
     sequence = learner.pushSequence();
     sourceVersion = versions.own();
-    trim = learner.capacityTrim();
+    trim = learner.capacityIntegral();
     parameters.wrap(learner.parameters(), 0, learner.parameters().length());
   }
 
@@ -63,7 +63,7 @@ final class LentPush implements FrameView {
   }
 
   @Override
-  public double capacityTrim() {
+  public double capacityIntegral() {
     return trim;
   }
 

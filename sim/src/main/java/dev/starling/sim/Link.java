@@ -38,27 +38,27 @@ final class Link {
     return sendings.pollFirst();
   }
 
-  /** One parcel on its way out. */
+  /** One message on its way out. */
   static final class Sending {
-    final SentParcel parcel;
+    final SentMessage message;
     final ParameterVector parameters;
     final int frames;
-    final ParcelInFlight first;
-    final ParcelInFlight second;
+    final MessageInFlight first;
+    final MessageInFlight second;
     int nextFrame;
 
     /**
-     * @param parameters where they lie; null when the parcel has none
-     * @param first null when the parcel will be lost, which takes the link's time all the same
+     * @param parameters where they lie; null when the message has none
+     * @param first null when the message will be lost, which takes the link's time all the same
      * @param second null unless the network makes two of it
      */
     Sending(
-        SentParcel parcel,
+        SentMessage message,
         ParameterVector parameters,
         int frames,
-        ParcelInFlight first,
-        ParcelInFlight second) {
-      this.parcel = parcel;
+        MessageInFlight first,
+        MessageInFlight second) {
+      this.message = message;
       this.parameters = parameters;
       this.frames = frames;
       this.first = first;

@@ -2,7 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounters;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
@@ -138,8 +138,8 @@ final class RowMaker {
   }
 
   /** What the network carries of the gossip that the live learners ask for at this moment. */
-  CarriedGossip carried() {
-    CarriedGossip carried = CarriedGossip.NONE;
+  AchievedGossip carried() {
+    AchievedGossip carried = AchievedGossip.NONE;
     for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
       carried = carried.plus(cluster.learner(id));
     }

@@ -19,7 +19,7 @@ final class Scoring {
   private final RunAssembly assembly;
   private final Workspace workspace;
   private final VirtualCluster cluster;
-  private final JudgedModels models;
+  private final EvaluatedModels models;
   private final int[] scored;
   private final ModelRanking ranking = new ModelRanking();
 
@@ -31,7 +31,7 @@ final class Scoring {
       RunAssembly assembly,
       Workspace workspace,
       VirtualCluster cluster,
-      JudgedModels models,
+      EvaluatedModels models,
       int most) {
     this.assembly = assembly;
     this.workspace = workspace;

@@ -1,13 +1,13 @@
 package dev.starling.sim;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.rundir.StalenessDetail;
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.ConsensusSummary;
@@ -46,14 +46,14 @@ final class SummaryMaker {
             outcome.learners().stream().mapToLong(LearnerResult::updates).max().orElse(0));
   }
 
-  RunSummary summary(String version, Double worstSecondsTo80, Bounds bounds) {
+  RunSummary summary(String version, Double worstSecondsTo80, Baselines bounds) {
     return RunSummary.builder(
             measured.identity(version, "virtual", 1, outcome.seconds(), outcome.exit().word()))
         .accuracy(
             AccuracySummary.of(spread(learner -> learner.test().accuracy()), worstSecondsTo80))
         .loss(spread(learner -> learner.test().loss()))
         .consensus(new ConsensusSummary(outcome.consensusRms()))
-        .bounds(BoundsSummary.of(bounds))
+        .bounds(BaselineSummary.of(bounds))
         .updates(updates())
         .gossip(RunLaw.of(run).gossips() ? gossip() : null)
         .staleness(

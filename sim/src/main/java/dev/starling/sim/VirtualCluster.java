@@ -4,9 +4,9 @@ import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounters;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
-import dev.starling.learning.stage.StagePasses;
+import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
@@ -35,16 +35,16 @@ public final class VirtualCluster implements AutoCloseable {
   private static final int CLOCKS = Wake.values().length;
   private static final double NANOS = 1e9;
 
-  private final Seat[] seats;
-  private final Seats all;
+  private final VirtualSlot[] slots;
+  private final VirtualSlots all;
   private final DeadlineQueue wakes;
-  private final Lookout lookout;
-  private final Attendance attendance;
+  private final PrefetchScheduler prefetcher;
+  private final VirtualMembership membershipEvents;
   private final Checkpoints checkpoints;
   private final TraceHash trace = new TraceHash();
   private final FaultyNetwork network;
   private final LinkLog links;
-  private final ArrayDeque<Seat> senders = new ArrayDeque<>();
+  private final ArrayDeque<VirtualSlot> senders = new ArrayDeque<>();
   private final LearnerPresence roster = new LearnerPresence();
 
   /** Null where no machine ever stands still. */
@@ -77,11 +77,11 @@ public final class VirtualCluster implements AutoCloseable {
     OptionCheck.share("loss", loss);
     wakes = new DeadlineQueue(CLOCKS * learners);
     bursts = options.bursts().hasPauses() ? options.bursts() : null;
-    seats = new Seat[learners];
-    all = new Seats(seats, roster);
+    slots = new VirtualSlot[learners];
+    all = new VirtualSlots(slots, roster);
     for (int id = 0; id < learners; id++) {
-      seats[id] =
-          new Seat(
+      slots[id] =
+          new VirtualSlot(
               id,
               this,
               paced,
@@ -89,31 +89,32 @@ public final class VirtualCluster implements AutoCloseable {
               options.stepJitter(),
               RandomStream.named(seed, "step-time", id));
     }
-    lookout = new Lookout(seats, wakes, options.network().isInstant());
+    prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
     Churn churn = new Churn(options.churn(), learners, seed);
     checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
-    attendance = new Attendance(this, seats, source, churn, checkpoints, roster);
+    membershipEvents = new VirtualMembership(this, slots, source, churn, checkpoints, roster);
     try {
-      attendance.seatFirst();
-      Learner any = seats[roster.live().nextSetBit(0)].learner();
+      membershipEvents.placeFirst();
+      Learner any = slots[roster.live().nextSetBit(0)].learner();
       FrameCut cut =
           new FrameCut(
-              any.versions().count(), longestParcel(), options.network().frameParameters());
+              any.versions().count(), longestMessage(), options.network().frameParameters());
       links = new LinkLog(any.versions().origins());
       double kept = (1 - loss) * (1 - options.network().loss());
-      network = new FaultyNetwork(options.network(), 1 - kept, seed, seats, cut, trace);
+      network = new FaultyNetwork(options.network(), 1 - kept, seed, slots, cut, trace);
     } catch (RuntimeException | Error fault) {
       all.closeLearners();
       throw fault;
     }
   }
 
-  private int longestParcel() {
+  private int longestMessage() {
     int longest = 0;
-    for (Seat seat : seats) {
-      if (!seat.isAway()) {
-        int passes = seat.learner().passes().map(StagePasses::longestParcel).orElse(0);
-        longest = Math.max(longest, Math.max(seat.learner().parameters().length(), passes));
+    for (VirtualSlot learnerSlot : slots) {
+      if (!learnerSlot.isAway()) {
+        int passes =
+            learnerSlot.learner().passes().map(MicroBatchScheduler::longestMessage).orElse(0);
+        longest = Math.max(longest, Math.max(learnerSlot.learner().parameters().length(), passes));
       }
     }
     return longest;
@@ -122,9 +123,9 @@ public final class VirtualCluster implements AutoCloseable {
   /** Starts the clocks; once. */
   public void start() {
     all.forEachLive(
-        seat -> {
-          attendance.tellWhoIsThere(seat);
-          seat.start(nowNs);
+        learnerSlot -> {
+          membershipEvents.tellWhoIsThere(learnerSlot);
+          learnerSlot.start(nowNs);
         });
   }
 
@@ -135,7 +136,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Records what {@code learner} hears and says; before {@link #start}. */
   public void record(int learner, InputLog log) {
-    seats[learner].record(log);
+    slots[learner].record(log);
   }
 
   /**
@@ -144,7 +145,7 @@ public final class VirtualCluster implements AutoCloseable {
    * @return whether it halted
    */
   public boolean runUntil(long untilNs) {
-    long churnNs = attendance.nextNs();
+    long churnNs = membershipEvents.nextNs();
     while (!isHalted()) {
       long networkNs = network.nextNs();
       long wakeNs = wakes.nextDeadlineNs();
@@ -160,12 +161,12 @@ public final class VirtualCluster implements AutoCloseable {
       nowNs = Math.max(nowNs, nextNs);
       inputs++;
       if (churnNs == nextNs) {
-        attendance.advance(nowNs);
-        churnNs = attendance.nextNs();
+        membershipEvents.advance(nowNs);
+        churnNs = membershipEvents.nextNs();
       } else if (networkNs == nextNs) {
         network.advance(nowNs);
       } else {
-        lookout.beforeWake(nowNs);
+        prefetcher.beforeWake(nowNs);
         wake(wakes.poll());
       }
       sendMessages();
@@ -175,7 +176,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Whether nothing will ever happen again. */
   public boolean isIdle() {
-    return attendance.nextNs() == Long.MAX_VALUE
+    return membershipEvents.nextNs() == Long.MAX_VALUE
         && network.nextNs() == Long.MAX_VALUE
         && wakes.isEmpty();
   }
@@ -187,22 +188,22 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** n: learners of the run, whether they are there or not. */
   public int size() {
-    return seats.length;
+    return slots.length;
   }
 
   /** Learner {@code id}, or null while it is away. */
   public Learner learner(int id) {
-    return seats[id].learner();
+    return slots[id].learner();
   }
 
   /** When learner {@code id} last mixed a whole push; 0 when it has not yet. */
   public long lastMixedNs(int id) {
-    return seats[id].lastMixedNs();
+    return slots[id].lastMixedNs();
   }
 
   /** The highest version that learner {@code id} ever had, over its incarnations. */
   public long newestVersion(int id) {
-    return seats[id].newestVersion();
+    return slots[id].newestVersion();
   }
 
   /** Who is there; not to be changed. */
@@ -227,7 +228,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Sum over all learners, those that have gone included. */
   public LearnerCounters counters() {
-    return all.counters(attendance.departed());
+    return all.counters(membershipEvents.departed());
   }
 
   /** What each link has carried. */
@@ -246,7 +247,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Who came back, and with what. */
   public ChurnSummary churn() {
-    return attendance.counters();
+    return membershipEvents.counters();
   }
 
   /** What became of the pushes. */
@@ -287,10 +288,10 @@ public final class VirtualCluster implements AutoCloseable {
   /** Stops all clocks: the models no longer change, and what is on its way stays there. */
   public void stop() {
     all.forEachLive(
-        seat -> {
-          wakes.clear(slot(seat.id(), Wake.STEP));
-          wakes.clear(slot(seat.id(), Wake.GOSSIP));
-          seat.stop(nowNs);
+        learnerSlot -> {
+          wakes.clear(slot(learnerSlot.id(), Wake.STEP));
+          wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
+          learnerSlot.stop(nowNs);
         });
   }
 
@@ -305,7 +306,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** In which state {@link #stop} found a learner that was there. */
   LearnerState stateBeforeStop(int id) {
-    return seats[id].stateBeforeStop();
+    return slots[id].stateBeforeStop();
   }
 
   @Override
@@ -319,12 +320,12 @@ public final class VirtualCluster implements AutoCloseable {
         slot(id, kind),
         bursts == null
             ? deadlineNs
-            : bursts.runsAtNs(id, seats.length, Math.max(deadlineNs, nowNs)));
+            : bursts.runsAtNs(id, slots.length, Math.max(deadlineNs, nowNs)));
   }
 
   /** This learner has a message to send, once its input has returned. */
-  void addSender(Seat seat) {
-    senders.add(seat);
+  void addSender(VirtualSlot learnerSlot) {
+    senders.add(learnerSlot);
   }
 
   /** Nothing wakes this learner any more, and nothing of it leaves. */
@@ -360,32 +361,32 @@ public final class VirtualCluster implements AutoCloseable {
   private void saveCheckpoints() {
     nowNs = Math.max(nowNs, checkpoints.nextNs());
     checkpoints.advance();
-    all.forEachLive(seat -> checkpoints.save(seat.learner(), nowNs));
+    all.forEachLive(learnerSlot -> checkpoints.save(learnerSlot.learner(), nowNs));
   }
 
   private void wake(int slot) {
-    Seat seat = seats[learnerOf(slot)];
+    VirtualSlot learnerSlot = slots[learnerOf(slot)];
     trace.add(nowNs ^ (long) slot << Integer.SIZE);
     if (slot % CLOCKS == Wake.STEP.ordinal()) {
-      seat.onStep(nowNs);
+      learnerSlot.onStep(nowNs);
     } else {
-      seat.onGossipTick(nowNs);
+      learnerSlot.onGossipTick(nowNs);
     }
-    int peer = seat.takeAsked();
+    int peer = learnerSlot.takeAsked();
     if (peer >= 0) {
-      trace.add(seat.newestVersion() ^ (long) peer << Integer.SIZE);
-      network.push(seat, peer, nowNs);
+      trace.add(learnerSlot.newestVersion() ^ (long) peer << Integer.SIZE);
+      network.push(learnerSlot, peer, nowNs);
     }
   }
 
   /** What the event just past made learners say, and what saying it led to. */
   private void sendMessages() {
     while (!senders.isEmpty()) {
-      Seat seat = senders.poll();
-      Parcel message = seat.takeMessage();
+      VirtualSlot learnerSlot = senders.poll();
+      PeerMessage message = learnerSlot.takeMessage();
       if (message != null) {
         trace.add(message.sequence() ^ (long) message.target() << Integer.SIZE);
-        network.message(seat, message, nowNs);
+        network.message(learnerSlot, message, nowNs);
       }
     }
   }

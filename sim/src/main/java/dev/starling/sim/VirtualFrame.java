@@ -18,7 +18,7 @@ final class VirtualFrame implements FrameView {
   private final FrameCut cut;
   private final ParameterView parameters = new ParameterView();
 
-  private SentParcel parcel;
+  private SentMessage peerMessage;
   private VersionVector liveVersions;
   private long[] versions;
   private ParameterVector theta;
@@ -32,17 +32,17 @@ final class VirtualFrame implements FrameView {
   }
 
   /** Aims at a push, where it lies. */
-  VirtualFrame live(SentParcel aimed, VersionVector vector, ParameterVector from) {
-    parcel = aimed;
+  VirtualFrame live(SentMessage aimed, VersionVector vector, ParameterVector from) {
+    peerMessage = aimed;
     liveVersions = vector;
     versions = null;
     theta = from;
     return this;
   }
 
-  /** Aims at a parcel whose versions were captured, or that has none. */
-  VirtualFrame captured(SentParcel aimed, long[] columns, ParameterVector from) {
-    parcel = aimed;
+  /** Aims at a message whose versions were captured, or that has none. */
+  VirtualFrame captured(SentMessage aimed, long[] columns, ParameterVector from) {
+    peerMessage = aimed;
     liveVersions = null;
     versions = columns;
     theta = from;
@@ -51,9 +51,9 @@ final class VirtualFrame implements FrameView {
 
   /** Aims at one frame of it. */
   VirtualFrame at(int frame) {
-    kind = cut.kind(parcel, frame);
-    offset = cut.offset(parcel, frame);
-    length = cut.length(parcel, frame);
+    kind = cut.kind(peerMessage, frame);
+    offset = cut.offset(peerMessage, frame);
+    length = cut.length(peerMessage, frame);
     carriesVersions = kind.payload() == FrameKind.Payload.VERSIONS;
     if (kind.payload() == FrameKind.Payload.PARAMETERS) {
       parameters.wrap(theta, offset, length);
@@ -73,27 +73,27 @@ final class VirtualFrame implements FrameView {
 
   @Override
   public int source() {
-    return parcel.source;
+    return peerMessage.source;
   }
 
   @Override
   public int target() {
-    return parcel.target;
+    return peerMessage.target;
   }
 
   @Override
   public long pushSequence() {
-    return parcel.sequence;
+    return peerMessage.sequence;
   }
 
   @Override
   public long sourceVersion() {
-    return parcel.sourceVersion;
+    return peerMessage.sourceVersion;
   }
 
   @Override
-  public double capacityTrim() {
-    return parcel.trim;
+  public double capacityIntegral() {
+    return peerMessage.trim;
   }
 
   @Override
@@ -145,6 +145,6 @@ final class VirtualFrame implements FrameView {
 
   @Override
   public long value() {
-    return parcel.value;
+    return peerMessage.value;
   }
 }

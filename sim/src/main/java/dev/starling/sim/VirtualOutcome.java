@@ -1,9 +1,9 @@
 package dev.starling.sim;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.message.LearnerCounters;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.StalenessSummary;
@@ -52,7 +52,7 @@ public record VirtualOutcome(
     LearnerCounters counters,
     NetworkCounters network,
     ChurnSummary churn,
-    CarriedGossip carried,
+    AchievedGossip carried,
     double consensusRms,
     long events,
     long traceHash,
@@ -70,7 +70,7 @@ public record VirtualOutcome(
    * @param worstSecondsTo80 null when the worst learner never had 80 %
    * @param bounds null when they are not known
    */
-  public RunSummary summary(String version, Double worstSecondsTo80, Bounds bounds) {
+  public RunSummary summary(String version, Double worstSecondsTo80, Baselines bounds) {
     return new SummaryMaker(this).summary(version, worstSecondsTo80, bounds);
   }
 
@@ -118,7 +118,7 @@ public record VirtualOutcome(
     /** The worst learner scored had the accuracy that was asked for. */
     ACCURACY("until"),
     /** The worst learner scored has not got better for as long as was asked for. */
-    PATIENCE("patience"),
+    TIMEOUT("patience"),
     /** It was told to stop. */
     INTERRUPTED("interrupted"),
     /** Nothing more could happen, because learners had diverged or were gone. */

@@ -4,11 +4,11 @@ import dev.starling.baseline.Fingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.stage.StagePasses;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Evaluation;
-import dev.starling.run.EarlyEnd;
+import dev.starling.run.EarlyStopping;
 import dev.starling.run.LearnerSource;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -29,16 +29,16 @@ public final class VirtualRun {
 
   private final RunAssembly assembly;
   private final RunDescription run;
-  private final EarlyEnd earlyEnd;
+  private final EarlyStopping earlyEnd;
   private final VirtualRunListener listener;
   private final Workspace workspace;
   private final VirtualCluster cluster;
-  private final JudgedModels models;
+  private final EvaluatedModels models;
   private final StalenessMeter meter;
   private final Scoring scoring;
   private final RowMaker rows;
   private final List<MetricsRow> metrics = new ArrayList<>();
-  private CarriedGossip carried = CarriedGossip.NONE;
+  private AchievedGossip carried = AchievedGossip.NONE;
 
   private VirtualRun(
       RunAssembly assembly,
@@ -46,11 +46,11 @@ public final class VirtualRun {
       VirtualRunListener listener,
       Workspace workspace,
       VirtualCluster cluster,
-      JudgedModels models) {
+      EvaluatedModels models) {
     this.models = models;
     this.assembly = assembly;
     this.run = assembly.description();
-    earlyEnd = new EarlyEnd(run.limits());
+    earlyEnd = new EarlyStopping(run.limits());
     this.listener = listener;
     this.workspace = workspace;
     this.cluster = cluster;
@@ -90,7 +90,8 @@ public final class VirtualRun {
                 run.faults().loss(),
                 new AssembledLearners(assembly, workspace),
                 options);
-        JudgedModels models = new JudgedModels(cluster, workspace.parameters(), run.isStaged())) {
+        EvaluatedModels models =
+            new EvaluatedModels(cluster, workspace.parameters(), run.isStaged())) {
       return new VirtualRun(assembly, options, listener, workspace, cluster, models).toEnd();
     }
   }
@@ -99,7 +100,7 @@ public final class VirtualRun {
     if (run.limits().updates() > 0) {
       cluster.haltWhenFinished();
     }
-    listener.onSeated(cluster);
+    listener.onPlaced(cluster);
     cluster.start();
     VirtualOutcome.Exit exit = null;
     long evaluationNs = Math.max(1, OptionCheck.nanos(run.measuring().evaluationSeconds()));
@@ -137,14 +138,14 @@ public final class VirtualRun {
     } else if (isStuck()) {
       return VirtualOutcome.Exit.DIVERGED;
     }
-    Optional<EarlyEnd.Cause> early =
+    Optional<EarlyStopping.Cause> early =
         earlyEnd.after(
             row.accuracy() == null ? Double.NaN : row.accuracy().min(),
             row.loss() == null ? Double.NaN : row.loss().max());
     if (early.isPresent()) {
       return switch (early.get()) {
         case ACCURACY -> VirtualOutcome.Exit.ACCURACY;
-        case PATIENCE -> VirtualOutcome.Exit.PATIENCE;
+        case TIMEOUT -> VirtualOutcome.Exit.TIMEOUT;
       };
     }
     return listener.isInterrupted() ? VirtualOutcome.Exit.INTERRUPTED : null;
@@ -220,7 +221,7 @@ public final class VirtualRun {
         evaluate(learner, state, assembly.data().validation()),
         evaluate(learner, state, assembly.data().test()),
         Fingerprint.of(learner.parameters()),
-        learner.passes().map(StagePasses::meanDelay).orElse(Double.NaN));
+        learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
   }
 
   private Evaluation evaluate(Learner learner, LearnerState state, DataSet part) {

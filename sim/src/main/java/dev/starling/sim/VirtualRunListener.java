@@ -9,8 +9,8 @@ public interface VirtualRunListener {
   /** Hears nothing. */
   VirtualRunListener NONE = new VirtualRunListener() {};
 
-  /** Everybody has a seat and no clock runs yet: the time to say who is to be recorded. */
-  default void onSeated(VirtualCluster cluster) {
+  /** Everybody has a slot and no clock runs yet: the time to say who is to be recorded. */
+  default void onPlaced(VirtualCluster cluster) {
     // Not everybody records.
   }
 

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   VirtualRun        a described run from its start to its scores: what {@code train} does in real time
- *     VirtualCluster  the event queue, and a Seat for each learner
+ *     VirtualCluster  the event queue, and a Slot for each learner
  *       FaultyNetwork   carries pushes: Latency, bandwidth, loss, duplication, reordering, partitions
  *       Churn           who comes, goes and slows down, and when the others hear of it
  *     StalenessMeter, Scoring, RowMaker, SummaryMaker   what is measured, and how it is told
@@ -32,6 +32,6 @@
  * every model, for one BLAS kernel.
  *
  * <p><b>Speed.</b> One thread runs one run. A few hundred learners fit the cache. Of thousands,
- * {@link dev.starling.sim.Lookout} has those read ahead that are woken next.
+ * {@link dev.starling.sim.PrefetchScheduler} has those read ahead that are woken next.
  */
 package dev.starling.sim;

@@ -27,7 +27,7 @@ class LearnerTimelineTest {
       VirtualRunListener listener =
           new VirtualRunListener() {
             @Override
-            public void onSeated(VirtualCluster cluster) {
+            public void onPlaced(VirtualCluster cluster) {
               LearnerTimeline.follow(cluster, file);
             }
           };

@@ -54,7 +54,8 @@ class LentPushTest {
       LentPush push = new LentPush();
       push.aim(source, 0);
 
-      target.onFrame(push, bowls.cluster.nowNs(), new Seat(0, bowls.cluster, true, 0, 0, null));
+      target.onFrame(
+          push, bowls.cluster.nowNs(), new VirtualSlot(0, bowls.cluster, true, 0, 0, null));
 
       assertThat(target.counters().pushesMixed()).isEqualTo(1);
       assertThat(target.versions().of(1)).isEqualTo(source.versions().own()).isPositive();

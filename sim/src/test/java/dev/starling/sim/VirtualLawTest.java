@@ -66,7 +66,7 @@ class VirtualLawTest {
         Learner with = measured.cluster.learner(id);
         Learner without = unmeasured.cluster.learner(id);
         assertThat(without.gossipRate()).isEqualTo(with.gossipRate());
-        assertThat(without.capacityTrim()).isEqualTo(with.capacityTrim());
+        assertThat(without.capacityIntegral()).isEqualTo(with.capacityIntegral());
         assertThat(without.parameters().get(0)).isEqualTo(with.parameters().get(0));
       }
     }

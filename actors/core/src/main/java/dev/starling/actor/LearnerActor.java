@@ -11,7 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
 /**
- * The mailbox of one learner. It takes a seat on the lane when a run starts and gives it up, on the
+ * The mailbox of one learner. It takes a slot on the lane when a run starts and gives it up, on the
  * lane, whichever way it ends: a frame that reached a freed θ would end the JVM. It is never
  * restarted by supervision; a fault is reported to whoever started it, and stops it.
  */
@@ -19,7 +19,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   private final int learner;
   private final LearnerLane lane;
 
-  private LearnerLane.Seat seat;
+  private LearnerLane.VirtualSlot slot;
   private LearnerMessage.Start start;
   private boolean handingOver;
 
@@ -71,14 +71,14 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     if (!lane.isPrepared(next.runId()) || handingOver) {
       return this;
     }
-    // Known and without a seat: its state is being looked for.
+    // Known and without a slot: its state is being looked for.
     boolean isKnown = start != null && start.runId().equals(next.runId());
-    if (isKnown && seat != null && seat.isTaken()) {
+    if (isKnown && slot != null && slot.isTaken()) {
       // Whoever asked last hears what becomes of it.
       start = next;
       acknowledge(next);
-    } else if (!isKnown || seat != null) {
-      leaveSeat();
+    } else if (!isKnown || slot != null) {
+      leaveSlot();
       start = next;
       if (next.returns()) {
         getContext()
@@ -86,7 +86,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
                 lane.find(next.runId(), learner),
                 (state, fault) -> new Found(next, fault == null ? state : StartingState.NEXT_PUSH));
       } else {
-        takeSeat(StartingState.NEW);
+        takeSlot(StartingState.NEW);
       }
     }
     return this;
@@ -99,16 +99,18 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
       return this;
     }
     if (lane.isPrepared(start.runId())) {
-      takeSeat(found.state().knowing(start.updates()));
+      takeSlot(found.state().knowing(start.updates()));
     } else {
       start = null;
     }
     return this;
   }
 
-  private void takeSeat(StartingState state) {
+  private void takeSlot(StartingState state) {
     try {
-      seat = lane.seat(start.runId(), learner, start.incarnation(), state, getContext().getSelf());
+      slot =
+          lane.learnerSlot(
+              start.runId(), learner, start.incarnation(), state, getContext().getSelf());
     } catch (RuntimeException | Error fault) {
       report(fault);
       throw fault;
@@ -124,15 +126,15 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
                 asked.runId(),
                 learner,
                 lane.node(),
-                seat.incarnation(),
-                seat.source(),
-                seat.updates()));
+                slot.incarnation(),
+                slot.source(),
+                slot.updates()));
   }
 
   private Behavior<LearnerMessage> onStep() {
-    if (seat != null) {
+    if (slot != null) {
       try {
-        seat.step();
+        slot.step();
       } catch (RuntimeException | Error fault) {
         report(fault);
         throw fault;
@@ -142,12 +144,12 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   }
 
   private Behavior<LearnerMessage> onStop() {
-    if (seat == null || !seat.isTaken()) {
+    if (slot == null || !slot.isTaken()) {
       return Behaviors.stopped();
     }
     handingOver = true;
-    long updates = seat.updates();
-    getContext().pipeToSelf(seat.handOver(), (done, fault) -> new HandedOver(updates));
+    long updates = slot.updates();
+    getContext().pipeToSelf(slot.handOver(), (done, fault) -> new HandedOver(updates));
     return this;
   }
 
@@ -159,7 +161,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   }
 
   private Behavior<LearnerMessage> onEnd() {
-    leaveSeat();
+    leaveSlot();
     return this;
   }
 
@@ -168,10 +170,10 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     start.replyTo().tell(new LearnerEvent.Failed(start.runId(), learner, cause));
   }
 
-  private void leaveSeat() {
-    if (seat != null) {
-      seat.leave();
-      seat = null;
+  private void leaveSlot() {
+    if (slot != null) {
+      slot.leave();
+      slot = null;
     }
   }
 

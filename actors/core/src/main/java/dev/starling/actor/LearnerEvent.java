@@ -4,10 +4,10 @@ package dev.starling.actor;
 public sealed interface LearnerEvent extends ControlMessage {
 
   /**
-   * The learner has its seat on {@code node}. Its clocks run if the run's do on that node; else
+   * The learner has its slot on {@code node}. Its clocks run if the run's do on that node; else
    * they start with them.
    *
-   * @param incarnation as which it took the seat, which may be one that it was not asked for now
+   * @param incarnation as which it took the slot, which may be one that it was not asked for now
    * @param source where its model comes from
    * @param updates that the model was made with, in all incarnations
    */
@@ -16,7 +16,7 @@ public sealed interface LearnerEvent extends ControlMessage {
       implements LearnerEvent {}
 
   /**
-   * The learner has left its seat on {@code node} because its shard moves, and its checkpoint, if
+   * The learner has left its slot on {@code node} because its shard moves, and its checkpoint, if
    * it saves any, is written: it can be started again at once.
    *
    * @param updates that its model was made with

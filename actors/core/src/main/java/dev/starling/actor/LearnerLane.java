@@ -12,7 +12,7 @@ public interface LearnerLane {
   /** Name of the node that the lane belongs to. */
   String node();
 
-  /** Whether the run is prepared on this node, so that {@link #seat} will succeed. */
+  /** Whether the run is prepared on this node, so that {@link #learnerSlot} will succeed. */
   boolean isPrepared(String runId);
 
   /**
@@ -29,7 +29,7 @@ public interface LearnerLane {
    * @param state that it begins with; a saved one that turns out not to fit is said and passed over
    * @param self receives {@link LearnerMessage.Step} when a mini-batch is due
    */
-  Seat seat(
+  VirtualSlot learnerSlot(
       String runId,
       int learner,
       int incarnation,
@@ -43,9 +43,9 @@ public interface LearnerLane {
   String describeFailure(int learner, Throwable fault);
 
   /** A learner's place on its lane. */
-  interface Seat {
+  interface VirtualSlot {
 
-    /** As which of its lives the learner took the seat. */
+    /** As which of its lives the learner took the slot. */
     int incarnation();
 
     /** Where the model came from that the learner began with. */
@@ -54,14 +54,14 @@ public interface LearnerLane {
     /** Updates that its model was made with, in all incarnations. */
     long updates();
 
-    /** Whether the seat is still the learner's; the lane takes it back when the run is over. */
+    /** Whether the slot is still the learner's; the lane takes it back when the run is over. */
     boolean isTaken();
 
     /** Runs the mini-batch that is due. */
     void step();
 
     /**
-     * Leaves the seat as {@link #leave} does, and saves what the learner is. Blocks nothing.
+     * Leaves the slot as {@link #leave} does, and saves what the learner is. Blocks nothing.
      *
      * @return completes on any thread and never with a fault, once the state is safe or given up
      */

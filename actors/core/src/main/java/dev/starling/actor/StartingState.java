@@ -4,7 +4,7 @@ import dev.starling.params.StateReader;
 import java.util.function.Supplier;
 
 /**
- * What a learner that takes a seat begins with.
+ * What a learner that takes a slot begins with.
  *
  * @param saved its state, from the start for each who asks; null unless the source is a checkpoint
  * @param knownUpdates that it has made as far as is known; of use where no state says it

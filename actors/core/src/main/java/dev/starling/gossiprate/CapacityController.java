@@ -6,7 +6,7 @@ import dev.starling.version.Origins;
 /**
  * Decides a learner's gossip rate λ from what the learner itself sees: the network's update rate,
  * the number of live learners, and the staleness of the pushes that it receives. What link and lane
- * can carry of it is the business of {@link LinkClamp}. Used by one thread.
+ * can carry of it is the business of {@link BackPressureLimiter}. Used by one thread.
  */
 public interface CapacityController {
 
@@ -55,9 +55,9 @@ public interface CapacityController {
    *
    * @param staleness updates of its source that were new, or NaN when that says nothing
    * @param weight w of the push
-   * @param sourceTrim trim of its source
+   * @param sourceIntegral trim of its source
    */
-  default void onMixed(double staleness, double weight, double sourceTrim) {}
+  default void onMixed(double staleness, double weight, double sourceIntegral) {}
 
   /** What travels with each push and is averaged as the model is; 0 where there is nothing. */
   default double trim() {
@@ -65,5 +65,5 @@ public interface CapacityController {
   }
 
   /** Takes over a trim saved earlier. */
-  default void restoreTrim(double saved) {}
+  default void restoreIntegral(double saved) {}
 }

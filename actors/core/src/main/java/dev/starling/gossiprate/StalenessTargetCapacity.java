@@ -13,13 +13,13 @@ import dev.starling.version.Origins;
  *
  * <p>Poisson pushes see time averages, so the mean of S is the mean staleness. The averaging
  * matters: a push freshens others, so a trim that each learner keeps to itself wanders off when n
- * is small. While the link cannot carry λ ({@link LinkClamp}) S is told as NaN and the trim only
- * averaged, or it would wind up. When only m of n origins are tracked, a push says something only
- * if its source is one of them, so g is multiplied by n/m, up to {@value #LARGEST_GAIN}: the trims
- * of single learners scatter with the gain, and their λ with them, which pushes S below its target
- * by 3 % at 0.04 and 9 % at 0.1 (simulated, n = 1025, m = 64). With g = 0.01, S* = 1 and a push
- * that brings 3 updates, I rises by 0.02 and λ by 2 %. The closed loop is a proposal of this
- * project.
+ * is small. While the link cannot carry λ ({@link BackPressureLimiter}) S is told as NaN and the
+ * trim only averaged, or it would wind up. When only m of n origins are tracked, a push says
+ * something only if its source is one of them, so g is multiplied by n/m, up to {@value
+ * #LARGEST_GAIN}: the trims of single learners scatter with the gain, and their λ with them, which
+ * pushes S below its target by 3 % at 0.04 and 9 % at 0.1 (simulated, n = 1025, m = 64). With g =
+ * 0.01, S* = 1 and a push that brings 3 updates, I rises by 0.02 and λ by 2 %. The closed loop is a
+ * proposal of this project.
  *
  * <p>An exchange tells two learners of each other where a push tells one, so it needs half of λ. On
  * other graphs than the complete one the law does not hold: there λ = r̂/S*·e^I with the feedback
@@ -28,7 +28,7 @@ import dev.starling.version.Origins;
  */
 public final class StalenessTargetCapacity implements CapacityController {
   /** Largest |I|: a factor of 7.4 either way. */
-  public static final double TRIM_LIMIT = 2;
+  public static final double INTEGRAL_LIMIT = 2;
 
   private static final double LARGEST_GAIN = 0.04;
 
@@ -65,15 +65,15 @@ public final class StalenessTargetCapacity implements CapacityController {
   }
 
   @Override
-  public void onMixed(double staleness, double weight, double sourceTrim) {
+  public void onMixed(double staleness, double weight, double sourceIntegral) {
     if (!feedback) {
       return;
     }
-    trim = (1 - weight) * trim + weight * sourceTrim;
+    trim = (1 - weight) * trim + weight * sourceIntegral;
     if (!Double.isNaN(staleness)) {
       trim += gain * (staleness / target - 1);
     }
-    trim = Math.max(-TRIM_LIMIT, Math.min(TRIM_LIMIT, trim));
+    trim = Math.max(-INTEGRAL_LIMIT, Math.min(INTEGRAL_LIMIT, trim));
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class StalenessTargetCapacity implements CapacityController {
   }
 
   @Override
-  public void restoreTrim(double saved) {
+  public void restoreIntegral(double saved) {
     trim = saved;
   }
 }

@@ -12,7 +12,7 @@ import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.ModelCheck;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.LearnerSettings;
-import dev.starling.learning.stage.StagePasses;
+import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -51,7 +51,7 @@ public final class Learner implements AutoCloseable {
   private final LivePeers peers;
   private final GossipProtocol protocol;
 
-  private final Optional<StagePasses> passes;
+  private final Optional<MicroBatchScheduler> passes;
   private LearnerState state = LearnerState.CREATED;
 
   /** Whether an update is made and waits for its round to be mixed. */
@@ -179,11 +179,11 @@ public final class Learner implements AutoCloseable {
       endAwaiting(nowNs, effects);
       return;
     }
-    boolean isThrough = state == LearnerState.FINISHED;
-    if (state != LearnerState.RUNNING && !isThrough) {
+    boolean isFinished = state == LearnerState.FINISHED;
+    if (state != LearnerState.RUNNING && !isFinished) {
       return;
     }
-    if (!protocol.mayStep(isThrough, nowNs, effects) || isThrough) {
+    if (!protocol.mayStep(isFinished, nowNs, effects) || isFinished) {
       return;
     }
     check.forget();
@@ -318,7 +318,7 @@ public final class Learner implements AutoCloseable {
   }
 
   /** I, which travels with each push. */
-  public double capacityTrim() {
+  public double capacityIntegral() {
     return gossip.trim();
   }
 
@@ -346,7 +346,7 @@ public final class Learner implements AutoCloseable {
   }
 
   /** The passes of a learner that holds one stage of a model; empty for one that holds all. */
-  public Optional<StagePasses> passes() {
+  public Optional<MicroBatchScheduler> passes() {
     return passes;
   }
 
@@ -443,7 +443,7 @@ public final class Learner implements AutoCloseable {
   private void mixRound(long nowNs, LearnerEffects effects) {
     if (check.isSane()) {
       isInRound = true;
-      protocol.onUpdate(updates.isThrough(), nowNs, effects);
+      protocol.onUpdate(updates.isFinished(), nowNs, effects);
       endRound(nowNs, effects);
     } else {
       quarantine("the model is no longer finite and within its bound", nowNs, effects);
@@ -467,7 +467,7 @@ public final class Learner implements AutoCloseable {
     if (state == LearnerState.RUNNING) {
       updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
     } else {
-      protocol.onThrough(nowNs, effects);
+      protocol.onFinished(nowNs, effects);
     }
   }
 
@@ -508,7 +508,7 @@ public final class Learner implements AutoCloseable {
   }
 
   private LearnerState activeState() {
-    return updates.isThrough() ? LearnerState.FINISHED : LearnerState.RUNNING;
+    return updates.isFinished() ? LearnerState.FINISHED : LearnerState.RUNNING;
   }
 
   private void countHeard() {

@@ -3,13 +3,13 @@ package dev.starling.learning;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
-import dev.starling.algorithm.async.ClockAlgorithm;
-import dev.starling.algorithm.async.ClockSetup;
-import dev.starling.algorithm.async.PackedPush;
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.AsyncSetup;
+import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacityController;
-import dev.starling.learning.async.ClockProtocol;
-import dev.starling.learning.async.PackedPushProtocol;
+import dev.starling.learning.async.AsyncProtocol;
+import dev.starling.learning.async.CompressedPushProtocol;
 import dev.starling.learning.exchange.ExchangeProtocol;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -210,22 +210,22 @@ record LearnerParts(
       case EXCHANGE ->
           new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
       case PACKED_PUSH -> {
-        PackedPush push =
-            new PackedPush(
+        CompressedPush push =
+            new CompressedPush(
                 clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
         yield new Method(
             push,
             false,
-            model -> new PackedPushProtocol(settings, push, peers, model, incarnation));
+            model -> new CompressedPushProtocol(settings, push, peers, model, incarnation));
       }
       case OWN_CLOCKS -> {
-        ClockAlgorithm algorithm =
+        AsyncAlgorithm algorithm =
             AlgorithmRegistry.create(
                 clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
         yield new Method(
             algorithm,
             algorithm.isFairToSpeeds(),
-            model -> new ClockProtocol(settings, algorithm, peers, model, incarnation));
+            model -> new AsyncProtocol(settings, algorithm, peers, model, incarnation));
       }
       case ROUNDS -> {
         RoundAlgorithm algorithm =
@@ -245,7 +245,7 @@ record LearnerParts(
     };
   }
 
-  private static ClockSetup clockSetup(
+  private static AsyncSetup clockSetup(
       GossipSettings gossip,
       Optimizer local,
       int parameters,
@@ -253,7 +253,7 @@ record LearnerParts(
       int incarnation,
       Topology topology,
       VersionVector versions) {
-    return new ClockSetup(
+    return new AsyncSetup(
         gossip.algorithm().orElseThrow(),
         local,
         parameters,

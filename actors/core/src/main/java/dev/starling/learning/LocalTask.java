@@ -1,7 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.learning.mixing.FirstDraws;
-import dev.starling.learning.stage.StagePasses;
+import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -43,8 +43,8 @@ public interface LocalTask {
   /** Completes the optimizer's step on θ; does nothing unless overridden. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 
-  /** For {@link ReadAhead}: what the next batch begins with. Nothing, unless overridden. */
-  default long peekSamples() {
+  /** For {@link LearnerPrefetcher}: what the next batch begins with. Nothing, unless overridden. */
+  default long prefetchSamples() {
     return 0;
   }
 
@@ -59,7 +59,7 @@ public interface LocalTask {
   }
 
   /** The passes of a learner that holds one stage of a model; empty unless overridden. */
-  default Optional<StagePasses> passes() {
+  default Optional<MicroBatchScheduler> passes() {
     return Optional.empty();
   }
 

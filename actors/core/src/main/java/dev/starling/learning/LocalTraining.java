@@ -81,9 +81,9 @@ final class LocalTraining implements AutoCloseable {
     return loss;
   }
 
-  /** For {@link ReadAhead}. */
-  long peek() {
-    return task.samples() + scale.peek();
+  /** For {@link LearnerPrefetcher}. */
+  long prefetch() {
+    return task.samples() + scale.prefetch();
   }
 
   LocalTask task() {

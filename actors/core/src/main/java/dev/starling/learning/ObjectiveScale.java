@@ -41,8 +41,8 @@ public final class ObjectiveScale {
     this.counters = counters;
   }
 
-  /** For {@link ReadAhead}. */
-  long peek() {
+  /** For {@link LearnerPrefetcher}. */
+  long prefetch() {
     return pooled ? 1 : 0;
   }
 

@@ -53,8 +53,8 @@ final class UpdateClock {
     return nowNs - scheduledEndNs;
   }
 
-  /** For {@link ReadAhead}. */
-  long peek() {
+  /** For {@link LearnerPrefetcher}. */
+  long prefetch() {
     return computeDelayNs + random.state();
   }
 

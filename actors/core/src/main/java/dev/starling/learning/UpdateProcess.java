@@ -139,7 +139,7 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /** Whether the learner has made all that it was asked for. */
-  boolean isThrough() {
+  boolean isFinished() {
     return settings.isLast(updatesMade());
   }
 
@@ -241,19 +241,19 @@ final class UpdateProcess implements AutoCloseable {
     }
   }
 
-  /** For {@link ReadAhead}: what any input reads. */
-  long peek() {
+  /** For {@link LearnerPrefetcher}: what any input reads. */
+  long prefetch() {
     return stepsDone + (held ? 1L : 0L);
   }
 
   /** What a step reads beside that. */
-  long peekTraining() {
-    return clock.peek() + training.peek() + peers.count();
+  long prefetchTraining() {
+    return clock.prefetch() + training.prefetch() + peers.count();
   }
 
   /** The samples of that step. */
-  long peekSamples() {
-    return training.task().peekSamples();
+  long prefetchSamples() {
+    return training.task().prefetchSamples();
   }
 
   long partitionHash() {

@@ -11,10 +11,10 @@
  * dev.starling.learning.LocalTraining}, and {@link dev.starling.learning.mixing.GossipProcess} with
  * a {@link dev.starling.learning.mixing.GossipProtocol}. There are four protocols, each in a
  * package of its own: {@code push}, {@code exchange}, {@code round} and {@code clock}. Below them
- * lie {@code mixing}, what they all work with; {@code settings}; and {@code parcel}, what learners
+ * lie {@code mixing}, what they all work with; {@code settings}; and {@code message}, what learners
  * send. {@link dev.starling.learning.LearnerParts} puts a learner together, with the {@link
  * dev.starling.learning.SharedParts} of its thread. A host of thousands has them fetched by {@link
- * dev.starling.learning.ReadAhead}.
+ * dev.starling.learning.LearnerPrefetcher}.
  *
  * <p>A learner's whole state goes out through a {@link dev.starling.params.StateWriter} and comes
  * back through a {@link dev.starling.params.StateReader}: learning knows no files.

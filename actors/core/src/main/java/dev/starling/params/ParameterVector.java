@@ -97,7 +97,7 @@ public final class ParameterVector implements AutoCloseable {
    * Reads the first values into the cache; what it returns means nothing. For Starling itself: not
    * promised to stay.
    */
-  public long peek() {
+  public long prefetch() {
     requireOpen();
     long sum = 0;
     for (int at = 0;

@@ -44,7 +44,7 @@ final class PackedCounts {
   }
 
   /** Reads the first words; the processor finds more by itself, once they are read in order. */
-  static long peek(long[] words) {
+  static long prefetch(long[] words) {
     int last = Math.min(words.length, MOST_PEEKED) - 1;
     long sum = words[last];
     for (int i = 0; i < last; i += PER_CACHE_LINE) {

@@ -101,8 +101,8 @@ public final class VersionVector {
   }
 
   /** Reads the first columns into the cache; what it returns means nothing. */
-  public long peek() {
-    return PackedCounts.peek(words);
+  public long prefetch() {
+    return PackedCounts.prefetch(words);
   }
 
   /** Whether it was given a column below 0, which no version is. */

@@ -69,7 +69,7 @@ class LearnerStateTest {
     float[] straight = learner.parameters().toArray();
     List<String> trace = effects.trace;
     LearnerCounters counters = learner.counters();
-    double trim = learner.capacityTrim();
+    double trim = learner.capacityIntegral();
 
     effects = new RecordedEffects();
     start(settings);
@@ -80,7 +80,7 @@ class LearnerStateTest {
     assertThat(effects.trace).as("seed %d", SEED).isEqualTo(trace);
     assertThat(learner.parameters().toArray()).as("seed %d", SEED).isEqualTo(straight);
     assertThat(learner.counters()).usingRecursiveComparison().isEqualTo(counters);
-    assertThat(learner.capacityTrim()).isEqualTo(trim);
+    assertThat(learner.capacityIntegral()).isEqualTo(trim);
     assertThat(learner.versions().own()).isEqualTo(500);
   }
 
@@ -122,10 +122,10 @@ class LearnerStateTest {
     start(settings);
     run(100 * TAU);
     restore(settings, 1);
-    double trim = learner.capacityTrim();
+    double trim = learner.capacityIntegral();
     peerVersions[2] += 300;
     receivePush();
-    assertThat(learner.capacityTrim())
+    assertThat(learner.capacityIntegral())
         .as("averaged with the peer's of 0.1, and no more")
         .isBetween(Math.min(trim, 0.1), Math.max(trim, 0.1));
     assertThat(learner.versions().of(2)).isEqualTo(peerVersions[2]);

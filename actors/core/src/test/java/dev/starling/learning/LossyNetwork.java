@@ -2,7 +2,7 @@ package dev.starling.learning;
 
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
@@ -30,7 +30,7 @@ public final class LossyNetwork implements AutoCloseable {
   private final Topology topology;
   private final LearnerSettings settings;
   private final IntFunction<? extends LocalTask> tasks;
-  private final Seat[] seats;
+  private final VirtualSlot[] slots;
   private final RandomStream random;
   private final double loss;
   private final double doubling;
@@ -56,14 +56,14 @@ public final class LossyNetwork implements AutoCloseable {
     loss = 0.4 * random.nextDouble();
     doubling = 0.3 * random.nextDouble();
     learners = new Learner[topology.size()];
-    seats = new Seat[learners.length];
+    slots = new VirtualSlot[learners.length];
     for (int i = 0; i < learners.length; i++) {
       learners[i] = new Learner(i, settings, tasks.apply(i), topology, seed, 0);
-      seats[i] = new Seat(i);
+      slots[i] = new VirtualSlot(i);
     }
     memory = ParameterVector.allocate(learners[0].parameters().length());
     for (int i = 0; i < learners.length; i++) {
-      learners[i].start(0, seats[i]);
+      learners[i].start(0, slots[i]);
     }
   }
 
@@ -101,16 +101,16 @@ public final class LossyNetwork implements AutoCloseable {
 
   /** Tells one learner who is there. */
   public void tell(int learner, BitSet live) {
-    learners[learner].onPeersChanged(live, nowNs, seats[learner]);
+    learners[learner].onPeersChanged(live, nowNs, slots[learner]);
   }
 
   /** A learner that has stopped comes back without its model. */
   public void replace(int learner, BitSet live) {
     learners[learner].close();
-    seats[learner] = new Seat(learner);
+    slots[learner] = new VirtualSlot(learner);
     learners[learner] = new Learner(learner, settings, tasks.apply(learner), topology, seed, 1);
     tell(learner, live);
-    learners[learner].awaitModel(0, nowNs, nowNs, seats[learner]);
+    learners[learner].awaitModel(0, nowNs, nowNs, slots[learner]);
   }
 
   /** Lets something happen in so much time. */
@@ -135,11 +135,11 @@ public final class LossyNetwork implements AutoCloseable {
   }
 
   /** What hosts one learner. */
-  private final class Seat implements LearnerEffects {
+  private final class VirtualSlot implements LearnerEffects {
     private final int id;
     private final long[] wakeNumber = new long[Wake.values().length];
 
-    Seat(int id) {
+    VirtualSlot(int id) {
       this.id = id;
     }
 
@@ -149,7 +149,7 @@ public final class LossyNetwork implements AutoCloseable {
     }
 
     @Override
-    public void send(Parcel message) {
+    public void send(PeerMessage message) {
       List<FrameCopy> copies = new ArrayList<>();
       TestFrames.of(
           message, id, FRAME_LENGTH, new TestFrame(), frame -> copies.add(new FrameCopy(frame)));
@@ -167,7 +167,7 @@ public final class LossyNetwork implements AutoCloseable {
 
     /** Whether this is where the learner is, and not where it was. */
     private boolean isTaken() {
-      return seats[id] == this;
+      return slots[id] == this;
     }
 
     private void dispatch(int target, FrameCopy copy) {
@@ -183,7 +183,7 @@ public final class LossyNetwork implements AutoCloseable {
 
     private void arrive(int target, FrameCopy copy) {
       inFlight--;
-      learners[target].onFrame(copy.in(memory), nowNs, seats[target]);
+      learners[target].onFrame(copy.in(memory), nowNs, slots[target]);
     }
 
     @Override

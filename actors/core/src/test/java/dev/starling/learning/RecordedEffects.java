@@ -1,7 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
 public final class RecordedEffects implements LearnerEffects {
   final List<String> trace = new ArrayList<>();
   public final List<Integer> pushes = new ArrayList<>();
-  public final List<Parcel> messages = new ArrayList<>();
+  public final List<PeerMessage> messages = new ArrayList<>();
   public final List<Double> samples = new ArrayList<>();
   final List<Double> latenessNs = new ArrayList<>();
   long stepAtNs = -1;
@@ -23,7 +23,7 @@ public final class RecordedEffects implements LearnerEffects {
   }
 
   @Override
-  public void send(Parcel message) {
+  public void send(PeerMessage message) {
     trace.add(message.toString());
     messages.add(message);
   }

@@ -133,7 +133,7 @@ public final class TestFrame implements FrameView {
   }
 
   @Override
-  public double capacityTrim() {
+  public double capacityIntegral() {
     return trim;
   }
 

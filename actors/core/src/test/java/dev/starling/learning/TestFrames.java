@@ -1,6 +1,6 @@
 package dev.starling.learning;
 
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import java.util.function.Consumer;
 
 /** Cuts what a learner asks to be sent into frames, as a host does. */
@@ -9,11 +9,11 @@ public final class TestFrames {
 
   /** Hands the frames of {@code message} to {@code each}, all in the one object {@code frame}. */
   public static void of(
-      Parcel message, int source, int length, TestFrame frame, Consumer<TestFrame> each) {
+      PeerMessage message, int source, int length, TestFrame frame, Consumer<TestFrame> each) {
     frame
         .push(source, message.target(), message.sequence())
         .sourceVersion(message.sourceVersion())
-        .trim(message.capacityTrim());
+        .trim(message.capacityIntegral());
     if (message.headKind() != null) {
       each.accept(frame.value(message.headKind(), message.value()));
     }

@@ -75,7 +75,7 @@ public final class DataSet {
   }
 
   /** Reads the beginning of a sample into the cache; what it returns means nothing. */
-  public long peek(int row) {
+  public long prefetch(int row) {
     int first = row * features;
     int last = first + Math.min(features, MOST_PEEKED) - 1;
     float sum = targets[row] + featureArray[last];

@@ -134,9 +134,9 @@ public final class PartitionTask implements LocalTask {
 
   /** Where an epoch ends it guesses; a partition of one sample it knows all the same. */
   @Override
-  public long peekSamples() {
+  public long prefetchSamples() {
     int row = order[next == order.length ? 0 : next];
-    return train.peek(row) + firstBatches.value();
+    return train.prefetch(row) + firstBatches.value();
   }
 
   @Override

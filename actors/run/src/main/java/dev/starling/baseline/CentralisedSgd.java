@@ -23,15 +23,15 @@ public final class CentralisedSgd {
     this.seconds = seconds;
   }
 
-  public BoundScore train(long updates, BoundsProgress progress) {
+  public BaselineScore train(long updates, BaselineProgress progress) {
     int learners = assembly.description().learners();
     long wanted = (long) learners * assembly.description().steps().batch();
     int batch = (int) Math.min(wanted, assembly.data().train().size());
-    long gradients = learners * IsolatedLearners.gradientsPerUpdate(assembly);
+    long gradients = learners * LocalOnlyBaseline.gradientsPerUpdate(assembly);
     try (Workspace workspace = assembly.newWorkspace(batch);
         Learner learner = assembly.newPooledLearner(settings(), workspace)) {
       new SolitaryHost(false, seconds).train(learner, updates, () -> progress.add(gradients));
-      return new BoundScore(
+      return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
           Fingerprint.of(learner.parameters()));

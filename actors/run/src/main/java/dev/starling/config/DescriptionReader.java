@@ -2,7 +2,7 @@ package dev.starling.config;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
-import dev.starling.algorithm.async.PackedPush;
+import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
@@ -103,7 +103,7 @@ final class DescriptionReader {
     if (run.gossip().isPackedPush()) {
       settings.checked(
           "algorithm.compression",
-          () -> PackedPush.requireFits(topology, run.gossip().algorithm().compression()));
+          () -> CompressedPush.requireFits(topology, run.gossip().algorithm().compression()));
     }
     settings.checked(
         "gossip.feedback-gain",

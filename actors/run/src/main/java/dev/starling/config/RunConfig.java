@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
-import dev.starling.baseline.BoundsCache;
+import dev.starling.baseline.BaselineCache;
 import dev.starling.run.RunDescription;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -149,7 +149,7 @@ public final class RunConfig {
     return settings.flag("bounds.enabled");
   }
 
-  /** Where computed bounds are kept; empty for {@link BoundsCache#defaultDirectory}. */
+  /** Where computed bounds are kept; empty for {@link BaselineCache#defaultDirectory}. */
   public Optional<Path> boundsCache() {
     String text = settings.text("bounds.cache");
     return text.isEmpty() ? Optional.empty() : Optional.of(path("bounds.cache", text));

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /**
  * What each link, an ordered pair of learners, has carried: kept by the host, for reports alone,
  * and never seen by a learner. Links from tracked origins count, at 20 bytes each, and none where
- * that would be more than {@value PairTally#MOST_PAIRS} of them.
+ * that would be more than {@value PairAccumulator#MOST_PAIRS} of them.
  *
  * <p>Threads: a learner's own thread notes what it sent and what it mixed, so each count has one
  * writer, except that all who push to a learner raise the total of what was sent to it, which is
@@ -46,7 +46,7 @@ public final class LinkLog {
   }
 
   static boolean keeps(Origins origins) {
-    return (long) origins.learners() * origins.count() <= PairTally.MOST_PAIRS;
+    return (long) origins.learners() * origins.count() <= PairAccumulator.MOST_PAIRS;
   }
 
   /** {@code source} has handed a push to {@code target} to the transport whole. */
@@ -127,7 +127,7 @@ public final class LinkLog {
   }
 
   /** What the links from {@code from} on have carried, with what is known of their staleness. */
-  LinkPart part(long from, PairTally pairs) {
+  LinkPart part(long from, PairAccumulator pairs) {
     LinkPart part = LinkPart.none(from, LinkGathering.lengthAt(origins, from));
     for (int i = 0; i < part.sent().length; i++) {
       int column = (int) ((from + i) / origins.learners());

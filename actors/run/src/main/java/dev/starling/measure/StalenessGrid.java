@@ -34,7 +34,7 @@ public final class StalenessGrid {
   private final UpdateHistory history;
 
   private RowMembers members;
-  private StalenessTally tally;
+  private StalenessAccumulator tally;
   private double sumRows;
   private double sumUpdates;
   private long measuredFrom;
@@ -65,7 +65,7 @@ public final class StalenessGrid {
     all.set(0, learners);
     members = RowMembers.of(origins, all, all);
     history = new UpdateHistory(origins.count());
-    tally = new StalenessTally(origins, history, intervalNs, 0);
+    tally = new StalenessAccumulator(origins, history, intervalNs, 0);
   }
 
   /** When row {@code gridIndex} is due. */
@@ -94,7 +94,7 @@ public final class StalenessGrid {
   }
 
   /** For how long a row waits for those who are late, in nanoseconds. */
-  public synchronized long patienceNs() {
+  public synchronized long timeoutNs() {
     return ring.depth() * intervalNs;
   }
 
@@ -215,7 +215,7 @@ public final class StalenessGrid {
    */
   public void measureFrom(long gridIndex) {
     // It takes up to 25 MB, which the lanes need not wait for.
-    StalenessTally fresh = new StalenessTally(origins, history, intervalNs, gridIndex);
+    StalenessAccumulator fresh = new StalenessAccumulator(origins, history, intervalNs, gridIndex);
     synchronized (this) {
       measuredFrom = gridIndex;
       dropped = 0;

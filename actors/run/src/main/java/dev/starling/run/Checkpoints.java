@@ -43,7 +43,7 @@ public record Checkpoints(String directory, double intervalSeconds, int part, do
   }
 
   /**
-   * The incarnation with which learners take their first seat in this part; each later one is one
+   * The incarnation with which learners take their first slot in this part; each later one is one
    * higher. No part's incarnations were ever in use before, so no model of an earlier part that
    * comes back from a checkpoint knows a version that is ahead of its origin.
    */

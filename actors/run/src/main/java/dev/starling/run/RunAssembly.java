@@ -2,7 +2,7 @@ package dev.starling.run;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.data.DataException;
-import dev.starling.data.DataPrint;
+import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -124,7 +124,7 @@ public final class RunAssembly {
             ? NodeShare.of(description, node, schemaOf(from))
             : NodeShare.scaledForModel(description, node);
     String print =
-        DataPrint.of(share.data(), !description.data().placement().isLocal())
+        DataFingerprint.of(share.data(), !description.data().placement().isLocal())
             + StartingModel.print(from)
             + RunInput.MODEL.open(description, () -> printOfModel(description.model()));
     requireSame(description.data().print(), print, node);

@@ -246,7 +246,7 @@ public record RunDescription(
    * @param areClassesBalanced whether every class weighs as much as any other in a step, however
    *     few samples it has
    * @param print of what all nodes read, by which they are known ({@link
-   *     dev.starling.data.DataPrint}); "" before anybody has read them
+   *     dev.starling.data.DataFingerprint}); "" before anybody has read them
    */
   public record Data(
       String source,

@@ -2,7 +2,7 @@ package dev.starling.run;
 
 import dev.starling.data.DataSet;
 import dev.starling.learning.LocalTask;
-import dev.starling.learning.stage.StagePasses;
+import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.learning.stage.StagePlace;
 import dev.starling.learning.stage.StageSamples;
 import dev.starling.model.NetworkStage;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /** What a learner does that holds one stage of a model. Used by one thread. */
 final class StagedTask implements LocalTask {
   private final NetworkStage network;
-  private final StagePasses passes;
+  private final MicroBatchScheduler passes;
   private final int samples;
   private final Optional<float[]> start;
 
@@ -33,7 +33,7 @@ final class StagedTask implements LocalTask {
     this.network = network;
     this.samples = samples;
     this.start = start;
-    passes = new StagePasses(place, network, source, rows, firstPass);
+    passes = new MicroBatchScheduler(place, network, source, rows, firstPass);
   }
 
   @Override
@@ -68,7 +68,7 @@ final class StagedTask implements LocalTask {
   }
 
   @Override
-  public Optional<StagePasses> passes() {
+  public Optional<MicroBatchScheduler> passes() {
     return Optional.of(passes);
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 
 /**
  * How far links and lanes held the gossip back. Immutable.
@@ -22,14 +22,14 @@ public record Clamp(double share, Double carriedRate, Double predictedStaleness)
   }
 
   /** What learners said; null when none was asked. */
-  public static Clamp of(CarriedGossip carried) {
+  public static Clamp of(AchievedGossip carried) {
     return carried.learners() == 0
         ? null
         : new Clamp(carried.clampedShare(), carried.rate(), carried.predictedStaleness());
   }
 
   /** As {@link #of}, but null where nobody was ever held back. */
-  public static Clamp everHeld(CarriedGossip carried) {
+  public static Clamp everHeld(AchievedGossip carried) {
     return carried.clamped() == 0 ? null : of(carried);
   }
 

@@ -1,6 +1,6 @@
 package dev.starling.summary;
 
-import dev.starling.model.ClassTally;
+import dev.starling.model.ConfusionCounts;
 
 /**
  * How well one model tells one class.
@@ -17,7 +17,7 @@ public record ClassScore(String name, int samples, Double recall, Double precisi
     precision = Finite.orNull(precision);
   }
 
-  static ClassScore of(String name, ClassTally tally) {
+  static ClassScore of(String name, ConfusionCounts tally) {
     return new ClassScore(name, tally.samples(), tally.recall(), tally.precision());
   }
 }

@@ -1,6 +1,6 @@
 package dev.starling.summary;
 
-import dev.starling.model.ClassTally;
+import dev.starling.model.ConfusionCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ public record ClassesSummary(
   }
 
   /** The same samples as a model told them. */
-  ClassesSummary with(List<String> names, List<ClassTally> tallies) {
+  ClassesSummary with(List<String> names, List<ConfusionCounts> tallies) {
     List<ClassScore> scores = new ArrayList<>();
     for (int each = 0; each < names.size(); each++) {
       scores.add(ClassScore.of(names.get(each), tallies.get(each)));

@@ -9,7 +9,7 @@ package dev.starling.summary;
  * @param to node where it lives then
  * @param atSeconds run time of the decision that its node has gone, or at which it left that
  * @param secondsToLive from there until it went on with a model
- * @param incarnationBefore as its keeper had it
+ * @param incarnationBefore as its coordinator had it
  * @param updatesBefore that it had made when it was last heard
  * @param incarnationAfter which is higher, and its version with it
  * @param updatesAfter that it counts as it goes on

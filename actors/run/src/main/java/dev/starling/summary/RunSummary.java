@@ -65,7 +65,7 @@ public record RunSummary(
     ClassesSummary classes,
     FitSummary fit,
     ConsensusSummary consensus,
-    BoundsSummary bounds,
+    BaselineSummary bounds,
     UpdateSummary updates,
     GossipSummary gossip,
     MeasuredStaleness staleness,
@@ -80,7 +80,7 @@ public record RunSummary(
     List<ArrivalSummary> arrivals,
     ReturnsSummary returns,
     List<OutageSummary> outages,
-    UnlistedAttendance unlisted,
+    UnlistedEvents unlisted,
     StagesSummary stages) {
 
   /** Checks that the one section that cannot be absent is there, and copies the lists. */

@@ -17,7 +17,7 @@ public final class RunSummaryBuilder {
   private ClassesSummary classes;
   private FitSummary fit;
   private ConsensusSummary consensus;
-  private BoundsSummary bounds;
+  private BaselineSummary bounds;
   private UpdateSummary updates;
   private GossipSummary gossip;
   private MeasuredStaleness staleness;
@@ -33,7 +33,7 @@ public final class RunSummaryBuilder {
   private List<ArrivalSummary> arrivals;
   private ReturnsSummary returns;
   private List<OutageSummary> outages;
-  private UnlistedAttendance unlisted;
+  private UnlistedEvents unlisted;
 
   RunSummaryBuilder(RunIdentity run) {
     this.run = run;
@@ -94,7 +94,7 @@ public final class RunSummaryBuilder {
   }
 
   /** See {@link RunSummary#bounds}. */
-  public RunSummaryBuilder bounds(BoundsSummary bounds) {
+  public RunSummaryBuilder bounds(BaselineSummary bounds) {
     this.bounds = bounds;
     return this;
   }
@@ -190,7 +190,7 @@ public final class RunSummaryBuilder {
   }
 
   /** See {@link RunSummary#unlisted}. */
-  public RunSummaryBuilder unlisted(UnlistedAttendance unlisted) {
+  public RunSummaryBuilder unlisted(UnlistedEvents unlisted) {
     this.unlisted = unlisted;
     return this;
   }

@@ -76,7 +76,7 @@ class DecisionsWithoutMatrixTest {
               .map(learner -> Float.floatToIntBits(learner.parameters().get(0)))
               .toList(),
           Arrays.stream(host.learners).map(Learner::gossipRate).toList(),
-          Arrays.stream(host.learners).map(Learner::capacityTrim).toList(),
+          Arrays.stream(host.learners).map(Learner::capacityIntegral).toList(),
           Arrays.stream(host.learners)
               .mapToLong(learner -> learner.counters().pushesMixed())
               .sum());

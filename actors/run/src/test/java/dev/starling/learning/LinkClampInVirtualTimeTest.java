@@ -34,7 +34,7 @@ class LinkClampInVirtualTimeTest {
       host.runUntil(160);
       double predicted = predicted(host);
       DoubleSummaryStatistics trims =
-          Arrays.stream(host.learners).mapToDouble(Learner::capacityTrim).summaryStatistics();
+          Arrays.stream(host.learners).mapToDouble(Learner::capacityIntegral).summaryStatistics();
       host.measureFromNow();
       host.runUntil(1000);
       assertThat(predicted)
@@ -42,7 +42,7 @@ class LinkClampInVirtualTimeTest {
           .isCloseTo(host.grid.summary().mean(), Percentage.withPercentage(10));
       assertThat(host.learners)
           .as("frozen while the clamp holds, seed %d", SEED)
-          .extracting(Learner::capacityTrim)
+          .extracting(Learner::capacityIntegral)
           .allMatch(trim -> Math.abs(trim - trims.getAverage()) < 0.1);
     }
   }

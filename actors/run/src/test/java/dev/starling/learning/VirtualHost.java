@@ -2,7 +2,7 @@ package dev.starling.learning;
 
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.measure.StalenessGrid;
@@ -35,12 +35,12 @@ public final class VirtualHost implements AutoCloseable {
   final StalenessGrid grid;
 
   private final QuadraticTask[] tasks;
-  private final Seat[] seats;
+  private final VirtualSlot[] slots;
   private final DeadlineQueue wakes;
   private final double loss;
   private final RandomStream losses;
   private final TestFrame frame = new TestFrame();
-  private final Queue<Seat> ready = new ArrayDeque<>();
+  private final Queue<VirtualSlot> ready = new ArrayDeque<>();
   private final long[] linkFreeNs;
   private long linkNs;
   private int learnersPerLink = 1;
@@ -74,16 +74,16 @@ public final class VirtualHost implements AutoCloseable {
     linkFreeNs = new long[count];
     learners = new Learner[count];
     tasks = new QuadraticTask[count];
-    seats = new Seat[count];
+    slots = new VirtualSlot[count];
     for (int i = 0; i < count; i++) {
       tasks[i] = task.apply(i);
       learners[i] = new Learner(i, settings.apply(i), tasks[i], topology, seed, 0);
-      seats[i] = new Seat(i, learners[i].versions().count());
+      slots[i] = new VirtualSlot(i, learners[i].versions().count());
     }
     Origins origins = learners[0].versions().origins();
     grid = new StalenessGrid(count, origins, SECOND / 4, 0);
     for (int i = 0; i < count; i++) {
-      learners[i].start(0, seats[i]);
+      learners[i].start(0, slots[i]);
     }
   }
 
@@ -124,7 +124,7 @@ public final class VirtualHost implements AutoCloseable {
       learners[i].save(state, nowNs);
       learners[i].close();
       learners[i] = new Learner(i, settings, tasks[i], topology, seed, incarnation);
-      learners[i].onRestored(state.rewind(), nowNs, seats[i]);
+      learners[i].onRestored(state.rewind(), nowNs, slots[i]);
     }
   }
 
@@ -170,14 +170,14 @@ public final class VirtualHost implements AutoCloseable {
     int id = slot / SLOTS;
     inputs++;
     if (slot % SLOTS == Wake.STEP.ordinal()) {
-      learners[id].onStep(nowNs, seats[id]);
+      learners[id].onStep(nowNs, slots[id]);
     } else if (slot % SLOTS == Wake.GOSSIP.ordinal()) {
-      learners[id].onGossipTick(nowNs, seats[id]);
+      learners[id].onGossipTick(nowNs, slots[id]);
     } else {
       endPush(id);
     }
-    if (seats[id].asked) {
-      seats[id].asked = false;
+    if (slots[id].asked) {
+      slots[id].asked = false;
       beginPush(id);
     }
     while (!ready.isEmpty()) {
@@ -185,9 +185,9 @@ public final class VirtualHost implements AutoCloseable {
     }
   }
 
-  private void deliverMessage(Seat from) {
+  private void deliverMessage(VirtualSlot from) {
     if (losses.nextDouble() >= loss) {
-      Seat target = seats[from.message.target()];
+      VirtualSlot target = slots[from.message.target()];
       TestFrames.of(from.message, from.id, FRAME_LENGTH, frame, target.receiver);
     }
     learners[from.id].onPushSent(Offer.SENT, nowNs, from);
@@ -195,8 +195,8 @@ public final class VirtualHost implements AutoCloseable {
   }
 
   private void beginPush(int id) {
-    Seat seat = seats[id];
-    seat.capture(learners[id]);
+    VirtualSlot learnerSlot = slots[id];
+    learnerSlot.capture(learners[id]);
     if (linkNs == 0) {
       endPush(id);
       return;
@@ -208,12 +208,12 @@ public final class VirtualHost implements AutoCloseable {
 
   private void endPush(int id) {
     if (losses.nextDouble() >= loss) {
-      deliver(learners[id], seats[id]);
+      deliver(learners[id], slots[id]);
     }
-    learners[id].onPushSent(Offer.SENT, nowNs, seats[id]);
+    learners[id].onPushSent(Offer.SENT, nowNs, slots[id]);
   }
 
-  private void deliver(Learner source, Seat from) {
+  private void deliver(Learner source, VirtualSlot from) {
     int peer = from.peer;
     frame
         .push(source.id(), peer, source.pushSequence())
@@ -222,12 +222,12 @@ public final class VirtualHost implements AutoCloseable {
     long[] versions = from.versions;
     for (int at = 0; at < versions.length; at += FRAME_LENGTH) {
       frame.versions(versions, at, Math.min(FRAME_LENGTH, versions.length - at));
-      learners[peer].onFrame(frame, nowNs, seats[peer]);
+      learners[peer].onFrame(frame, nowNs, slots[peer]);
     }
     int parameters = source.parameters().length();
     for (int at = 0; at < parameters; at += FRAME_LENGTH) {
       frame.parameters(source.parameters(), at, Math.min(FRAME_LENGTH, parameters - at));
-      learners[peer].onFrame(frame, nowNs, seats[peer]);
+      learners[peer].onFrame(frame, nowNs, slots[peer]);
     }
     inputs++;
   }
@@ -251,17 +251,17 @@ public final class VirtualHost implements AutoCloseable {
   }
 
   /** Where one learner's effects go. */
-  private final class Seat implements LearnerEffects {
+  private final class VirtualSlot implements LearnerEffects {
     private final int id;
     private final Consumer<TestFrame> receiver = this::receive;
     private final long[] versions;
     private boolean asked;
-    private Parcel message;
+    private PeerMessage message;
     private int peer;
     private long ownVersion;
     private double trim;
 
-    Seat(int id, int columns) {
+    VirtualSlot(int id, int columns) {
       this.id = id;
       this.versions = new long[columns];
     }
@@ -274,7 +274,7 @@ public final class VirtualHost implements AutoCloseable {
     void capture(Learner learner) {
       learner.versions().copyTo(versions);
       ownVersion = learner.versions().own();
-      trim = learner.capacityTrim();
+      trim = learner.capacityIntegral();
     }
 
     @Override
@@ -285,7 +285,7 @@ public final class VirtualHost implements AutoCloseable {
     }
 
     @Override
-    public void send(Parcel asked) {
+    public void send(PeerMessage asked) {
       message = asked;
       ready.add(this);
       hash(asked.sequence());

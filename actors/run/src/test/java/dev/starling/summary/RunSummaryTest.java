@@ -267,7 +267,7 @@ class RunSummaryTest {
         .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
         .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.81)), 0, 1))
         .outages(List.of(new OutageSummary("c", 2, 3.4)))
-        .unlisted(new UnlistedAttendance(2, 1, 0))
+        .unlisted(new UnlistedEvents(2, 1, 0))
         .build();
   }
 

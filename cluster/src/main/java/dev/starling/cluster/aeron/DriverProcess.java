@@ -80,15 +80,15 @@ public final class DriverProcess {
   private void runUntil(AtomicBoolean asked) throws IOException {
     IdleStrategy idle = new SleepingMillisIdleStrategy(CHECK_MS);
     long lonelySinceNs = clock.nanoTime();
-    long patienceNs = FIRST_CLIENT_NS;
+    long timeoutNs = FIRST_CLIENT_NS;
     boolean ended = false;
     while (!ended) {
       idle.idle();
       if (hasClients()) {
         lonelySinceNs = clock.nanoTime();
-        patienceNs = LAST_CLIENT_NS;
+        timeoutNs = LAST_CLIENT_NS;
       }
-      boolean isLonely = clock.nanoTime() - lonelySinceNs >= patienceNs;
+      boolean isLonely = clock.nanoTime() - lonelySinceNs >= timeoutNs;
       if (!ownsDirectory()) {
         driver.close();
         ended = true;

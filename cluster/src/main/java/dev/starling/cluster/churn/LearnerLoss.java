@@ -4,7 +4,7 @@ import dev.starling.actor.ControlMessage;
 
 /**
  * What was known of a learner when its node was given up, or when it left that node to live on
- * another. Times are seconds of run time, as the keeper has it.
+ * another. Times are seconds of run time, as the coordinator has it.
  *
  * @param node where it lived
  * @param isHandedOver whether it left in good order

@@ -9,7 +9,7 @@ import dev.starling.cluster.lane.ResumedLearner;
  * @param lost what was known of it before
  * @param node where it lives now
  * @param back as what it goes on
- * @param atSeconds run time when its keeper heard that it does
+ * @param atSeconds run time when its coordinator heard that it does
  */
 public record LearnerReturn(LearnerLoss lost, String node, ResumedLearner back, double atSeconds)
     implements ControlMessage {}

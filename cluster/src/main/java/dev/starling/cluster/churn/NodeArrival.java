@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * How a node joined a run whose clocks ran, and what it took over before another node came or went.
- * Times are seconds of run time, as the keeper has it.
+ * Times are seconds of run time, as the coordinator has it.
  *
  * @param node its name
  * @param atSeconds when it was asked to take part

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a node left a run, and what became of its learners. Times are in seconds, as the keeper of
- * the run has them; NaN where it cannot know, or not yet.
+ * How a node left a run, and what became of its learners. Times are in seconds, as the coordinator
+ * of the run has them; NaN where it cannot know, or not yet.
  *
  * @param node its name
  * @param cause {@code left} in good order, {@code lost}, or {@code failed} to do its part and left

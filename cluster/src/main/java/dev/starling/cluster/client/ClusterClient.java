@@ -16,7 +16,7 @@ import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.JoinProbe;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.LinksRead;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -53,7 +53,7 @@ import java.util.function.Function;
  * events of a run come from the node that keeps it. Any thread may use it.
  */
 public final class ClusterClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(12);
+  private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final int PROBE_MILLIS = 5_000;
   private static final long TERMINATION_SECONDS = 10;
 
@@ -64,13 +64,16 @@ public final class ClusterClient implements AutoCloseable {
   private static final int MAX_STATUS_TRIES = 12;
 
   private final ActorSystem<Void> system;
-  private final ActorRef<KeeperMessage> gate;
+  private final ActorRef<CoordinatorMessage> gate;
   private final String where;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
 
   private ClusterClient(
-      ActorSystem<Void> system, ActorRef<KeeperMessage> gate, String where, boolean isSealing) {
+      ActorSystem<Void> system,
+      ActorRef<CoordinatorMessage> gate,
+      String where,
+      boolean isSealing) {
     this.system = system;
     this.gate = gate;
     this.where = where;
@@ -106,8 +109,8 @@ public final class ClusterClient implements AutoCloseable {
     }
     ActorSystem<Void> system = started(starting);
     try {
-      HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.PATIENCE);
-      ActorRef<KeeperMessage> gate =
+      HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.TIMEOUT);
+      ActorRef<CoordinatorMessage> gate =
           ActorRefResolver.get(system).resolveActorRef(NodeGate.path(cluster, known));
       ClusterClient client =
           new ClusterClient(system, gate, cluster + " at " + known, tls.isPresent());
@@ -134,8 +137,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Has {@code notice} run, on the thread that waits, each time that the keeper of runs must be
-   * waited for.
+   * Has {@code notice} run, on the thread that waits, each time that the coordinator of runs must
+   * be waited for.
    */
   public void onWait(Runnable notice) {
     onWait = notice;
@@ -143,35 +146,35 @@ public final class ClusterClient implements AutoCloseable {
 
   /** How the cluster and its run stand, or what the node that is asked sees of it. */
   public ClusterStatus status() {
-    return ask(gate, KeeperMessage.GetStatus::new);
+    return ask(gate, CoordinatorMessage.GetStatus::new);
   }
 
   /** Lets the node that is asked know of another node of its cluster. */
   public void greet(HostPort from) {
-    gate.tell(new KeeperMessage.Greet(from.toString()));
+    gate.tell(new CoordinatorMessage.Greet(from.toString()));
   }
 
   /**
-   * Returns what the keeper of runs says as soon as it answers, as it does again some seconds after
-   * its node was lost.
+   * Returns what the coordinator of runs says as soon as it answers, as it does again some seconds
+   * after its node was lost.
    *
    * @throws NodeException when it does not for long
    */
-  public ClusterStatus awaitKeeper() {
+  public ClusterStatus awaitCoordinator() {
     ClusterStatus status = status();
-    if (!status.isOfKeeper()) {
+    if (!status.isOfCoordinator()) {
       onWait.run();
     }
-    for (int tries = 1; !status.isOfKeeper(); tries++) {
+    for (int tries = 1; !status.isOfCoordinator(); tries++) {
       if (tries == MAX_STATUS_TRIES) {
-        throw noKeeper(where);
+        throw noCoordinator(where);
       }
       status = status();
     }
     return status;
   }
 
-  public static NodeException noKeeper(String where) {
+  public static NodeException noCoordinator(String where) {
     return new NodeException(
         "nodes of cluster "
             + where
@@ -192,11 +195,11 @@ public final class ClusterClient implements AutoCloseable {
    * Submits a run; its frames are sealed where the cluster speaks TLS.
    *
    * @param listener hears of it, on an actor's thread
-   * @throws NodeException when no keeper takes it
+   * @throws NodeException when no coordinator takes it
    */
   public void submit(RunDescription run, Consumer<RunEvent> listener) {
-    awaitKeeper();
-    gate.tell(new KeeperMessage.Submit(run, isSealing, hearing(listener)));
+    awaitCoordinator();
+    gate.tell(new CoordinatorMessage.Submit(run, isSealing, hearing(listener)));
   }
 
   /**
@@ -208,7 +211,7 @@ public final class ClusterClient implements AutoCloseable {
    *     last, and {@link RunEvent.Unknown} of any other
    */
   public RunEvent follow(String runId, int part, Consumer<RunEvent> listener) {
-    awaitKeeper();
+    awaitCoordinator();
     CompletableFuture<RunEvent> answer = new CompletableFuture<>();
     ActorRef<RunEvent> follower =
         hearing(
@@ -216,8 +219,8 @@ public final class ClusterClient implements AutoCloseable {
               listener.accept(event);
               answer.complete(event);
             });
-    gate.tell(new KeeperMessage.Follow(runId, part, follower));
-    return awaited(answer.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    gate.tell(new CoordinatorMessage.Follow(runId, part, follower));
+    return awaited(answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   private ActorRef<RunEvent> hearing(Consumer<RunEvent> listener) {
@@ -225,14 +228,14 @@ public final class ClusterClient implements AutoCloseable {
         EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
   }
 
-  /** Asks the keeper to end a run early, with a result; "" means the one that is under way. */
+  /** Asks the coordinator to end a run early, with a result; "" means the one that is under way. */
   public void endRun(String runId) {
-    gate.tell(new KeeperMessage.EndRun(runId));
+    gate.tell(new CoordinatorMessage.EndRun(runId));
   }
 
   /** Lets a node leave, or all of them for "". */
   public void stopNodes(String name) {
-    gate.tell(new KeeperMessage.StopNodes(name));
+    gate.tell(new CoordinatorMessage.StopNodes(name));
   }
 
   /**
@@ -298,8 +301,7 @@ public final class ClusterClient implements AutoCloseable {
     ActorSelection node = Adapter.toClassic(system).actorSelection(whom.path());
     CompletableFuture<A> answer = new CompletableFuture<>();
     for (int asked = 0; asked < MAX_ASKED && !answer.isDone(); asked++) {
-      Patterns.askWithReplyTo(
-              node, replyTo -> question.apply(Adapter.<A>toTyped(replyTo)), PATIENCE)
+      Patterns.askWithReplyTo(node, replyTo -> question.apply(Adapter.<A>toTyped(replyTo)), TIMEOUT)
           .whenComplete(
               (told, fault) -> {
                 if (fault == null) {
@@ -308,7 +310,7 @@ public final class ClusterClient implements AutoCloseable {
                   answer.completeExceptionally(fault);
                 }
               });
-      await(answer, PATIENCE.dividedBy(MAX_ASKED));
+      await(answer, TIMEOUT.dividedBy(MAX_ASKED));
     }
     answer.completeExceptionally(new TimeoutException("asked " + MAX_ASKED + " times"));
     return awaited(answer);
@@ -334,7 +336,7 @@ public final class ClusterClient implements AutoCloseable {
             "no node of cluster "
                 + where
                 + " answers within "
-                + PATIENCE.toSeconds()
+                + TIMEOUT.toSeconds()
                 + " s: is one running there, under this name, and can it reach this machine?",
             fault);
       }

@@ -1,7 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import akka.actor.typed.ActorRef;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import java.util.HashSet;
@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks all nodes for the backup of a run that the keeper before this one left there, and picks the
- * newest. A new keeper does this before anything else. Used by one thread.
+ * Asks all nodes for the backup of a run that the coordinator before this one left there, and picks
+ * the newest. A new coordinator does this before anything else. Used by one thread.
  */
 final class BackupQuery {
   /** Nodes that have not said yet what they have kept. */
@@ -25,12 +25,12 @@ final class BackupQuery {
    *
    * @return whether they were asked, which is done once
    */
-  boolean ask(Set<ActorRef<ReporterMessage>> nodes, ActorRef<KeeperMessage> keeper) {
+  boolean ask(Set<ActorRef<ReporterMessage>> nodes, ActorRef<CoordinatorMessage> coordinator) {
     if (isOver || !asked.isEmpty() || nodes.isEmpty()) {
       return false;
     }
     asked.addAll(nodes);
-    nodes.forEach(node -> node.tell(new ReporterMessage.Recall(keeper)));
+    nodes.forEach(node -> node.tell(new ReporterMessage.Recall(coordinator)));
     return true;
   }
 
@@ -39,7 +39,7 @@ final class BackupQuery {
    *
    * @return whether it was the last
    */
-  boolean hear(KeeperMessage.Recalled recalled) {
+  boolean hear(CoordinatorMessage.Recalled recalled) {
     isLast |= recalled.kept().isLast();
     recalled.kept().record().stream()
         .filter(record -> newest == null || record.sequence() > newest.sequence())
@@ -48,7 +48,7 @@ final class BackupQuery {
     return asked.isEmpty();
   }
 
-  /** Whether it is known if there was a keeper before. */
+  /** Whether it is known if there was a coordinator before. */
   boolean isOver() {
     return isOver;
   }

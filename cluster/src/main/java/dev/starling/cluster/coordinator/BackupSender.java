@@ -2,7 +2,7 @@ package dev.starling.cluster.coordinator;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.churn.Attendance;
+import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -11,8 +11,8 @@ import java.util.List;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Sends the backup of a run to all of its nodes, so that another keeper can go on with the run.
- * Used by the keeper's thread.
+ * Sends the backup of a run to all of its nodes, so that another coordinator can go on with the
+ * run. Used by the coordinator's thread.
  */
 final class BackupSender {
   private static final long INTERVAL_NS = 1_000_000_000L;
@@ -44,11 +44,14 @@ final class BackupSender {
     run.tellNodes(new ReporterMessage.Remember(List.of(), run.isLast()));
   }
 
-  /** Of a run as its keeper has it. */
+  /** Of a run as its coordinator has it. */
   static RunBackup of(
-      RunState run, long sequence, ActorRef<RunEvent> submitter, Attendance attendance) {
+      RunState run,
+      long sequence,
+      ActorRef<RunEvent> submitter,
+      MembershipEvents membershipEvents) {
     List<RunNode> all = List.copyOf(run.nodes());
-    SeatBook seats = run.seats();
+    PlacementTable slots = run.learnerSlots();
     return new RunBackup(
         sequence,
         run.description(),
@@ -56,17 +59,17 @@ final class BackupSender {
         submitter,
         run.phase() == RunPhase.ENDING,
         run.reason() == null ? RunResult.End.STOPPED : run.reason(),
-        seats.incarnations(),
-        seats.lives(),
-        seats.updates(),
-        seats.accuracies(),
-        seats.scoredSeconds(),
+        slots.incarnations(),
+        slots.lives(),
+        slots.updates(),
+        slots.accuracies(),
+        slots.scoredSeconds(),
         all.stream().map(node -> NodeAddress.text(node.address())).toList(),
-        seats.indicesIn(all),
+        slots.indicesIn(all),
         all.stream().map(RunNode::name).toList(),
         all.stream().map(node -> run.ledger().counted(node.name())).toList(),
         run.ledger().countedByGone(),
-        attendance,
+        membershipEvents,
         run.spared().addresses());
   }
 }

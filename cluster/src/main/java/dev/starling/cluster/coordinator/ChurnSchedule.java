@@ -59,7 +59,7 @@ final class ChurnSchedule {
   }
 
   /**
-   * A learner has lost its seat with its node, against all plans.
+   * A learner has lost its slot with its node, against all plans.
    *
    * @return the incarnation as which it comes back
    */
@@ -70,7 +70,7 @@ final class ChurnSchedule {
     return incarnations[learner]++;
   }
 
-  /** A learner that was lost has a seat again. */
+  /** A learner that was lost has a slot again. */
   void regain(int learner, double nowSeconds) {
     countUntil(nowSeconds);
     live.set(learner);

@@ -1,7 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 
 /** Collects what the nodes of a run report at its end. Used by one thread. */
 final class NodeResults {
-  private final List<KeeperMessage.NodeEnded> ends = new ArrayList<>();
+  private final List<CoordinatorMessage.NodeEnded> ends = new ArrayList<>();
 
   /** A node has ended; once for each. */
-  void add(KeeperMessage.NodeEnded end) {
+  void add(CoordinatorMessage.NodeEnded end) {
     ends.add(end);
   }
 
@@ -24,24 +24,25 @@ final class NodeResults {
 
   /** On the validation part, by ascending learner. */
   List<LearnerScore> validation() {
-    return byLearner(KeeperMessage.NodeEnded::validation);
+    return byLearner(CoordinatorMessage.NodeEnded::validation);
   }
 
   /** On the test part, by ascending learner. */
   List<LearnerScore> test() {
-    return byLearner(KeeperMessage.NodeEnded::test);
+    return byLearner(CoordinatorMessage.NodeEnded::test);
   }
 
   /** The last scores of each node, as it would have told them in mid-run. */
-  Stream<KeeperMessage.Scored> scored(String runId) {
+  Stream<CoordinatorMessage.Scored> scored(String runId) {
     return ends.stream()
         .map(
             end ->
-                new KeeperMessage.Scored(
+                new CoordinatorMessage.Scored(
                     runId, end.report().node(), end.validation(), 0, end.consensus()));
   }
 
-  private List<LearnerScore> byLearner(Function<KeeperMessage.NodeEnded, List<LearnerScore>> part) {
+  private List<LearnerScore> byLearner(
+      Function<CoordinatorMessage.NodeEnded, List<LearnerScore>> part) {
     return ends.stream()
         .flatMap(end -> part.apply(end).stream())
         .sorted(Comparator.comparingInt(LearnerScore::learner))

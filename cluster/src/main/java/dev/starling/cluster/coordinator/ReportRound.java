@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides when the keeper has enough new reports to tell how the whole run stands, since nodes
+ * Decides when the coordinator has enough new reports to tell how the whole run stands, since nodes
  * report at different times. Used by one thread.
  */
 final class ReportRound {

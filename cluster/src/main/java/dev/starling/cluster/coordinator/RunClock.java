@@ -4,7 +4,7 @@ import dev.starling.cluster.membership.Membership;
 import java.time.Duration;
 import org.agrona.concurrent.NanoClock;
 
-/** Seconds since the clocks of a run were started, as its keeper counts them. */
+/** Seconds since the clocks of a run were started, as its coordinator counts them. */
 final class RunClock {
   private static final double NANOS = 1e9;
 

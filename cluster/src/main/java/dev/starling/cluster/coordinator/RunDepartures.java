@@ -1,7 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.churn.AttendanceBook;
+import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
@@ -9,22 +9,22 @@ import java.util.BitSet;
 import java.util.function.Function;
 
 /**
- * Books each node that goes in mid-run once, and tells who follows the run. A keeper that has taken
- * over cannot date anything until a node has told it the time of the run, so nodes of the former
- * keeper's record that it never saw wait for that. Used by the keeper's thread.
+ * Books each node that goes in mid-run once, and tells who follows the run. A coordinator that has
+ * taken over cannot date anything until a node has told it the time of the run, so nodes of the
+ * former coordinator's record that it never saw wait for that. Used by the coordinator's thread.
  */
 final class RunDepartures {
   private final RunState run;
-  private final AttendanceBook book;
+  private final MembershipLog book;
   private final RunClock clock;
 
-  /** Of the former keeper, until the time of the run is known; else null. */
+  /** Of the former coordinator, until the time of the run is known; else null. */
   private RunBackup former;
 
   /** Indices of its nodes whose departure has been told. */
   private final BitSet booked = new BitSet();
 
-  RunDepartures(RunState run, AttendanceBook book, RunClock clock) {
+  RunDepartures(RunState run, MembershipLog book, RunClock clock) {
     this.run = run;
     this.book = book;
     this.clock = clock;
@@ -39,13 +39,14 @@ final class RunDepartures {
     return former != null;
   }
 
-  /** A node that this keeper had asked to take part has been removed from the run. */
+  /** A node that this coordinator had asked to take part has been removed from the run. */
   void onGone(RunNode node, Membership.Absence absence, double nowSeconds, BitSet homeless) {
     int index = awaitsTime() ? former.nodes().indexOf(NodeAddress.text(node.address())) : -1;
     if (index < 0 || booked.get(index)) {
       add(node.name(), absence, nowSeconds, homeless);
     } else {
-      // Undated rather than late: the next record is without the node, and this keeper may go too.
+      // Undated rather than late: the next record is without the node, and this coordinator may go
+      // too.
       addFormer(index, absence, Double.NaN);
     }
   }
@@ -82,7 +83,8 @@ final class RunDepartures {
 
   private void addFormer(int node, Membership.Absence absence, double atSeconds) {
     booked.set(node);
-    // A keeper leaves together with its node's learners, so its last record still has them there.
+    // A coordinator leaves together with its node's learners, so its last record still has them
+    // there.
     boolean isHandedOver = absence.isInGoodOrder() && !run.isPinned();
     former.losses(node, isHandedOver, atSeconds).forEach(book.returns()::onLost);
     BitSet homeless = isHandedOver ? new BitSet() : former.learnersOn(node);

@@ -7,7 +7,7 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ReporterMessage;
 
-/** A node as the keeper of a run knows it. Used by one thread. */
+/** A node as the coordinator of a run knows it. Used by one thread. */
 final class RunNode {
   private static final double NANOS = 1e9;
 
@@ -35,7 +35,7 @@ final class RunNode {
   enum State {
     /** It loads the data. */
     PREPARING,
-    /** It can seat learners. */
+    /** It can slot learners. */
     PREPARED,
     /** Its streams to the others are open. */
     CONNECTED,

@@ -4,7 +4,7 @@ package dev.starling.cluster.coordinator;
 enum RunPhase {
   /** Nodes load the data. */
   PREPARING,
-  /** Learners take their seats. */
+  /** Learners take their slots. */
   SEATING,
   /** Nodes open their streams. */
   CONNECTING,

@@ -4,8 +4,8 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.churn.AttendanceBook;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -28,21 +28,21 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The state of a run as its keeper knows it: which nodes take part, how far each is, and where each
- * learner lives. It decides nothing, and sends only what the keeper tells it to. Used by one
- * thread.
+ * The state of a run as its coordinator knows it: which nodes take part, how far each is, and where
+ * each learner lives. It decides nothing, and sends only what the coordinator tells it to. Used by
+ * one thread.
  */
 final class RunState {
   private RunDescription description;
   private final RunSecret secret;
   private final RunListener audience;
-  private final AttendanceBook book;
+  private final MembershipLog book;
   private final MessageParts parts;
   private final BitSet liveAtFirst;
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
-  private final SeatBook seats;
-  private final DataHomes dataHomes;
-  private final StageHomes stageHomes;
+  private final PlacementTable slots;
+  private final DataAffinity dataAffinity;
+  private final StageAffinity stageAffinity;
   private final SparedNodes spared = new SparedNodes();
   private final BitSet finished = new BitSet();
   private final ReportRound round = new ReportRound();
@@ -65,7 +65,7 @@ final class RunState {
       RunDescription description,
       RunSecret secret,
       ActorRef<RunEvent> submitter,
-      AttendanceBook book,
+      MembershipLog book,
       MessageParts parts) {
     this.description = description;
     this.secret = secret;
@@ -73,14 +73,14 @@ final class RunState {
     this.book = book;
     this.parts = parts;
     liveAtFirst = description.churn().liveAtFirst(description.learners());
-    seats = new SeatBook(description.learners());
-    dataHomes = new DataHomes(description.learners(), description.data().placement());
-    stageHomes = new StageHomes(description);
+    slots = new PlacementTable(description.learners());
+    dataAffinity = new DataAffinity(description.learners(), description.data().placement());
+    stageAffinity = new StageAffinity(description);
     churn = new ChurnSchedule(description.churn(), description.learners());
     ledger = new RunStatistics(description, churn);
     if (description.checkpoints().isResumed()) {
-      seats.resume(description.checkpoints().firstIncarnation());
-      churn.resume(seats.incarnations());
+      slots.resume(description.checkpoints().firstIncarnation());
+      churn.resume(slots.incarnations());
     }
   }
 
@@ -116,16 +116,16 @@ final class RunState {
     return ledger;
   }
 
-  StageHomes stageHomes() {
-    return stageHomes;
+  StageAffinity stageAffinity() {
+    return stageAffinity;
   }
 
   SparedNodes spared() {
     return spared;
   }
 
-  SeatBook seats() {
-    return seats;
+  PlacementTable learnerSlots() {
+    return slots;
   }
 
   ChurnSchedule churn() {
@@ -136,7 +136,7 @@ final class RunState {
     return nodes.values();
   }
 
-  /** Takes over a run whose clocks another keeper has started. */
+  /** Takes over a run whose clocks another coordinator has started. */
   void resume(RunBackup record) {
     records = record.sequence();
     ledger.addGone(record.countedByGone());
@@ -144,15 +144,15 @@ final class RunState {
       ledger.expect(record.nodes().get(node), record.counted().get(node));
     }
     phase = RunPhase.RUNNING;
-    seats.resume(record);
-    stageHomes.resume(record);
+    slots.resume(record);
+    stageAffinity.resume(record);
     spared.resume(record);
-    churn.resume(seats.incarnations());
+    churn.resume(slots.incarnations());
   }
 
   /**
-   * Nodes of a former keeper's record are not there any more: what they had counted stays counted,
-   * and learners that cannot live elsewhere are away.
+   * Nodes of a former coordinator's record are not there any more: what they had counted stays
+   * counted, and learners that cannot live elsewhere are away.
    */
   void missAbsentOf(RunBackup record, double nowSeconds) {
     BitSet absent = absentOf(record);
@@ -173,7 +173,7 @@ final class RunState {
       int index = record.nodes().indexOf(NodeAddress.text(node.address()));
       if (index >= 0) {
         node.reach(RunNode.State.RUNNING);
-        record.learnersOn(index).stream().forEach(learner -> seats.seat(learner, node));
+        record.learnersOn(index).stream().forEach(learner -> slots.learnerSlot(learner, node));
       }
     }
   }
@@ -185,7 +185,7 @@ final class RunState {
     return record.nodesBeside(there);
   }
 
-  /** What a keeper that follows has to know. */
+  /** What a coordinator that follows has to know. */
   RunBackup record() {
     return BackupSender.of(this, ++records, audience.follower(), book.list());
   }
@@ -222,27 +222,29 @@ final class RunState {
    *     so
    * @throws IllegalArgumentException with one line when the learners cannot be divided among them
    */
-  boolean hold(KeeperMessage.NodeHolds holds) {
+  boolean hold(CoordinatorMessage.NodeHolds holds) {
     Optional<DataPlacement> known =
-        node(holds.reporter()).flatMap(node -> dataHomes.hear(node, holds, nodes.values()));
+        node(holds.reporter()).flatMap(node -> dataAffinity.hear(node, holds, nodes.values()));
     known.ifPresent(placement -> description = description.with(placement));
     return known.isPresent();
   }
 
   /** Whether learners are pinned to the nodes that have their data. */
   boolean isPinned() {
-    return dataHomes.isLocal();
+    return dataAffinity.isLocal();
   }
 
-  /** Learners that have no seat and could have one. */
+  /** Learners that have no slot and could have one. */
   IntStream missing() {
-    return seats.missing().filter(learner -> !dataHomes.isAway(learner, nodes.values()));
+    return slots.missing().filter(learner -> !dataAffinity.isAway(learner, nodes.values()));
   }
 
   /** Address of the node to which a learner is pinned; empty when it may live anywhere. */
   Optional<String> addressFor(int learner) {
     Optional<RunNode> home =
-        description.isStaged() ? stageHomes.home(learner) : dataHomes.home(learner, nodes.values());
+        description.isStaged()
+            ? stageAffinity.home(learner)
+            : dataAffinity.home(learner, nodes.values());
     return home.map(node -> NodeAddress.text(node.address()));
   }
 
@@ -253,10 +255,10 @@ final class RunState {
    */
   BitSet remove(RunNode gone, double nowSeconds) {
     nodes.remove(gone.reporter());
-    stageHomes.remove(gone);
-    BitSet homeless = seats.on(gone);
+    stageAffinity.remove(gone);
+    BitSet homeless = slots.on(gone);
     noteLoss(homeless.stream(), false, nowSeconds);
-    homeless.or(dataHomes.of(gone));
+    homeless.or(dataAffinity.of(gone));
     homeless.stream().forEach(learner -> unseat(learner, nowSeconds));
     ledger.giveUp(NodeAddress.text(gone.address()));
     ledger.forget(gone.name());
@@ -282,9 +284,9 @@ final class RunState {
     return !nodes.isEmpty() && nodes.values().stream().allMatch(node -> node.isAtLeast(least));
   }
 
-  /** A learner has its seat on a node; returns whether that is news. */
-  boolean seat(int learner, RunNode node, double nowSeconds) {
-    boolean isNew = seats.seat(learner, node);
+  /** A learner has its slot on a node; returns whether that is news. */
+  boolean learnerSlot(int learner, RunNode node, double nowSeconds) {
+    boolean isNew = slots.learnerSlot(learner, node);
     if (isNew && isRunning()) {
       churn.regain(learner, nowSeconds);
       finished.clear();
@@ -292,34 +294,34 @@ final class RunState {
     return isNew;
   }
 
-  /** A learner has handed its seat over, for its shard to move or its node to leave. */
+  /** A learner has handed its slot over, for its shard to move or its node to leave. */
   void handOver(int learner, double nowSeconds) {
-    dataHomes.leaves(seats.home(learner));
-    stageHomes.leaves(learner);
+    dataAffinity.leaves(slots.home(learner));
+    stageAffinity.leaves(learner);
     noteLoss(IntStream.of(learner), true, nowSeconds);
     unseat(learner, nowSeconds);
   }
 
-  /** Of learners that still have their seats. */
+  /** Of learners that still have their slots. */
   private void noteLoss(IntStream learners, boolean isHandedOver, double nowSeconds) {
     if (isRunning()) {
       learners
           .filter(this::beginsAtOnce)
-          .forEach(each -> book.returns().onLost(seats.loss(each, isHandedOver, nowSeconds)));
+          .forEach(each -> book.returns().onLost(slots.loss(each, isHandedOver, nowSeconds)));
     }
   }
 
-  /** Whether a learner that takes a seat goes on there at once, and not when the plan has it. */
+  /** Whether a learner that takes a slot goes on there at once, and not when the plan has it. */
   boolean beginsAtOnce(int learner) {
     return liveAtFirst.get(learner);
   }
 
-  /** A learner has lost its seat and lives elsewhere next, as its next incarnation. */
+  /** A learner has lost its slot and lives elsewhere next, as its next incarnation. */
   void unseat(int learner, double nowSeconds) {
-    seats.unseat(learner);
+    slots.unseat(learner);
     if (isRunning()) {
       unheard.add(learner);
-      seats.comesBack(learner, churn.lose(learner, nowSeconds));
+      slots.comesBack(learner, churn.lose(learner, nowSeconds));
       finished.clear();
     }
   }
@@ -333,7 +335,7 @@ final class RunState {
   ReporterMessage.Connect whereabouts() {
     List<RunNode> known = nodesThatAre(RunNode.State.PREPARED);
     return new ReporterMessage.Connect(
-        id(), known.stream().map(RunNode::route).toList(), seats.indicesIn(known));
+        id(), known.stream().map(RunNode::route).toList(), slots.indicesIn(known));
   }
 
   /** A node has reported; returns whether the run can be looked at as a whole. */
@@ -355,7 +357,7 @@ final class RunState {
    * @return whether every learner has by now
    */
   boolean finish(RunNode node, BitSet through) {
-    through.and(seats.on(node));
+    through.and(slots.on(node));
     finished.or(through);
     return missing().findAny().isEmpty() && churn.live().stream().allMatch(finished::get);
   }
@@ -378,7 +380,7 @@ final class RunState {
     return reason;
   }
 
-  void addEnd(RunNode node, KeeperMessage.NodeEnded end) {
+  void addEnd(RunNode node, CoordinatorMessage.NodeEnded end) {
     if (!node.isAtLeast(RunNode.State.ENDED)) {
       node.reach(RunNode.State.ENDED);
       ends.add(end);
@@ -389,15 +391,15 @@ final class RunState {
   /** How the run stands since the last call, by what was reported and heard before. */
   RunProgress progress() {
     IntPredicate comesBack =
-        learner -> beginsAtOnce(learner) && !dataHomes.isAway(learner, nodes.values());
-    return ledger.progress(unheard.leastUpdates(seats.updates(), comesBack));
+        learner -> beginsAtOnce(learner) && !dataAffinity.isAway(learner, nodes.values());
+    return ledger.progress(unheard.leastUpdates(slots.updates(), comesBack));
   }
 
   private void hear(RunNode node, NodeReport report) {
     ledger.hearFrom(NodeAddress.text(node.address()));
     ledger.add(report);
     book.outages().hear(report.outages());
-    unheard.hear(seats.on(node), report.learners());
+    unheard.hear(slots.on(node), report.learners());
   }
 
   /** Whether every node that is there and whose clocks have run has sent its scores. */

@@ -1,23 +1,23 @@
 package dev.starling.cluster.coordinator;
 
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.StalenessReport;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
-import dev.starling.run.EarlyEnd;
+import dev.starling.run.EarlyStopping;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class RunStatistics {
   private static final int STALLED_REPORTS = 8;
 
   private final RunDescription run;
-  private final EarlyEnd earlyEnd;
+  private final EarlyStopping earlyEnd;
   private final RunLaw law;
   private final ChurnSchedule churn;
   private final Map<String, NodeReport> reports = new HashMap<>();
@@ -47,16 +47,16 @@ final class RunStatistics {
   /** Each node's last report in which all its learners ran: a finished learner is not slow. */
   private final Map<String, NodeReport> whileRunning = new HashMap<>();
 
-  private final Map<String, KeeperMessage.Scored> scores = new HashMap<>();
+  private final Map<String, CoordinatorMessage.Scored> scores = new HashMap<>();
   private final ModelRanking ranking = new ModelRanking();
 
   /** Nodes that have gone: what they say later is not heard. */
   private final Set<String> gone = new HashSet<>();
 
-  /** By address, nodes of a former keeper that have not reported to this one. */
-  private final Map<String, Totals> unheard = new HashMap<>();
+  /** By address, nodes of a former coordinator that have not reported to this one. */
+  private final Map<String, CounterTotals> unheard = new HashMap<>();
 
-  private final Totals goneTotals = Totals.none();
+  private final CounterTotals goneTotals = CounterTotals.none();
   private StalenessPart goneStaleness = StalenessPart.NONE;
   private Lateness goneUpdateLateness = Lateness.NONE;
   private Lateness goneTickLateness = Lateness.NONE;
@@ -67,7 +67,7 @@ final class RunStatistics {
   private StalenessSum previousSum = StalenessSum.NONE;
   private Point windowStart;
   private Point windowEnd;
-  private CarriedGossip carriedInWindow = CarriedGossip.NONE;
+  private AchievedGossip carriedInWindow = AchievedGossip.NONE;
   private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
   private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
   private int stalledReports;
@@ -75,7 +75,7 @@ final class RunStatistics {
 
   RunStatistics(RunDescription run, ChurnSchedule churn) {
     this.run = run;
-    earlyEnd = new EarlyEnd(run.limits());
+    earlyEnd = new EarlyStopping(run.limits());
     law = RunLaw.of(run);
     this.churn = churn;
   }
@@ -92,7 +92,7 @@ final class RunStatistics {
     return hasStarted && latest.running() < latest.learners() ? kept : latest;
   }
 
-  void add(KeeperMessage.Scored scored) {
+  void add(CoordinatorMessage.Scored scored) {
     if (!gone.contains(scored.node())) {
       forgetOthers(scores.put(scored.node(), scored), scored.scores());
       samples = Math.max(samples, scored.samples());
@@ -104,7 +104,7 @@ final class RunStatistics {
   }
 
   /** Learners that a node had and has no more are ranked no more. */
-  private void forgetOthers(KeeperMessage.Scored before, List<LearnerScore> now) {
+  private void forgetOthers(CoordinatorMessage.Scored before, List<LearnerScore> now) {
     if (before != null) {
       Set<Integer> there = now.stream().map(LearnerScore::learner).collect(Collectors.toSet());
       before.scores().stream()
@@ -135,10 +135,10 @@ final class RunStatistics {
   }
 
   /**
-   * What a node had counted, by its address, as a former keeper has it: it stands until the node
-   * reports, and for good when it goes before that.
+   * What a node had counted, by its address, as a former coordinator has it: it stands until the
+   * node reports, and for good when it goes before that.
    */
-  void expect(String address, Totals counted) {
+  void expect(String address, CounterTotals counted) {
     unheard.put(address, counted.withoutDraws());
   }
 
@@ -149,25 +149,25 @@ final class RunStatistics {
 
   /** The node of that address has gone: see {@link #expect}. */
   void giveUp(String address) {
-    Totals counted = unheard.remove(address);
+    CounterTotals counted = unheard.remove(address);
     if (counted != null) {
       goneTotals.addAll(counted);
     }
   }
 
   /** What nodes have counted of which only that is known. */
-  void addGone(Totals counted) {
+  void addGone(CounterTotals counted) {
     goneTotals.addAll(counted.withoutDraws());
   }
 
   /** What the nodes have counted that have gone. */
-  Totals countedByGone() {
+  CounterTotals countedByGone() {
     return goneTotals.copy();
   }
 
   /** What a node has counted, as it reported last. */
-  Totals counted(String node) {
-    return latest(node).map(NodeReport::totals).orElseGet(Totals::none);
+  CounterTotals counted(String node) {
+    return latest(node).map(NodeReport::totals).orElseGet(CounterTotals::none);
   }
 
   /** The last report of a node. */
@@ -196,13 +196,13 @@ final class RunStatistics {
     Point first = run.checkpoints().isResumed() ? now : Point.ZERO;
     Point before = previous == null ? first : previous;
     previous = now;
-    double updateRate = now.rateSince(before, Tally.UPDATES);
-    double gossipRate = now.rateSince(before, Tally.PUSHES_MIXED);
+    double updateRate = now.rateSince(before, LaneCounter.UPDATES);
+    double gossipRate = now.rateSince(before, LaneCounter.PUSHES_MIXED);
     int learners = now.learners();
-    CarriedGossip carried =
+    AchievedGossip carried =
         reports.values().stream()
             .map(NodeReport::carried)
-            .reduce(CarriedGossip.NONE, CarriedGossip::plus);
+            .reduce(AchievedGossip.NONE, AchievedGossip::plus);
     StalenessPart staleness = staleness();
     boolean burnInOver = isBurnInOver(staleness);
     noteWindow(now, carried, burnInOver);
@@ -223,7 +223,7 @@ final class RunStatistics {
             Math.min(
                 leastUnheard,
                 reports.values().stream().mapToLong(NodeReport::updatesMin).min().orElse(0)),
-            (double) now.total(Tally.UPDATES) / learners,
+            (double) now.total(LaneCounter.UPDATES) / learners,
             reports.values().stream().mapToLong(NodeReport::updatesMax).max().orElse(0),
             updateRate,
             gossipRate,
@@ -237,7 +237,7 @@ final class RunStatistics {
             median(losses),
             most(losses),
             scores.values().stream()
-                .map(KeeperMessage.Scored::consensus)
+                .map(CoordinatorMessage.Scored::consensus)
                 .reduce(ModelMoments.NONE, ModelMoments::plus)
                 .rms(),
             new StalenessReport(burnInOver, staleness.summary()),
@@ -286,7 +286,7 @@ final class RunStatistics {
             cause ->
                 switch (cause) {
                   case ACCURACY -> RunResult.End.ACCURACY;
-                  case PATIENCE -> RunResult.End.PATIENCE;
+                  case TIMEOUT -> RunResult.End.TIMEOUT;
                 });
   }
 
@@ -296,20 +296,20 @@ final class RunStatistics {
       return RunResult.MeasuredWindow.NONE;
     }
     double seconds = windowEnd.seconds() - windowStart.seconds();
-    double updateRate = windowEnd.rateSince(windowStart, Tally.UPDATES);
+    double updateRate = windowEnd.rateSince(windowStart, LaneCounter.UPDATES);
     return new RunResult.MeasuredWindow(
         seconds,
         updateRate,
-        windowEnd.rateSince(windowStart, Tally.PUSHES_MIXED),
+        windowEnd.rateSince(windowStart, LaneCounter.PUSHES_MIXED),
         windowEnd.sampleMeanSince(windowStart),
         carriedInWindow,
         windowEnd.totals().since(windowStart.totals()),
-        (windowEnd.total(Tally.UPDATES) - windowStart.total(Tally.UPDATES))
+        (windowEnd.total(LaneCounter.UPDATES) - windowStart.total(LaneCounter.UPDATES))
             / (windowEnd.learnerSeconds() - windowStart.learnerSeconds())
             * seconds);
   }
 
-  private void noteWindow(Point now, CarriedGossip carried, boolean burnInOver) {
+  private void noteWindow(Point now, AchievedGossip carried, boolean burnInOver) {
     boolean allRunning = sum(NodeReport::running) == churn.live().cardinality();
     if (burnInOver && allRunning) {
       if (windowStart == null) {
@@ -373,7 +373,7 @@ final class RunStatistics {
   }
 
   private Point now() {
-    Totals totals = goneTotals.copy();
+    CounterTotals totals = goneTotals.copy();
     unheard.values().forEach(totals::addAll);
     int learners = 0;
     double seconds = goneSeconds;
@@ -392,33 +392,35 @@ final class RunStatistics {
    * @param evaluationCosts whether the time in evaluation is not for training; a paced clock makes
    *     up for it
    */
-  private record Point(double seconds, int learners, Totals totals, boolean evaluationCosts) {
+  private record Point(
+      double seconds, int learners, CounterTotals totals, boolean evaluationCosts) {
     private static final double NANOS = 1e9;
-    static final Point ZERO = new Point(0, 0, Totals.none(), false);
+    static final Point ZERO = new Point(0, 0, CounterTotals.none(), false);
 
-    long total(Tally tally) {
+    long total(LaneCounter tally) {
       return totals.get(tally);
     }
 
     /** Sum over the learners of the time for which they have been there. */
     double learnerSeconds() {
-      return total(Tally.LEARNER_NS) / NANOS;
+      return total(LaneCounter.LEARNER_NS) / NANOS;
     }
 
     /** Per learner and second of training. */
-    double rateSince(Point earlier, Tally tally) {
-      double evaluation = countSince(earlier, Tally.EVALUATION_NS);
-      double trained = evaluationCosts ? 1 - evaluation / countSince(earlier, Tally.LANE_NS) : 1;
+    double rateSince(Point earlier, LaneCounter tally) {
+      double evaluation = countSince(earlier, LaneCounter.EVALUATION_NS);
+      double trained =
+          evaluationCosts ? 1 - evaluation / countSince(earlier, LaneCounter.LANE_NS) : 1;
       return countSince(earlier, tally) / (trained * (learnerSeconds() - earlier.learnerSeconds()));
     }
 
     double sampleMeanSince(Point earlier) {
-      return countSince(earlier, Tally.STALENESS_SAMPLE_MILLIS)
-          / countSince(earlier, Tally.STALENESS_SAMPLES)
+      return countSince(earlier, LaneCounter.STALENESS_SAMPLE_MILLIS)
+          / countSince(earlier, LaneCounter.STALENESS_SAMPLES)
           / 1e3;
     }
 
-    private double countSince(Point earlier, Tally tally) {
+    private double countSince(Point earlier, LaneCounter tally) {
       return total(tally) - earlier.total(tally);
     }
   }

@@ -1,12 +1,12 @@
 package dev.starling.cluster.coordinator;
 
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import java.time.Duration;
 
 /**
- * The timers of a run's keeper. There is one of each kind; setting it again replaces the one
- * before. Used by the keeper's thread.
+ * The timers of a run's coordinator. There is one of each kind; setting it again replaces the one
+ * before. Used by the coordinator's thread.
  */
 final class RunTimers {
   private static final Duration START_AGAIN = Duration.ofSeconds(2);
@@ -16,11 +16,11 @@ final class RunTimers {
   private static final Duration MAX_CONNECTING = Duration.ofMinutes(1);
   private static final Duration MAX_ENDING = Duration.ofMinutes(2);
 
-  private final TimerScheduler<KeeperMessage> timers;
+  private final TimerScheduler<CoordinatorMessage> timers;
   private final RunState run;
   private final RunClock clock;
 
-  RunTimers(TimerScheduler<KeeperMessage> timers, RunState run, RunClock clock) {
+  RunTimers(TimerScheduler<CoordinatorMessage> timers, RunState run, RunClock clock) {
     this.timers = timers;
     this.run = run;
     this.clock = clock;

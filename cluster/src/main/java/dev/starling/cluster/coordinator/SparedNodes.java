@@ -1,7 +1,7 @@
 package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.placement.SlowNodes;
 import java.util.Collection;
@@ -17,7 +17,7 @@ final class SparedNodes {
   private final Map<RunNode, SlowNodes.Node> measured = new HashMap<>();
   private List<String> addresses = List.of();
 
-  void hear(RunNode node, KeeperMessage.NodePrepared prepared) {
+  void hear(RunNode node, CoordinatorMessage.NodePrepared prepared) {
     measured.put(
         node,
         new SlowNodes.Node(

@@ -5,7 +5,7 @@ import akka.cluster.ClusterEvent;
 import akka.cluster.Member;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
-import dev.starling.cluster.churn.AttendanceBook;
+import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.membership.Membership;
@@ -25,7 +25,7 @@ public final class StatusAnswer {
 
   private StatusAnswer() {}
 
-  /** As a node has it that cannot reach the keeper of runs. */
+  /** As a node has it that cannot reach the coordinator of runs. */
   public static ClusterStatus ofNode(
       String node, ClusterEvent.CurrentClusterState state, Membership membership) {
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
@@ -55,16 +55,16 @@ public final class StatusAnswer {
 
   /**
    * @param run null when none is under way
-   * @param membership as the keeper's node has it
+   * @param membership as the coordinator's node has it
    * @param book of this run, or else of the last one
-   * @param nowNs by the keeper's clock
+   * @param nowNs by the coordinator's clock
    */
-  static ClusterStatus ofKeeper(
+  static ClusterStatus ofCoordinator(
       RunState run,
       Set<ActorRef<ReporterMessage>> reachable,
       NodeAddress addresses,
       Membership membership,
-      AttendanceBook book,
+      MembershipLog book,
       long nowNs) {
     List<NodeDeparture> departures = book.departures().list();
     List<NodeOutages> outages = book.outages().list();

@@ -1,10 +1,10 @@
 package dev.starling.cluster.coordinator;
 
 import akka.actor.NoSerializationVerificationNeeded;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 
-/** What the keeper of a run sends itself by timer; it never leaves the JVM. */
-sealed interface TimerMessage extends KeeperMessage, NoSerializationVerificationNeeded {
+/** What the coordinator of a run sends itself by timer; it never leaves the JVM. */
+sealed interface TimerMessage extends CoordinatorMessage, NoSerializationVerificationNeeded {
   String runId();
 
   /** Learners that have not answered are asked again. */

@@ -4,13 +4,13 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
- * Learners that have lost their seats in mid-run, until a node reports of them again: what they had
+ * Learners that have lost their slots in mid-run, until a node reports of them again: what they had
  * made still counts where a run tells the least that a learner has made. Used by one thread.
  */
 final class UnheardLearners {
   private final BitSet learners = new BitSet();
 
-  /** A learner has lost its seat. */
+  /** A learner has lost its slot. */
   void add(int learner) {
     learners.set(learner);
   }
@@ -18,13 +18,13 @@ final class UnheardLearners {
   /**
    * A node has reported.
    *
-   * @param seated that have their seats there
+   * @param placed that have their slots there
    * @param reported how many learners it reports of; fewer when it was before the last took its
-   *     seat
+   *     slot
    */
-  void hear(BitSet seated, int reported) {
-    if (reported >= seated.cardinality()) {
-      learners.andNot(seated);
+  void hear(BitSet placed, int reported) {
+    if (reported >= placed.cardinality()) {
+      learners.andNot(placed);
     }
   }
 

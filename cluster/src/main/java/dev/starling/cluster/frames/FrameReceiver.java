@@ -2,8 +2,8 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.NodeDriver;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.seal.FrameSealer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.wire.FrameFault;
@@ -71,21 +71,25 @@ public final class FrameReceiver implements FragmentHandler {
 
   @Override
   public void onFragment(DirectBuffer buffer, int offset, int length, Header header) {
-    log.add(Tally.FRAMES_RECEIVED, 1);
+    log.add(LaneCounter.FRAMES_RECEIVED, 1);
     if (run == null) {
-      log.add(Tally.DROPPED_FOREIGN, 1);
+      log.add(LaneCounter.DROPPED_FOREIGN, 1);
       return;
     }
     FrameFault fault = frame.wrap(buffer, offset, length, header.sessionId(), run.key());
     if (fault != FrameFault.NONE) {
-      log.add(fault == FrameFault.FOREIGN_RUN ? Tally.DROPPED_FOREIGN : Tally.DROPPED_MALFORMED, 1);
+      log.add(
+          fault == FrameFault.FOREIGN_RUN
+              ? LaneCounter.DROPPED_FOREIGN
+              : LaneCounter.DROPPED_MALFORMED,
+          1);
       return;
     }
     FrameRun.Taker taker = run.takerOf(frame.target());
     if (taker == null) {
-      log.add(Tally.DROPPED_ABSENT, 1);
+      log.add(LaneCounter.DROPPED_ABSENT, 1);
     } else if (run.faults().isLost(frame)) {
-      log.add(Tally.DROPPED_FAULT, 1);
+      log.add(LaneCounter.DROPPED_FAULT, 1);
     } else if (run.faults().hold()) {
       delayOrDouble(taker, buffer, offset, length, header.sessionId());
     } else {
@@ -125,8 +129,8 @@ public final class FrameReceiver implements FragmentHandler {
   }
 
   private void countHeld(int lost) {
-    log.add(Tally.FRAMES_HELD, lost == 0 ? 1 : 0);
-    log.add(Tally.DROPPED_UNHELD, lost);
+    log.add(LaneCounter.FRAMES_HELD, lost == 0 ? 1 : 0);
+    log.add(LaneCounter.DROPPED_UNHELD, lost);
   }
 
   private int deliverHeld() {
@@ -137,7 +141,7 @@ public final class FrameReceiver implements FragmentHandler {
       frame.wrap(due.bytes(), 0, due.length(), due.session(), run.key());
       FrameRun.Taker taker = run.takerOf(frame.target());
       if (taker == null) {
-        log.add(Tally.DROPPED_ABSENT, 1);
+        log.add(LaneCounter.DROPPED_ABSENT, 1);
       } else {
         deliver(taker);
       }

@@ -32,7 +32,7 @@ public interface FrameRun {
 
   FrameWatch watch();
 
-  /** Who takes the frames for a learner; null when it has no seat on this lane. */
+  /** Who takes the frames for a learner; null when it has no slot on this lane. */
   Taker takerOf(int learner);
 
   /** Takes the frames for one learner. */

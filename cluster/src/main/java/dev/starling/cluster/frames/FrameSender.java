@@ -3,12 +3,12 @@ package dev.starling.cluster.frames;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -18,7 +18,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What one learner is sending on its way into Aeron: a push, or a parcel of the difference
+ * What one learner is sending on its way into Aeron: a push, or a message of the difference
  * exchange. In this order go a frame with a value where there is one, the frames of the versions,
  * and those of the parameters, each written straight into a claimed part of the publication's term
  * buffer. θ is copied as it is when its frame leaves, and may change while the cursor waits; the
@@ -33,7 +33,7 @@ public final class FrameSender {
    * tenth of the speed, every third push goes to it; learners that waited for each of them would
    * hardly talk to the others either.
    */
-  private static final long PATIENCE_NS = 20_000_000;
+  private static final long TIMEOUT_NS = 20_000_000;
 
   /** Beside Aeron's own reasons why nothing was sent, which are small. */
   private static final long DIVERGED = Long.MIN_VALUE;
@@ -101,33 +101,35 @@ public final class FrameSender {
           target,
           learner.pushSequence(),
           learner.versions().own(),
-          learner.capacityTrim());
+          learner.capacityIntegral());
       headKind = null;
       load(FrameKind.PUSH_VERSIONS, captured);
       load(FrameKind.PUSH_PARAMETERS, learner.parameters(), 0, learner.parameters().length());
     }
   }
 
-  /** Begins a parcel, which must stay as it is until the outcome has been taken. */
-  public void send(Parcel parcel) {
-    isPush = parcel.isPush();
-    isChecked = parcel.isChecked();
-    if (aim(parcel.target())) {
+  /** Begins a message, which must stay as it is until the outcome has been taken. */
+  public void send(PeerMessage peerMessage) {
+    isPush = peerMessage.isPush();
+    isChecked = peerMessage.isChecked();
+    if (aim(peerMessage.target())) {
       writer.push(
           run.key(),
           learner.id(),
-          parcel.target(),
-          parcel.sequence(),
-          parcel.sourceVersion(),
-          parcel.capacityTrim());
-      headKind = parcel.headKind();
-      headValue = parcel.value();
-      load(parcel.versionsKind(), parcel.versions() == null ? NO_VERSIONS : parcel.versions());
+          peerMessage.target(),
+          peerMessage.sequence(),
+          peerMessage.sourceVersion(),
+          peerMessage.capacityIntegral());
+      headKind = peerMessage.headKind();
+      headValue = peerMessage.value();
       load(
-          parcel.parametersKind(),
-          parcel.parameters(),
-          parcel.firstParameter(),
-          parcel.endParameter());
+          peerMessage.versionsKind(),
+          peerMessage.versions() == null ? NO_VERSIONS : peerMessage.versions());
+      load(
+          peerMessage.parametersKind(),
+          peerMessage.parameters(),
+          peerMessage.firstParameter(),
+          peerMessage.endParameter());
     }
   }
 
@@ -180,7 +182,7 @@ public final class FrameSender {
       begun = true;
       frames++;
     }
-    log.add(Tally.FRAMES_SENT, frames);
+    log.add(LaneCounter.FRAMES_SENT, frames);
     return frames;
   }
 
@@ -221,7 +223,7 @@ public final class FrameSender {
 
   private long sendNext() {
     if (egress.isLimited() && !egress.isFree(clock.nanoTime())) {
-      log.add(Tally.HELD_BY_EGRESS, 1);
+      log.add(LaneCounter.HELD_BY_EGRESS, 1);
       return Publication.BACK_PRESSURED;
     }
     if (headKind != null) {
@@ -291,7 +293,7 @@ public final class FrameSender {
     long before = stream.position();
     long result = room.tryClaim(bytes);
     long moved = Math.max(before, stream.position()) - before;
-    log.add(Tally.BYTES_SENT, moved);
+    log.add(LaneCounter.BYTES_SENT, moved);
     if (egress.isLimited()) {
       egress.occupy(moved, clock.nanoTime());
     }
@@ -300,12 +302,12 @@ public final class FrameSender {
 
   private void onRefused(long result) {
     if (result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION) {
-      log.add(Tally.BACK_PRESSURED, 1);
+      log.add(LaneCounter.BACK_PRESSURED, 1);
       if (isPush
           && !begun
           && !egress.isLimited()
           && stream.isFull()
-          && clock.nanoTime() - aimedNs > PATIENCE_NS) {
+          && clock.nanoTime() - aimedNs > TIMEOUT_NS) {
         end(Offer.PEER_FULL);
       }
     } else {
@@ -316,7 +318,7 @@ public final class FrameSender {
 
   private void countStuck() {
     if (stream != null && stream.isStuck()) {
-      log.add(Tally.PUSHES_STUCK, 1);
+      log.add(LaneCounter.PUSHES_STUCK, 1);
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.NodeDriver;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.seal.FrameOpener;
 import dev.starling.cluster.seal.SealFault;
 import dev.starling.version.Origins;
@@ -36,11 +36,11 @@ final class SealedFrames implements FragmentHandler {
   public void onFragment(DirectBuffer buffer, int offset, int length, Header header) {
     SealFault fault = opener.open(buffer, offset, length, header.streamId(), header.sessionId());
     if (fault != SealFault.NONE) {
-      drop(tallyOf(fault));
+      drop(counterOf(fault));
     } else if (isTrue(opener.frame(), opener.frameBytes())) {
       receiver.onFragment(opener.frame(), 0, opener.frameBytes(), header);
     } else {
-      drop(Tally.DROPPED_MADE_UP);
+      drop(LaneCounter.DROPPED_MADE_UP);
     }
   }
 
@@ -54,24 +54,24 @@ final class SealedFrames implements FragmentHandler {
       return false;
     }
     if (SentVersions.strike(frame, frameBytes, limits) > 0) {
-      log.add(Tally.DROPPED_VERSIONS, 1);
+      log.add(LaneCounter.DROPPED_VERSIONS, 1);
     }
     return true;
   }
 
-  private void drop(Tally reason) {
-    log.add(Tally.FRAMES_RECEIVED, 1);
+  private void drop(LaneCounter reason) {
+    log.add(LaneCounter.FRAMES_RECEIVED, 1);
     log.add(reason, 1);
   }
 
-  private static Tally tallyOf(SealFault fault) {
+  private static LaneCounter counterOf(SealFault fault) {
     return switch (fault) {
-      case UNSEALED -> Tally.DROPPED_UNSEALED;
-      case FOREIGN_RUN -> Tally.DROPPED_FOREIGN;
-      case REFLECTED -> Tally.DROPPED_REFLECTED;
-      case MISDIRECTED -> Tally.DROPPED_MISDIRECTED;
-      case REPLAYED -> Tally.DROPPED_REPLAYED;
-      case FORGED -> Tally.DROPPED_FORGED;
+      case UNSEALED -> LaneCounter.DROPPED_UNSEALED;
+      case FOREIGN_RUN -> LaneCounter.DROPPED_FOREIGN;
+      case REFLECTED -> LaneCounter.DROPPED_REFLECTED;
+      case MISDIRECTED -> LaneCounter.DROPPED_MISDIRECTED;
+      case REPLAYED -> LaneCounter.DROPPED_REPLAYED;
+      case FORGED -> LaneCounter.DROPPED_FORGED;
       case NONE -> throw new IllegalArgumentException("nothing is wrong with the frame");
     };
   }

@@ -43,18 +43,18 @@ public final class AkkaSettings {
   }
 
   /** Ends an actor system, and waits for it; null is none. */
-  public static void terminate(ActorSystem<Void> system, long patienceSeconds) {
+  public static void terminate(ActorSystem<Void> system, long timeoutSeconds) {
     if (system == null) {
       return;
     }
     system.terminate();
     try {
-      system.getWhenTerminated().toCompletableFuture().get(patienceSeconds, TimeUnit.SECONDS);
+      system.getWhenTerminated().toCompletableFuture().get(timeoutSeconds, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException slow) {
       throw new NodeException(
-          "the actors did not end within " + patienceSeconds + " s: " + slow, slow);
+          "the actors did not end within " + timeoutSeconds + " s: " + slow, slow);
     }
   }
 }

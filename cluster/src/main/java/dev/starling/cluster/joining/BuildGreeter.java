@@ -29,10 +29,10 @@ public final class BuildGreeter extends AbstractActor {
    * For the answer of a node whose port takes connections. The question is the first that a program
    * sends: both sides may still have to load what carries it.
    */
-  public static final Duration PATIENCE = Duration.ofSeconds(20);
+  public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** How long the first guess is tried alone; a node on a busy machine takes as long. */
-  private static final long NAME_PATIENCE_MILLIS = 3_000;
+  private static final long NAME_TIMEOUT_MILLIS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(BuildGreeter.class);
   private static final String NAME = "starling-build";
@@ -78,7 +78,7 @@ public final class BuildGreeter extends AbstractActor {
     List<CompletableFuture<Void>> questions = new ArrayList<>();
     questions.add(ask(system, new HostPort(guess, node.port()), own, timeout, first));
     // Akka drops, with a warning, each question to a host other than the canonical one.
-    Executor later = CompletableFuture.delayedExecutor(NAME_PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    Executor later = CompletableFuture.delayedExecutor(NAME_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     List<Supplier<String>> aliases = new ArrayList<>(HostNames.beside(node.host()));
     aliases.add(node::host);
     for (Supplier<String> name : aliases) {

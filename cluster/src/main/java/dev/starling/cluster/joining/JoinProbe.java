@@ -38,15 +38,15 @@ public final class JoinProbe {
    * localhost often has, is tried at each.
    *
    * @param tls as this node is set up; empty for none
-   * @param patienceMs how long to wait for it at each, from 1
+   * @param timeoutMs how long to wait for it at each, from 1
    * @return the node by what was typed, or by its number where it is not at the first address
    * @throws NodeException with one line that says why it cannot, and what to do
    */
-  public static HostPort require(HostPort node, Optional<TlsSettings> tls, int patienceMs) {
+  public static HostPort require(HostPort node, Optional<TlsSettings> tls, int timeoutMs) {
     Optional<TlsIdentity> identity = tls.map(TlsIdentity::read);
     InetAddress[] addresses = addresses(node.host());
-    try (Socket socket = connect(node, addresses, patienceMs)) {
-      socket.setSoTimeout(patienceMs);
+    try (Socket socket = connect(node, addresses, timeoutMs)) {
+      socket.setSoTimeout(timeoutMs);
       if (identity.isPresent()) {
         shakeHands(socket, node, identity.get());
       } else {
@@ -78,12 +78,12 @@ public final class JoinProbe {
     }
   }
 
-  private static Socket connect(HostPort node, InetAddress[] addresses, int patienceMs)
+  private static Socket connect(HostPort node, InetAddress[] addresses, int timeoutMs)
       throws IOException {
     IOException first = null;
     for (InetAddress address : addresses) {
       try {
-        return connect(new InetSocketAddress(address, node.port()), patienceMs);
+        return connect(new InetSocketAddress(address, node.port()), timeoutMs);
       } catch (IOException fault) {
         first = first == null ? fault : first;
       }
@@ -97,17 +97,17 @@ public final class JoinProbe {
           "no answer from "
               + node
               + " within "
-              + patienceMs / 1000.0
+              + timeoutMs / 1000.0
               + " s: look at the address and at firewalls (starling doctor, there)",
           first);
     }
     throw first;
   }
 
-  private static Socket connect(InetSocketAddress address, int patienceMs) throws IOException {
+  private static Socket connect(InetSocketAddress address, int timeoutMs) throws IOException {
     Socket socket = new Socket();
     try {
-      socket.connect(address, patienceMs);
+      socket.connect(address, timeoutMs);
       return socket;
     } catch (IOException fault) {
       socket.close();

@@ -112,13 +112,13 @@ public final class LanDiscovery implements AutoCloseable {
    *
    * @return all that were heard of until now, own ones too, the lowest address first
    */
-  public List<Node> lookUp(long patienceMs) throws InterruptedException {
-    listen(patienceMs, Optional.empty());
+  public List<Node> lookUp(long timeoutMs) throws InterruptedException {
+    listen(timeoutMs, Optional.empty());
     return List.copyOf(found);
   }
 
-  private void listen(long patienceMs, Optional<Node> until) throws InterruptedException {
-    long deadlineNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
+  private void listen(long timeoutMs, Optional<Node> until) throws InterruptedException {
+    long deadlineNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     long leftNs = deadlineNs - clock.nanoTime();
     while (leftNs > 0 && until.filter(found::contains).isEmpty()) {
       ServiceInfo answer = answers.poll(leftNs, TimeUnit.NANOSECONDS);

@@ -43,21 +43,22 @@ public record SeedRound(
   }
 
   /** Returns one line that says for whom the local node waits, and why. */
-  public String describe(Founding.Step step) {
+  public String describe(ClusterBootstrap.Step step) {
     String reason =
         switch (step) {
           case JOIN -> "joining the cluster of " + text(members());
-          case AWAIT_QUORUM -> "waiting for a quorum of " + Founding.quorum(listed());
+          case AWAIT_QUORUM -> "waiting for a quorum of " + ClusterBootstrap.quorum(listed());
           case AWAIT_CANDIDATE -> "waiting for the election of " + text(candidates());
           case AWAIT_MISSING -> "waiting a few seconds for the rest";
           case AWAIT_LOWER ->
               "waiting for %s, which has the lowest address, to form the cluster"
                   .formatted(text(present().sorted(SeedList.ORDER).limit(1)));
-          case STAND -> "this node did not get %d votes".formatted(Founding.quorum(listed()));
+          case STAND ->
+              "this node did not get %d votes".formatted(ClusterBootstrap.quorum(listed()));
         };
     List<String> parts = new ArrayList<>();
     parts.add("%d of its %d nodes are there, %s".formatted(answers.size(), listed(), reason));
-    if (step != Founding.Step.JOIN) {
+    if (step != ClusterBootstrap.Step.JOIN) {
       parts.addAll(problems());
     }
     return String.join("; ", parts);

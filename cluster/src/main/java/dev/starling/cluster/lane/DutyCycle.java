@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.frames.FrameReceiver;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
@@ -109,7 +109,7 @@ final class DutyCycle {
    * recorded, and the rest follows.
    */
   private int gossip(LaneRun run) {
-    SeatTable seats = run.seats();
+    SlotTable slots = run.learnerSlots();
     int work = 0;
     int round = 0;
     boolean goesOn;
@@ -117,11 +117,11 @@ final class DutyCycle {
       boolean isRowDue = run.nextRowNs() <= laneClock.machineTime();
       long untilNs = isRowDue ? laneClock.at(run.nextRowNs()) : laneClock.nanoTime();
       int progress = gossipRound(run, untilNs);
-      goesOn = progress > 0 && seats.isWaiting(untilNs);
+      goesOn = progress > 0 && slots.isWaiting(untilNs);
       if (isRowDue && (!goesOn || round == MAX_ROUNDS - 1)) {
         // A saturated lane never comes to the end of its ticks; its row is then of this cycle.
         run.recordRow();
-        log.spend(Tally.CHORES_NS, clock.nanoTime());
+        log.spend(LaneCounter.CHORES_NS, clock.nanoTime());
         goesOn = true;
       }
       work += progress;
@@ -131,19 +131,19 @@ final class DutyCycle {
   }
 
   private int gossipRound(LaneRun run, long untilNs) {
-    int ticks = run.seats().tick(untilNs, MAX_TICKS_PER_ROUND);
-    spend(Tally.SEND_NS, ticks, run);
+    int ticks = run.learnerSlots().tick(untilNs, MAX_TICKS_PER_ROUND);
+    spend(LaneCounter.SEND_NS, ticks, run);
     int frames = receiver.poll();
-    long polledNs = spend(Tally.POLL_NS, frames, run);
+    long polledNs = spend(LaneCounter.POLL_NS, frames, run);
     quietNs = frames > 0 ? 0 : quietNs + Math.min(polledNs - lastPollNs, MAX_POLL_GAP_NS);
     lastPollNs = polledNs;
     // Now it makes room for the pushes that wait, and cleans what is still in a cache.
     int driverWork = plane.runDriver(lane);
     if (driverWork > 0) {
-      spend(Tally.DRIVER_NS, driverWork, run);
+      spend(LaneCounter.DRIVER_NS, driverWork, run);
     }
-    int sends = run.seats().sendWaiting();
-    spend(Tally.SEND_NS, sends, run);
+    int sends = run.learnerSlots().sendWaiting();
+    spend(LaneCounter.SEND_NS, sends, run);
     return ticks + driverWork + frames + sends;
   }
 
@@ -152,18 +152,20 @@ final class DutyCycle {
       return 0;
     }
     task.run();
-    log.spend(Tally.CHORES_NS, clock.nanoTime());
+    log.spend(LaneCounter.CHORES_NS, clock.nanoTime());
     return 1;
   }
 
   /** The time up to now went into {@code kind} if that found work, else into nothing. */
-  private long spend(Tally kind, int work, LaneRun run) {
+  private long spend(LaneCounter kind, int work, LaneRun run) {
     long nowNs = clock.nanoTime();
     log.spend(work > 0 ? kind : idleness(run), nowNs);
     return nowNs;
   }
 
-  private static Tally idleness(LaneRun run) {
-    return run != null && run.seats().isSending() ? Tally.HELD_BACK_NS : Tally.IDLE_NS;
+  private static LaneCounter idleness(LaneRun run) {
+    return run != null && run.learnerSlots().isSending()
+        ? LaneCounter.HELD_BACK_NS
+        : LaneCounter.IDLE_NS;
   }
 }

@@ -6,7 +6,7 @@ import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
-import dev.starling.learning.stage.StagePasses;
+import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.model.Evaluation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class EvaluationRound implements Runnable {
   private final Lane lane;
   private final LaneRun run;
   private final DataSet part;
-  private final Deque<LaneSeat> waiting;
+  private final Deque<LearnerSlot> waiting;
   private final List<LearnerScore> scores = new ArrayList<>();
   private final ConsensusSample consensus;
   private final Runnable onScored;
@@ -45,12 +45,12 @@ final class EvaluationRound implements Runnable {
     this.onScored = onScored;
     this.answer = answer;
     this.consensus = run == null ? new ConsensusSample(0, 0) : run.newConsensusSample();
-    this.waiting = new ArrayDeque<>(run == null ? List.of() : run.seats().taken());
+    this.waiting = new ArrayDeque<>(run == null ? List.of() : run.learnerSlots().taken());
   }
 
   @Override
   public void run() {
-    LaneSeat next = waiting.poll();
+    LearnerSlot next = waiting.poll();
     if (next == null) {
       answer.complete(new LaneScores(scores, consensus.moments()));
       return;
@@ -67,13 +67,13 @@ final class EvaluationRound implements Runnable {
     }
   }
 
-  private void score(LaneSeat seat) {
-    Learner learner = seat.learner();
+  private void score(LearnerSlot slot) {
+    Learner learner = slot.learner();
     // Of one that waits for the model to go on from there is nothing to be scored yet.
-    boolean hasModel = !seat.isAwaitingModel();
+    boolean hasModel = !slot.isAwaitingModel();
     Evaluation evaluation =
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
-    if (hasModel && !seat.isQuarantined()) {
+    if (hasModel && !slot.isQuarantined()) {
       consensus.add(learner.parameters());
     }
     scores.add(
@@ -82,7 +82,7 @@ final class EvaluationRound implements Runnable {
             learner.updatesMade(),
             evaluation.loss(),
             evaluation.accuracy(),
-            seat.isQuarantined(),
-            learner.passes().map(StagePasses::meanDelay).orElse(Double.NaN)));
+            slot.isQuarantined(),
+            learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN)));
   }
 }

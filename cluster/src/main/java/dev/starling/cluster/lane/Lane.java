@@ -62,7 +62,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   private volatile PreparedRun prepared;
 
   private volatile boolean closed;
-  private PreparedRun seatedRun;
+  private PreparedRun placedRun;
   private LaneRun run;
 
   Lane(
@@ -139,14 +139,14 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * Makes a run known, so that its learners may take seats; done once the learners of a former run
+   * Makes a run known, so that its learners may take slots; done once the learners of a former run
    * have gone. Any thread may call it.
    */
   public CompletionStage<Boolean> prepare(PreparedRun next) {
     prepared = next;
     return ask(
         () -> {
-          if (seatedRun != prepared) {
+          if (placedRun != prepared) {
             closeRun();
           }
           return true;
@@ -178,20 +178,20 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   @Override
-  public Seat seat(
+  public VirtualSlot learnerSlot(
       String runId,
       int learner,
       int incarnation,
       StartingState state,
       ActorRef<LearnerMessage> self) {
-    if (seatedRun != prepared) {
+    if (placedRun != prepared) {
       closeRun();
-      seatedRun = prepared;
-      laneClock.reset(!seatedRun.description().clock().isPaced());
-      log.track().begin(seatedRun.key());
-      run = new LaneRun(seatedRun, lanes, clock, laneClock, log);
+      placedRun = prepared;
+      laneClock.reset(!placedRun.description().clock().isPaced());
+      log.track().begin(placedRun.key());
+      run = new LaneRun(placedRun, lanes, clock, laneClock, log);
       receiver.listenTo(run);
-      if (seatedRun.hasBegun()) {
+      if (placedRun.hasBegun()) {
         // The clocks of this node started when the lane had no learner yet.
         run.begin();
       }
@@ -255,12 +255,13 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
 
   /** Nanoseconds for which nothing has been sent or received; frames in flight have drained. */
   public CompletionStage<Long> quietNs() {
-    return ask(() -> run == null ? Long.MAX_VALUE : run.seats().isSending() ? 0 : cycle.quietNs());
+    return ask(
+        () -> run == null ? Long.MAX_VALUE : run.learnerSlots().isSending() ? 0 : cycle.quietNs());
   }
 
   /** How far its learners have come. */
   public CompletionStage<OwnProgress> progress() {
-    return ask(() -> run == null ? OwnProgress.NONE : run.seats().progress());
+    return ask(() -> run == null ? OwnProgress.NONE : run.learnerSlots().progress());
   }
 
   /** What this lane has done so far. */
@@ -293,9 +294,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   public CompletionStage<LinkTable> links() {
     return ask(
         () ->
-            seatedRun == null || seatedRun.grid() == null
+            placedRun == null || placedRun.grid() == null
                 ? null
-                : seatedRun.grid().links(seatedRun.links()));
+                : placedRun.grid().links(placedRun.links()));
   }
 
   /**
@@ -306,8 +307,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   public CompletionStage<float[]> parameters(int learner, int from, int most) {
     return ask(
         () -> {
-          LaneSeat seat = run == null ? null : run.seats().get(learner);
-          return seat == null ? null : copy(seat.learner().parameters(), from, most);
+          LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
+          return slot == null ? null : copy(slot.learner().parameters(), from, most);
         });
   }
 
@@ -345,7 +346,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     receiver.listenTo(null);
     CloseHelper.close(run);
     run = null;
-    seatedRun = null;
+    placedRun = null;
     log.reset();
   }
 }

@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.CheckpointQueue;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.learning.Learner;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
@@ -60,45 +60,45 @@ final class LaneCheckpoints {
     if (nextNs > clock.nanoTime()) {
       return 0;
     }
-    log.add(Tally.CHECKPOINTS_FAILED, saver.takeFailed());
-    LaneSeat seat = run.seats().nextFrom(slot);
-    if (seat == null) {
+    log.add(LaneCounter.CHECKPOINTS_FAILED, saver.takeFailed());
+    LearnerSlot learnerSlot = run.learnerSlots().nextFrom(slot);
+    if (learnerSlot == null) {
       slot = 0;
       schedule();
       return 0;
     }
-    if (!seat.isSaveable() || trySave(seat)) {
-      slot = run.seats().slotAfter(seat);
+    if (!learnerSlot.isSaveable() || trySave(learnerSlot)) {
+      slot = run.learnerSlots().slotAfter(learnerSlot);
     } else {
-      log.add(Tally.CHECKPOINTS_SKIPPED, 1);
+      log.add(LaneCounter.CHECKPOINTS_SKIPPED, 1);
     }
     schedule();
     return 1;
   }
 
   /** Returns whether there was room for it. */
-  boolean trySave(LaneSeat seat) {
+  boolean trySave(LearnerSlot learnerSlot) {
     long startNs = clock.nanoTime();
-    long before = log.track().turnTo(Occupation.SAVE, seat.learnerId(), Span.NOBODY);
-    int bytes = saver.trySave(image -> fill(image, seat));
+    long before = log.track().turnTo(Occupation.SAVE, learnerSlot.learnerId(), Span.NOBODY);
+    int bytes = saver.trySave(image -> fill(image, learnerSlot));
     log.track().turnBack(before);
     if (bytes == 0) {
       return false;
     }
-    log.add(Tally.CHECKPOINTS, 1);
-    log.add(Tally.CHECKPOINT_BYTES, bytes);
-    log.spendWithin(Tally.CHECKPOINT_NS, clock.nanoTime() - startNs);
+    log.add(LaneCounter.CHECKPOINTS, 1);
+    log.add(LaneCounter.CHECKPOINT_BYTES, bytes);
+    log.spendWithin(LaneCounter.CHECKPOINT_NS, clock.nanoTime() - startNs);
     return true;
   }
 
   /** Saves a learner that goes; completes without a fault, when it is safe or given up. */
-  CompletionStage<Void> saveLast(LaneSeat seat) {
+  CompletionStage<Void> saveLast(LearnerSlot learnerSlot) {
     if (saver == null) {
       return CompletableFuture.completedFuture(null);
     }
-    log.add(Tally.CHECKPOINTS, 1);
+    log.add(LaneCounter.CHECKPOINTS, 1);
     return saver
-        .saveLast(image -> fill(image, seat))
+        .saveLast(image -> fill(image, learnerSlot))
         .toCompletableFuture()
         .orTimeout(MAX_LAST_SECONDS, TimeUnit.SECONDS)
         .exceptionally(slow -> null);
@@ -107,7 +107,7 @@ final class LaneCheckpoints {
   /** Takes over what the disk has refused since the last time. */
   void noteFailures() {
     if (saver != null) {
-      log.add(Tally.CHECKPOINTS_FAILED, saver.takeFailed());
+      log.add(LaneCounter.CHECKPOINTS_FAILED, saver.takeFailed());
     }
   }
 
@@ -116,13 +116,13 @@ final class LaneCheckpoints {
   }
 
   /** The incarnation stands above: what comes later has the higher sequence, on every node. */
-  private void fill(CheckpointImage image, LaneSeat seat) {
-    Learner learner = seat.learner();
+  private void fill(CheckpointImage image, LearnerSlot learnerSlot) {
+    Learner learner = learnerSlot.learner();
     long nowNs = run.laneTimeNs();
     image.begin(
         run.key(),
         learner.id(),
-        Version.of(seat.incarnation(), images++),
+        Version.of(learnerSlot.incarnation(), images++),
         partStartNs + run.sinceStartNs(nowNs),
         learner.updatesMade());
     learner.save(image, nowNs);
@@ -130,6 +130,7 @@ final class LaneCheckpoints {
 
   private void schedule() {
     // After a pause what was missed is not made up for.
-    nextNs = Math.max(nextNs + intervalNs / Math.max(1, run.seats().size()), clock.nanoTime());
+    nextNs =
+        Math.max(nextNs + intervalNs / Math.max(1, run.learnerSlots().size()), clock.nanoTime());
   }
 }

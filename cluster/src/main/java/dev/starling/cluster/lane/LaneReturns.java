@@ -25,15 +25,15 @@ final class LaneReturns {
    *
    * @param giver the peer whose push it was, or {@link ResumedLearner#NOBODY}
    */
-  void note(LaneSeat seat, ModelOrigin origin, int giver) {
-    if (seat.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
-      Learner learner = seat.learner();
+  void note(LearnerSlot slot, ModelOrigin origin, int giver) {
+    if (slot.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
+      Learner learner = slot.learner();
       prepared
           .listener()
           .onResumed(
               new ResumedLearner(
                   learner.id(),
-                  seat.incarnation(),
+                  slot.incarnation(),
                   learner.updatesMade(),
                   origin,
                   giver,

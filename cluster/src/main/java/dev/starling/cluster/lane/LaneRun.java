@@ -13,8 +13,8 @@ import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.frames.InjectedFaults;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.measure.ConsensusSample;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.seal.RunSeal;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
@@ -35,7 +35,7 @@ import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * One lane's part of a run: its seats, the workspace that they share, and what is read off them.
+ * One lane's part of a run: its slots, the workspace that they share, and what is read off them.
  * Used by the lane's thread.
  */
 public final class LaneRun implements FrameRun, AutoCloseable {
@@ -44,8 +44,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private final LaneClock laneClock;
   private final LaneLog log;
   private final Workspace workspace;
-  private final SeatTable seats;
-  private final LaneAttendance attendance;
+  private final SlotTable slots;
+  private final LaneMembership membershipEvents;
   private final LaneCheckpoints checkpoints;
   private final LaneReturns returns;
   private final BitSet finished = new BitSet();
@@ -72,8 +72,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     watch = prepared.watch();
     know(prepared.liveAtFirst());
     workspace = prepared.assembly().newNodeWorkspace();
-    seats = new SeatTable(prepared.description().learners(), lanes, laneClock);
-    attendance = new LaneAttendance(seats);
+    slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
+    membershipEvents = new LaneMembership(slots);
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
   }
@@ -88,16 +88,16 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   @Override
-  public LaneSeat takerOf(int learner) {
-    return seats.get(learner);
+  public LearnerSlot takerOf(int learner) {
+    return slots.get(learner);
   }
 
-  SeatTable seats() {
-    return seats;
+  SlotTable learnerSlots() {
+    return slots;
   }
 
-  LaneAttendance attendance() {
-    return attendance;
+  LaneMembership membershipEvents() {
+    return membershipEvents;
   }
 
   boolean isPaced() {
@@ -127,7 +127,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return prepared.faults();
   }
 
-  LaneSeat take(
+  LearnerSlot take(
       int learner,
       int incarnation,
       StartingState asked,
@@ -149,10 +149,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     Learner built = prepared.assembly().newLearner(learner, incarnation, workspace);
     cursors = fresh -> new FrameSender(fresh, plane, directory, lane, this, log, clock);
     boolean isThere = prepared.liveAtFirst().get(learner);
-    LaneSeat seat;
+    LearnerSlot slot;
     try {
-      seat =
-          new LaneSeat(
+      slot =
+          new LearnerSlot(
               built,
               incarnation,
               state,
@@ -164,15 +164,15 @@ public final class LaneRun implements FrameRun, AutoCloseable {
               log,
               cursors.apply(built),
               state.source() == StateSource.CHECKPOINT ? null : logOf(built, incarnation));
-      attendance.admit(seat, isThere);
+      membershipEvents.admit(slot, isThere);
     } catch (RuntimeException fault) {
       built.close();
       throw fault;
     }
     if (begun && isThere) {
-      seat.begin(known, laneClock.nanoTime());
+      slot.begin(known, laneClock.nanoTime());
     }
-    return seat;
+    return slot;
   }
 
   /**
@@ -188,7 +188,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
   }
 
-  /** Starts the clocks of all learners; those that take a seat later start at once. */
+  /** Starts the clocks of all learners; those that take a slot later start at once. */
   void begin() {
     if (!begun) {
       begun = true;
@@ -199,7 +199,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
       nextGridIndex = grid.firstIndexFrom(machineStartNs);
       long nowNs = laneClock.nanoTime();
       startNs = nowNs - (machineStartNs - grid.timeNs(0));
-      seats.forEach(seat -> seat.begin(known, nowNs));
+      slots.forEach(slot -> slot.begin(known, nowNs));
       checkpoints.begin();
     }
   }
@@ -207,7 +207,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   /** Lets learners come, go and change their speed; {@code known} can be reached from now on. */
   void change(List<LearnerChange> changes, BitSet known) {
     know(known);
-    attendance.apply(changes, known, this, laneClock.nanoTime());
+    membershipEvents.apply(changes, known, this, laneClock.nanoTime());
   }
 
   private void know(BitSet reachable) {
@@ -215,12 +215,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /** Gives a learner that comes its model, unless it has one that nobody has used. */
-  void renew(LaneSeat seat, int incarnation) {
-    int learner = seat.learnerId();
+  void renew(LearnerSlot slot, int incarnation) {
+    int learner = slot.learnerId();
     finished.clear(learner);
-    if (seat.learner().state() != LearnerState.CREATED) {
+    if (slot.learner().state() != LearnerState.CREATED) {
       Learner fresh = prepared.assembly().newLearner(learner, incarnation, workspace);
-      seat.sitDown(fresh, cursors.apply(fresh), logOf(fresh, incarnation));
+      slot.sitDown(fresh, cursors.apply(fresh), logOf(fresh, incarnation));
     }
   }
 
@@ -272,11 +272,11 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     prepared.endMeasuring();
     busyShareAtStop = busyShare();
     machineStopNs = clock.nanoTime();
-    log.stopTimes(Tally.CHORES_NS, machineStopNs);
+    log.stopTimes(LaneCounter.CHORES_NS, machineStopNs);
     stopped = true;
     checkpoints.stop();
     long nowNs = laneClock.nanoTime();
-    seats.forEach(seat -> seat.stopClocks(nowNs));
+    slots.forEach(slot -> slot.stopClocks(nowNs));
   }
 
   /** When the next row of the staleness grid is due; never while nothing is measured. */
@@ -287,23 +287,23 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   /** Records every learner's versions for the row that is due. */
   void recordRow() {
     long index = nextGridIndex;
-    seats.forEach(seat -> recordIn(index, seat));
+    slots.forEach(slot -> recordIn(index, slot));
     nextGridIndex++;
   }
 
-  private void recordIn(long index, LaneSeat seat) {
-    if (seat.isAwaitingModel()) {
-      grid.recordAwaiting(seat.learnerId(), index, seat.learner().versions());
+  private void recordIn(long index, LearnerSlot slot) {
+    if (slot.isAwaitingModel()) {
+      grid.recordAwaiting(slot.learnerId(), index, slot.learner().versions());
     } else {
-      grid.record(seat.learnerId(), index, seat.learner().versions());
+      grid.record(slot.learnerId(), index, slot.learner().versions());
     }
   }
 
-  void noteProgress(LaneSeat seat) {
-    if (seat.learner().state() == LearnerState.FINISHED && !finished.get(seat.learnerId())) {
-      finished.set(seat.learnerId());
+  void noteProgress(LearnerSlot slot) {
+    if (slot.learner().state() == LearnerState.FINISHED && !finished.get(slot.learnerId())) {
+      finished.set(slot.learnerId());
       prepared.endMeasuring();
-      prepared.listener().onFinished(seat.learnerId());
+      prepared.listener().onFinished(slot.learnerId());
     }
   }
 
@@ -312,14 +312,14 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /** A learner has waited for models, and goes on with what it was given, or with its own. */
-  void onModelAwaited(LaneSeat seat) {
-    int giver = seat.learner().modelGiver();
+  void onModelAwaited(LearnerSlot slot) {
+    int giver = slot.learner().modelGiver();
     if (giver == ResumedLearner.NOBODY) {
-      log.add(Tally.MODELS_AWAITED_IN_VAIN, 1);
-      returns.note(seat, ModelOrigin.FRESH, giver);
-      prepared.listener().onAlone(seat.learnerId());
+      log.add(LaneCounter.MODELS_AWAITED_IN_VAIN, 1);
+      returns.note(slot, ModelOrigin.FRESH, giver);
+      prepared.listener().onAlone(slot.learnerId());
     } else {
-      returns.note(seat, ModelOrigin.PUSH, giver);
+      returns.note(slot, ModelOrigin.PUSH, giver);
     }
   }
 
@@ -334,7 +334,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     long before = log.track().turnTo(Occupation.EVALUATE, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
     Evaluation evaluation = workspace.evaluate(learner.parameters(), part);
-    log.spendWithin(Tally.EVALUATION_NS, clock.nanoTime() - startNs);
+    log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
     // Nothing may follow in this run, and another lane may begin the next one first.
     log.track().flush();
@@ -372,19 +372,19 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return new ConsensusSample(compared, prepared.description().seed());
   }
 
-  /** The learners that have a seat, in ascending order. */
+  /** The learners that have a slot, in ascending order. */
   List<Learner> learners() {
-    return seats.taken().stream().map(LaneSeat::learner).toList();
+    return slots.taken().stream().map(LearnerSlot::learner).toList();
   }
 
   /** A learner goes on from what it was. */
-  void onRestored(LaneSeat seat) {
-    if (seat.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
+  void onRestored(LearnerSlot slot) {
+    if (slot.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
       // Where it was before, all that was counted once.
-      log.forget(seat.learner().counters());
+      log.forget(slot.learner().counters());
     }
-    returns.note(seat, ModelOrigin.CHECKPOINT, ResumedLearner.NOBODY);
-    noteProgress(seat);
+    returns.note(slot, ModelOrigin.CHECKPOINT, ResumedLearner.NOBODY);
+    noteProgress(slot);
   }
 
   private static int ceilDiv(int amount, int part) {
@@ -393,7 +393,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   @Override
   public void close() {
-    attendance.dismissAll();
+    membershipEvents.dismissAll();
     workspace.close();
   }
 }

@@ -1,12 +1,12 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounters;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerActivity;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.HdrHistogram.Histogram;
 /**
  * What a lane's learners have done by one moment, copied on the lane.
  *
- * @param learners that have a seat
+ * @param learners that have a slot
  * @param running of these, those that train
  * @param quarantined of these, those that have diverged
  * @param updatesMin fewest updates of a learner; {@link Long#MAX_VALUE} without learners
@@ -36,15 +36,15 @@ public record LaneSnapshot(
     long updatesMax,
     double gossipRateSum,
     double networkRateSum,
-    CarriedGossip carried,
-    Totals totals,
+    AchievedGossip carried,
+    CounterTotals totals,
     Histogram updateLateness,
     Histogram tickLateness,
     List<LearnerActivity> activities) {
 
   /** Returns the share of its time that the lane has worked; NaN before its clocks start. */
   public double busyShare() {
-    long laneNs = totals.get(Tally.LANE_NS);
+    long laneNs = totals.get(LaneCounter.LANE_NS);
     // The last checkpoints and evaluations count as work although the clocks have stopped.
     return laneNs == 0 ? Double.NaN : Math.min(1, (double) totals.busyNs() / laneNs);
   }
@@ -59,7 +59,7 @@ public record LaneSnapshot(
         0,
         0,
         0,
-        CarriedGossip.NONE,
+        AchievedGossip.NONE,
         log.copyTotals(),
         log.copyLateness(),
         log.copyTickLateness(),
@@ -67,7 +67,7 @@ public record LaneSnapshot(
   }
 
   static LaneSnapshot of(LaneRun run, LaneLog log) {
-    Totals totals = log.copyTotals().add(Tally.LANE_NS, run.elapsedNs());
+    CounterTotals totals = log.copyTotals().add(LaneCounter.LANE_NS, run.elapsedNs());
     int learners = 0;
     int running = 0;
     int quarantined = 0;
@@ -76,21 +76,21 @@ public record LaneSnapshot(
     double gossipRates = 0;
     double networkRates = 0;
     double busyShare = run.busyShare();
-    List<LearnerActivity> activities = new ArrayList<>(run.seats().size());
-    CarriedGossip carried = CarriedGossip.NONE;
-    for (LaneSeat seat : run.seats().taken()) {
-      Learner learner = seat.learner();
+    List<LearnerActivity> activities = new ArrayList<>(run.learnerSlots().size());
+    AchievedGossip carried = AchievedGossip.NONE;
+    for (LearnerSlot slot : run.learnerSlots().taken()) {
+      Learner learner = slot.learner();
       LearnerCounters counters = learner.counters();
       learners++;
       running += learner.state() == LearnerState.RUNNING ? 1 : 0;
-      quarantined += seat.isQuarantined() ? 1 : 0;
+      quarantined += slot.isQuarantined() ? 1 : 0;
       least = Math.min(least, learner.updatesMade());
       most = Math.max(most, learner.updatesMade());
       gossipRates += learner.gossipRate();
       networkRates += learner.networkUpdateRate();
       carried = carried.plus(learner);
-      totals.addAll(counters).addAll(learner.draws()).add(Tally.LEARNER_NS, seat.thereNs());
-      activities.add(seat.activity(busyShare));
+      totals.addAll(counters).addAll(learner.draws()).add(LaneCounter.LEARNER_NS, slot.thereNs());
+      activities.add(slot.activity(busyShare));
     }
     return new LaneSnapshot(
         learners,

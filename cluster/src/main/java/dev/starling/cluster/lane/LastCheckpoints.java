@@ -1,7 +1,7 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +19,7 @@ final class LastCheckpoints implements Runnable {
   private final LaneLog log;
   private final NanoClock clock;
   private final long untilNs;
-  private final Deque<LaneSeat> waiting;
+  private final Deque<LearnerSlot> waiting;
   private final CompletableFuture<Boolean> answer;
 
   LastCheckpoints(
@@ -29,15 +29,15 @@ final class LastCheckpoints implements Runnable {
     this.clock = clock;
     this.answer = answer;
     checkpoints = run.checkpoints();
-    waiting = new ArrayDeque<>(run.seats().taken());
+    waiting = new ArrayDeque<>(run.learnerSlots().taken());
     untilNs = clock.nanoTime() + MAX_NS;
   }
 
   @Override
   public void run() {
-    LaneSeat next = waiting.peek();
+    LearnerSlot next = waiting.peek();
     if (next == null || clock.nanoTime() > untilNs) {
-      log.add(Tally.CHECKPOINTS_SKIPPED, waiting.size());
+      log.add(LaneCounter.CHECKPOINTS_SKIPPED, waiting.size());
       answer.complete(waiting.isEmpty());
       return;
     }

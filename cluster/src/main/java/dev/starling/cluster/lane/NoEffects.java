@@ -1,7 +1,7 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 
 /** Performs nothing: for a learner that is only read, and then closed. */
@@ -12,7 +12,7 @@ enum NoEffects implements LearnerEffects {
   public void push(int peer) {}
 
   @Override
-  public void send(Parcel message) {}
+  public void send(PeerMessage message) {}
 
   @Override
   public void wakeAt(Wake kind, long deadlineNs) {}

@@ -106,7 +106,7 @@ public final class PreparedRun {
     return links;
   }
 
-  /** Shows every frame of lanes that seat their first learner from now on to {@code watch}. */
+  /** Shows every frame of lanes that slot their first learner from now on to {@code watch}. */
   void watchFrames(FrameWatch watch) {
     this.watch = watch;
   }

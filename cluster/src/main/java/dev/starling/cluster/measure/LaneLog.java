@@ -16,7 +16,7 @@ public final class LaneLog {
   private static final long HIGHEST_LATENESS_NS = 60_000_000_000L;
 
   private final Track track;
-  private Totals totals = Totals.none();
+  private CounterTotals totals = CounterTotals.none();
   private boolean timing;
   private long spentUntilNs;
   private final Histogram updateLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
@@ -39,7 +39,7 @@ public final class LaneLog {
     return track;
   }
 
-  public void add(Tally tally, long amount) {
+  public void add(LaneCounter tally, long amount) {
     totals.add(tally, amount);
   }
 
@@ -51,14 +51,14 @@ public final class LaneLog {
   }
 
   /** The clocks stop; the time up to now was spent on {@code kind}. */
-  public void stopTimes(Tally kind, long nowNs) {
+  public void stopTimes(LaneCounter kind, long nowNs) {
     spend(kind, nowNs);
     timing = false;
     track.flush();
   }
 
   /** The time since the last call was spent on {@code kind}; nothing while no clocks run. */
-  public void spend(Tally kind, long nowNs) {
+  public void spend(LaneCounter kind, long nowNs) {
     if (timing) {
       totals.add(kind, nowNs - spentUntilNs);
       spentUntilNs = nowNs;
@@ -66,7 +66,7 @@ public final class LaneLog {
     }
   }
 
-  private static Occupation occupation(Tally kind) {
+  private static Occupation occupation(LaneCounter kind) {
     return switch (kind) {
       case POLL_NS -> Occupation.MIX;
       case SEND_NS -> Occupation.SEND;
@@ -81,7 +81,7 @@ public final class LaneLog {
    * Of the time since the last call of {@link #spend}, which is not over, so much was spent on
    * {@code kind}; it counts also while no clocks run.
    */
-  public void spendWithin(Tally kind, long tookNs) {
+  public void spendWithin(LaneCounter kind, long tookNs) {
     totals.add(kind, tookNs);
     spentUntilNs += tookNs;
   }
@@ -95,8 +95,8 @@ public final class LaneLog {
     switch (measure) {
       case UPDATE_LATENESS_NS -> addLateness((long) value - stretchNs);
       case STALENESS_SAMPLE -> {
-        add(Tally.STALENESS_SAMPLES, 1);
-        add(Tally.STALENESS_SAMPLE_MILLIS, (long) (value * MILLIS));
+        add(LaneCounter.STALENESS_SAMPLES, 1);
+        add(LaneCounter.STALENESS_SAMPLE_MILLIS, (long) (value * MILLIS));
       }
       case BATCH_LOSS -> {
         // Curves show the loss on the validation part; that of a batch is noise beside it.
@@ -114,7 +114,7 @@ public final class LaneLog {
 
   public void reset() {
     track.flush();
-    totals = Totals.none();
+    totals = CounterTotals.none();
     timing = false;
     updateLateness.reset();
     tickLateness.reset();
@@ -127,7 +127,7 @@ public final class LaneLog {
 
   /** Takes off what a learner has brought along, and was counted where it was before. */
   public void forget(LearnerCounters brought) {
-    totals = totals.since(Totals.none().addAll(brought));
+    totals = totals.since(CounterTotals.none().addAll(brought));
   }
 
   /** Time in which the lane worked. */
@@ -135,7 +135,7 @@ public final class LaneLog {
     return totals.busyNs();
   }
 
-  public Totals copyTotals() {
+  public CounterTotals copyTotals() {
     return totals.copy();
   }
 

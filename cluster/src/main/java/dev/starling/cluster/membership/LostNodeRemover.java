@@ -32,7 +32,7 @@ import org.slf4j.Logger;
  * Removes a node from the cluster at once when its process has ended without leaving. The sign is
  * that its machine refuses connections to the node's control port; a node that hangs, is slow or is
  * cut off does not refuse. The port is tried when a node's heartbeat is late, which also makes the
- * others miss it sooner ({@link NodeHeartbeats}), and on all nodes as long as one cannot be
+ * others miss it sooner ({@link NodeFailureDetector}), and on all nodes as long as one cannot be
  * reached. A node that does not refuse is left to the cluster's own time limits.
  *
  * <p>A firewall that begins to reject connections looks the same from outside. So nodes are removed
@@ -150,8 +150,8 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   }
 
   private boolean isLate(Member member) {
-    return NodeHeartbeats.of(getContext().getSystem(), member.address())
-        .filter(NodeHeartbeats::isLate)
+    return NodeFailureDetector.of(getContext().getSystem(), member.address())
+        .filter(NodeFailureDetector::isLate)
         .isPresent();
   }
 
@@ -180,7 +180,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
     for (Port port : tried.ports()) {
       UniqueAddress node = port.member().uniqueAddress();
       Address address = port.member().address();
-      NodeHeartbeats.of(getContext().getSystem(), address)
+      NodeFailureDetector.of(getContext().getSystem(), address)
           .ifPresent(detector -> detector.onAnswer(address, port.answer()));
       there += port.answer() == PortAnswer.ACCEPTS ? 1 : 0;
       if (port.answer() != PortAnswer.REFUSES) {

@@ -3,9 +3,9 @@ package dev.starling.cluster.membership;
 /** What a part of a cluster does when it cannot reach the rest and cannot know whether it lives. */
 public enum OnSplit {
   /** The part with more nodes goes on, of two equal ones that with the lowest address. */
-  STOP(LargerPartGoesOn.class.getName()),
+  STOP(KeepMajorityDowning.class.getName()),
   /** Every part goes on alone. */
-  CONTINUE(ContinueAlone.class.getName());
+  CONTINUE(DownUnreachableNodes.class.getName());
 
   private final String provider;
 

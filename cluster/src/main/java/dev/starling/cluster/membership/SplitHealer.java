@@ -120,7 +120,7 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   }
 
   /** Ends this node, in whose part nobody keeps runs any more, to join the part around another. */
-  public static void giveWayWithoutKeeper(ActorSystem<?> system, HostPort to) {
+  public static void giveWayWithoutCoordinator(ActorSystem<?> system, HostPort to) {
     system
         .log()
         .warn(

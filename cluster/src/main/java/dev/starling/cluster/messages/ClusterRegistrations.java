@@ -5,28 +5,28 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.churn.Attendance;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
+import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.NodeArrival;
 import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.churn.UnlistedLosses;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
-import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
 import dev.starling.learning.stage.StageLoad;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeCounts;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.BatchSums;
-import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LatestRow;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
@@ -58,7 +58,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
   public void register(Registry registry) {
     registerLearners(registry);
     registerDescription(registry);
-    registerKeeper(registry);
+    registerCoordinator(registry);
     registerReporter(registry);
     registerEvents(registry);
     registerStaleness(registry);
@@ -96,31 +96,31 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(204, DataPlacement.Share.class);
   }
 
-  private static void registerKeeper(Registry registry) {
+  private static void registerCoordinator(Registry registry) {
     registry
-        .record(140, KeeperMessage.Submit.class)
-        .record(141, KeeperMessage.EndRun.class)
-        .record(142, KeeperMessage.NodePrepared.class)
-        .record(143, KeeperMessage.NodeFailed.class)
-        .record(144, KeeperMessage.NodeConnected.class)
-        .record(145, KeeperMessage.NodeFinished.class)
-        .record(146, KeeperMessage.Reported.class)
-        .record(147, KeeperMessage.Scored.class)
-        .record(148, KeeperMessage.NodeEnded.class)
-        .record(190, KeeperMessage.GetStatus.class)
-        .record(191, KeeperMessage.StopNodes.class)
-        .record(234, KeeperMessage.Follow.class)
-        .record(238, KeeperMessage.Greet.class)
-        .record(241, KeeperMessage.Scoring.class)
+        .record(140, CoordinatorMessage.Submit.class)
+        .record(141, CoordinatorMessage.EndRun.class)
+        .record(142, CoordinatorMessage.NodePrepared.class)
+        .record(143, CoordinatorMessage.NodeFailed.class)
+        .record(144, CoordinatorMessage.NodeConnected.class)
+        .record(145, CoordinatorMessage.NodeFinished.class)
+        .record(146, CoordinatorMessage.Reported.class)
+        .record(147, CoordinatorMessage.Scored.class)
+        .record(148, CoordinatorMessage.NodeEnded.class)
+        .record(190, CoordinatorMessage.GetStatus.class)
+        .record(191, CoordinatorMessage.StopNodes.class)
+        .record(234, CoordinatorMessage.Follow.class)
+        .record(238, CoordinatorMessage.Greet.class)
+        .record(241, CoordinatorMessage.Scoring.class)
         .record(254, MessagePart.class)
         .record(192, RunBackup.class)
         .record(193, ClusterStatus.class)
         .record(194, ClusterStatus.NodeStatus.class)
         .record(195, NodeDeparture.class)
-        .record(196, KeeperMessage.Recalled.class)
-        .record(197, KeeperMessage.NodeHolds.class)
-        .record(198, KeeperMessage.Resumed.class)
-        .record(199, Attendance.class)
+        .record(196, CoordinatorMessage.Recalled.class)
+        .record(197, CoordinatorMessage.NodeHolds.class)
+        .record(198, CoordinatorMessage.Resumed.class)
+        .record(199, MembershipEvents.class)
         .record(205, LearnerLoss.class)
         .record(206, LearnerReturn.class)
         .record(207, ResumedLearner.class)
@@ -133,13 +133,13 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)
         .record(152, Route.class)
-        .record(153, Totals.class)
+        .record(153, CounterTotals.class)
         .record(154, AgeSummary.class)
         .record(155, LearnerDiagnosis.class)
         .record(253, WorstModel.class)
         .record(156, Lateness.class)
         .record(157, NodeMemory.class)
-        .record(158, CarriedGossip.class)
+        .record(158, AchievedGossip.class)
         .record(159, StalenessSummary.class);
   }
 

@@ -18,8 +18,8 @@ import java.util.List;
  * @param progress the last one; empty before the first
  * @param departures of nodes during this run
  * @param outages of nodes during this run
- * @param seenBy empty when the keeper of runs tells; else it does not answer, and this is the name
- *     of the node that tells whom it takes for members, and nothing of a run
+ * @param seenBy empty when the coordinator of runs tells; else it does not answer, and this is the
+ *     name of the node that tells whom it takes for members, and nothing of a run
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -74,8 +74,8 @@ public record ClusterStatus(
     }
   }
 
-  /** Whether the keeper of runs has told this. */
-  public boolean isOfKeeper() {
+  /** Whether the coordinator of runs has told this. */
+  public boolean isOfCoordinator() {
     return seenBy.isEmpty();
   }
 

@@ -2,8 +2,8 @@ package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.churn.NodeOutages;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
@@ -49,8 +49,8 @@ public record NodeReport(
     long updatesMax,
     double gossipRateSum,
     double networkRateSum,
-    CarriedGossip carried,
-    Totals totals,
+    AchievedGossip carried,
+    CounterTotals totals,
     Lateness updateLateness,
     Lateness tickLateness,
     NodeMemory memory,

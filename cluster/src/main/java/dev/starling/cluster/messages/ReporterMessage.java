@@ -11,16 +11,16 @@ import dev.starling.measure.OwnVersions;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
-/** What the keeper of a run asks of each node, and what the nodes tell each other. */
+/** What the coordinator of a run asks of each node, and what the nodes tell each other. */
 public interface ReporterMessage extends ControlMessage {
 
   /**
-   * Load the run's data and be ready to seat learners; a node that has done so says so again, to
-   * this keeper from now on.
+   * Load the run's data and be ready to slot learners; a node that has done so says so again, to
+   * this coordinator from now on.
    *
    * @param secret that seals the run's frames, or none
    */
-  record Prepare(RunDescription run, RunSecret secret, ActorRef<KeeperMessage> keeper)
+  record Prepare(RunDescription run, RunSecret secret, ActorRef<CoordinatorMessage> coordinator)
       implements ReporterMessage {}
 
   /**
@@ -37,7 +37,7 @@ public interface ReporterMessage extends ControlMessage {
   }
 
   /**
-   * Keep this for a keeper that may have to follow.
+   * Keep this for a coordinator that may have to follow.
    *
    * @param record of the run; none when it is over
    * @param isLast whether all nodes are to end after it
@@ -50,8 +50,8 @@ public interface ReporterMessage extends ControlMessage {
     }
   }
 
-  /** Give what was kept to a new keeper. */
-  record Recall(ActorRef<KeeperMessage> keeper) implements ReporterMessage {}
+  /** Give what was kept to a new coordinator. */
+  record Recall(ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
 
   /**
    * Start the clocks; a node whose clocks run already leaves them alone.

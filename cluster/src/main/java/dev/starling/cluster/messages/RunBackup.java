@@ -2,9 +2,9 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.churn.Attendance;
 import dev.starling.cluster.churn.LearnerLoss;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import java.util.BitSet;
@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a new keeper needs to go on with a run whose clocks have started. Every node has a copy and
- * gives it to the new keeper.
+ * What a new coordinator needs to go on with a run whose clocks have started. Every node has a copy
+ * and gives it to the new coordinator.
  *
  * @param sequence higher in each record of a run
  * @param secret that seals the run's frames, or none
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * @param ending whether the clocks have been stopped
  * @param end why; of no meaning before
  * @param incarnations as which the learners are to be started next, where they are not there
- * @param lives as which they took their last seats
+ * @param lives as which they took their last slots
  * @param updates that they had made when they were last heard
  * @param accuracies of the learners when they were last scored; NaN of those who never were
  * @param scoredSeconds run time when that was
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * @param names of these nodes
  * @param counted by each of these nodes, as it reported last
  * @param countedByGone by the nodes that have gone
- * @param attendance who came and went
+ * @param membershipEvents who came and went
  * @param spared addresses of the nodes that get no learners
  */
 public record RunBackup(
@@ -49,9 +49,9 @@ public record RunBackup(
     List<String> nodes,
     int[] homes,
     List<String> names,
-    List<Totals> counted,
-    Totals countedByGone,
-    Attendance attendance,
+    List<CounterTotals> counted,
+    CounterTotals countedByGone,
+    MembershipEvents membershipEvents,
     List<String> spared)
     implements ControlMessage {
   /** Copies the lists. */

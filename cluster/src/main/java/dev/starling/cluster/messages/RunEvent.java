@@ -40,7 +40,7 @@ public sealed interface RunEvent extends ControlMessage {
   /** The run goes on, and somebody else follows it from now on. */
   record Superseded(String runId) implements RunEvent {}
 
-  /** All learners have their seats and the clocks have started. */
+  /** All learners have their slots and the clocks have started. */
   record Begun(int nodes, int learners) implements RunEvent {}
 
   /** How the run stands. */
@@ -58,7 +58,7 @@ public sealed interface RunEvent extends ControlMessage {
     /** What happened, in one line. */
     String text();
 
-    /** Run time when it did; NaN where the keeper cannot know. */
+    /** Run time when it did; NaN where the coordinator cannot know. */
     double atSeconds();
   }
 

@@ -1,8 +1,8 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.WorstModel;
 
@@ -50,7 +50,7 @@ public record RunProgress(
     double gossipRate,
     double gossipRateAsked,
     double gossipRateRequired,
-    CarriedGossip carried,
+    AchievedGossip carried,
     double accuracyMin,
     double accuracyMedian,
     double accuracyMax,
@@ -62,7 +62,7 @@ public record RunProgress(
     double stalenessLaw,
     double stalenessLocal,
     double stalenessRecent,
-    Totals totals,
+    CounterTotals totals,
     Lateness updateLateness,
     Lateness tickLateness,
     NodeMemory memory,

@@ -4,11 +4,11 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.NodeAddress;
-import dev.starling.cluster.churn.Attendance;
+import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import java.util.Set;
  * @param test by ascending learner
  * @param nodes that took part to the end
  * @param homes for each learner the index of its node, or -1
- * @param attendance who came and went before the end
+ * @param membershipEvents who came and went before the end
  */
 public record RunResult(
     String runId,
@@ -39,7 +39,7 @@ public record RunResult(
     List<LearnerScore> test,
     List<ActorRef<ReporterMessage>> nodes,
     int[] homes,
-    Attendance attendance)
+    MembershipEvents membershipEvents)
     implements ControlMessage {
 
   public RunResult {
@@ -61,7 +61,7 @@ public record RunResult(
         newTest,
         nodes,
         homes,
-        attendance);
+        membershipEvents);
   }
 
   /** The same for one who can read from these nodes alone. */
@@ -80,7 +80,7 @@ public record RunResult(
         test,
         left,
         homesLeft,
-        attendance);
+        membershipEvents);
   }
 
   /**
@@ -98,7 +98,7 @@ public record RunResult(
 
   /** Of nodes before the end. */
   public List<NodeDeparture> departures() {
-    return attendance.departures();
+    return membershipEvents.departures();
   }
 
   /** Why a run ended. */
@@ -110,7 +110,7 @@ public record RunResult(
     /** The worst learner reached the accuracy that was asked for. */
     ACCURACY,
     /** The worst learner has not got better for as long as was asked for. */
-    PATIENCE,
+    TIMEOUT,
     /** It was told to stop. */
     STOPPED,
     /** No learner trains any more, because those that have not finished have diverged. */
@@ -133,12 +133,12 @@ public record RunResult(
       double updateRate,
       double gossipRate,
       double stalenessLocal,
-      CarriedGossip carried,
-      Totals totals,
+      AchievedGossip carried,
+      CounterTotals totals,
       double updatesPerLearner)
       implements ControlMessage {
     public static final MeasuredWindow NONE =
         new MeasuredWindow(
-            0, Double.NaN, Double.NaN, Double.NaN, CarriedGossip.NONE, Totals.none(), 0);
+            0, Double.NaN, Double.NaN, Double.NaN, AchievedGossip.NONE, CounterTotals.none(), 0);
   }
 }

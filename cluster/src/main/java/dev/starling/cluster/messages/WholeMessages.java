@@ -25,7 +25,7 @@ public final class WholeMessages<M extends ControlMessage>
   private static final long MAX_HELD_BYTES = 2L * StarlingKryoSerializer.MAX_MESSAGE_BYTES;
 
   /** A sender has gone of whose message nothing has come for so long, or for up to twice that. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final PartJoiner joiner = new PartJoiner(MAX_HELD_BYTES);
   private int droppedBefore;
@@ -83,7 +83,7 @@ public final class WholeMessages<M extends ControlMessage>
     }
     if (!isWatching && !joiner.isIdle()) {
       isWatching = true;
-      context.scheduleOnce(PATIENCE, context.getSelf(), new Tend());
+      context.scheduleOnce(TIMEOUT, context.getSelf(), new Tend());
     }
   }
 

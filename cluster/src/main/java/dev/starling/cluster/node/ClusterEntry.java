@@ -11,7 +11,7 @@ import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
-import dev.starling.cluster.joining.Founding;
+import dev.starling.cluster.joining.ClusterBootstrap;
 import dev.starling.cluster.joining.JoinRefusal;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.joining.SeedRound;
@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings a node that has started into its cluster. Without a seed list the node forms a cluster.
  * With a list of other nodes it joins theirs. A node that is in its own list probes the list in
- * rounds, until it finds a cluster or {@link Founding} lets it form one. Used by one thread, once.
+ * rounds, until it finds a cluster or {@link ClusterBootstrap} lets it form one. Used by one
+ * thread, once.
  */
 final class ClusterEntry {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
@@ -102,7 +103,7 @@ final class ClusterEntry {
   }
 
   private void joinAnother() {
-    RollCall roll = new RollCall(system, self, settings.tls(), BuildGreeter.PATIENCE);
+    SeedProbe roll = new SeedProbe(system, self, settings.tls(), BuildGreeter.TIMEOUT);
     List<HostPort> there = roll.call(settings.joins()).stream().flatMap(Optional::stream).toList();
     if (there.isEmpty()) {
       throw roll.faults().get(0);
@@ -111,18 +112,18 @@ final class ClusterEntry {
   }
 
   private void bootstrap() throws InterruptedException {
-    RollCall roll = new RollCall(system, self, settings.tls(), ANSWER_TIMEOUT);
+    SeedProbe roll = new SeedProbe(system, self, settings.tls(), ANSWER_TIMEOUT);
     long startNs = clock.nanoTime();
-    Founding founding = new Founding(self, startNs);
+    ClusterBootstrap founding = new ClusterBootstrap(self, startNs);
     boolean wasListed = false;
     while (!up.isDone() && !isMember()) {
       SeedRound round = probe(roll);
       wasListed |= round.found().contains(self);
-      Founding.Step step = founding.next(round.listed(), round.answers(), clock.nanoTime());
+      ClusterBootstrap.Step step = founding.next(round.listed(), round.answers(), clock.nanoTime());
       if (up.isDone() || isMember()) {
         return;
       }
-      if (step == Founding.Step.STAND && isElected(founding, round)) {
+      if (step == ClusterBootstrap.Step.STAND && isElected(founding, round)) {
         LOG.info("forming the cluster, elected by a majority of {} listed nodes", round.listed());
         form();
         return;
@@ -143,7 +144,7 @@ final class ClusterEntry {
     }
   }
 
-  private SeedRound probe(RollCall roll) {
+  private SeedRound probe(SeedProbe roll) {
     List<HostPort> entries = SeedList.DNS.distinctNodes(settings.joins(), self);
     List<HostPort> found = roll.call(entries).stream().flatMap(Optional::stream).toList();
     List<SeedState> answers = askAll(found, node -> SeedVoter.state(system, node, ANSWER_TIMEOUT));
@@ -153,7 +154,7 @@ final class ClusterEntry {
     return round;
   }
 
-  private boolean isElected(Founding founding, SeedRound round) {
+  private boolean isElected(ClusterBootstrap founding, SeedRound round) {
     long askedNs = clock.nanoTime();
     Function<HostPort, CompletableFuture<Optional<SeedState>>> request =
         node -> SeedVoter.requestVote(system, node, self, ANSWER_TIMEOUT);

@@ -20,7 +20,7 @@ import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
@@ -42,11 +42,11 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * One JVM of the cluster: its media driver, its lanes, and its actor system with the learners'
- * shards, the keeper of the run and this node's reporter. Start it, submit a run, close it; any
- * thread may.
+ * shards, the coordinator of the run and this node's reporter. Start it, submit a run, close it;
+ * any thread may.
  */
 public final class ClusterNode implements AutoCloseable {
-  private static final Duration STATUS_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
   private static final long TERMINATION_SECONDS = 30;
   private static final long BROKEN_SECONDS = 3;
   private static final long MAX_READ_MINUTES = 10;
@@ -55,7 +55,7 @@ public final class ClusterNode implements AutoCloseable {
   private final LaneGroup lanes;
   private final ActorSystem<Void> system;
   private final Membership membership;
-  private final ActorRef<KeeperMessage> keeper;
+  private final ActorRef<CoordinatorMessage> coordinator;
 
   /** What the node cannot outlive; null as long as there is nothing. */
   private final AtomicReference<Throwable> fault;
@@ -65,13 +65,13 @@ public final class ClusterNode implements AutoCloseable {
       LaneGroup lanes,
       ActorSystem<Void> system,
       Membership membership,
-      ActorRef<KeeperMessage> keeper,
+      ActorRef<CoordinatorMessage> coordinator,
       AtomicReference<Throwable> fault) {
     this.transport = transport;
     this.lanes = lanes;
     this.system = system;
     this.membership = membership;
-    this.keeper = keeper;
+    this.coordinator = coordinator;
     this.fault = fault;
   }
 
@@ -130,7 +130,8 @@ public final class ClusterNode implements AutoCloseable {
       NodeStart start = new NodeStart(settings, transport, lanes, directory, inputLogs, opened);
       system = start.createSystem(lanesKey);
       start.join(system);
-      return new ClusterNode(transport, lanes, system, start.membership(), start.keeper(), fault);
+      return new ClusterNode(
+          transport, lanes, system, start.membership(), start.coordinator(), fault);
     } catch (Exception cause) {
       if (cause instanceof InterruptedException) {
         Thread.currentThread().interrupt();
@@ -160,21 +161,23 @@ public final class ClusterNode implements AutoCloseable {
     ActorRef<RunEvent> submitter =
         system.systemActorOf(
             EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
-    keeper.tell(new KeeperMessage.Submit(run, isSealed, submitter));
+    coordinator.tell(new CoordinatorMessage.Submit(run, isSealed, submitter));
   }
 
-  /** Asks the keeper to end a run early, with a result. */
+  /** Asks the coordinator to end a run early, with a result. */
   public void endRun(String runId) {
-    keeper.tell(new KeeperMessage.EndRun(runId));
+    coordinator.tell(new CoordinatorMessage.EndRun(runId));
   }
 
   /**
    * How the cluster and its run stand.
    *
-   * @throws java.util.concurrent.CompletionException when the keeper of runs does not answer soon
+   * @throws java.util.concurrent.CompletionException when the coordinator of runs does not answer
+   *     soon
    */
   public ClusterStatus status() {
-    return AskPattern.ask(keeper, KeeperMessage.GetStatus::new, STATUS_PATIENCE, system.scheduler())
+    return AskPattern.ask(
+            coordinator, CoordinatorMessage.GetStatus::new, STATUS_TIMEOUT, system.scheduler())
         .toCompletableFuture()
         .join();
   }

@@ -17,7 +17,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.client.NodeGate;
-import dev.starling.cluster.coordinator.RunKeeper;
+import dev.starling.cluster.coordinator.RunCoordinator;
 import dev.starling.cluster.coordinator.StatusAnswer;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
@@ -31,7 +31,7 @@ import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
@@ -50,7 +50,7 @@ import org.agrona.concurrent.SystemNanoClock;
 /** Starts a node's actors and brings it into its cluster. Used by one thread, once. */
 final class NodeStart {
   private static final long MAX_START_SECONDS = 30;
-  private static final int MAX_KEEPER_FAULTS = 3;
+  private static final int MAX_COORDINATOR_FAULTS = 3;
 
   private final NodeSettings settings;
   private final boolean mayBeListed;
@@ -60,7 +60,8 @@ final class NodeStart {
   private final InputLogs inputLogs;
   private final Optional<RunAssembly> opened;
   private final Membership membership = new Membership(SystemNanoClock.INSTANCE);
-  private final CompletableFuture<ActorRef<KeeperMessage>> keeper = new CompletableFuture<>();
+  private final CompletableFuture<ActorRef<CoordinatorMessage>> coordinator =
+      new CompletableFuture<>();
   private final CompletableFuture<SelfUp> up = new CompletableFuture<>();
 
   NodeStart(
@@ -102,15 +103,15 @@ final class NodeStart {
   /** Returns when the node is a member of its cluster. */
   void join(ActorSystem<Void> system) throws Exception {
     BuildGreeter.start(system, Build.current());
-    keeper.get(MAX_START_SECONDS, TimeUnit.SECONDS);
+    coordinator.get(MAX_START_SECONDS, TimeUnit.SECONDS);
     system.getWhenTerminated().thenRun(() -> up.completeExceptionally(ended(system)));
     settings.joins().forEach(membership::hearOf);
     new ClusterEntry(system, settings, SystemNanoClock.INSTANCE, up).enter(mayBeListed);
   }
 
-  /** The keeper of the run, wherever it is; once {@link #join} has returned. */
-  ActorRef<KeeperMessage> keeper() {
-    return keeper.join();
+  /** The coordinator of the run, wherever it is; once {@link #join} has returned. */
+  ActorRef<CoordinatorMessage> coordinator() {
+    return coordinator.join();
   }
 
   Membership membership() {
@@ -149,15 +150,16 @@ final class NodeStart {
                   () -> cluster.manager().tell(Leave.create(cluster.selfMember().address())),
                   () -> NodeEnd.endAtOnce(system, CoordinatedShutdown.clusterLeavingReason()));
           context.spawn(NodeReporter.create(parts), "node-reporter");
-          ActorRef<KeeperMessage> singleton =
+          ActorRef<CoordinatorMessage> singleton =
               ClusterSingleton.get(system)
                   .init(
                       SingletonActor.of(
                           // What it knows of a run every node knows too: it can begin anew.
-                          Behaviors.supervise(RunKeeper.create(learners, membership, parts.clock()))
+                          Behaviors.supervise(
+                                  RunCoordinator.create(learners, membership, parts.clock()))
                               .onFailure(
                                   SupervisorStrategy.restart()
-                                      .withLimit(MAX_KEEPER_FAULTS, Duration.ofMinutes(1))),
+                                      .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
                           "run-keeper"));
           context.spawn(
               NodeGate.create(
@@ -172,7 +174,7 @@ final class NodeStart {
           if (settings.standing()) {
             context.spawn(SplitHealer.create(membership, others::partAround), "reunion");
           }
-          keeper.complete(singleton);
+          coordinator.complete(singleton);
           return Behaviors.empty();
         });
   }

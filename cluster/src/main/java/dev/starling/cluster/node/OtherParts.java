@@ -13,7 +13,7 @@ import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -28,22 +28,25 @@ import java.util.stream.Collectors;
  * may use it.
  */
 final class OtherParts {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** With the patience for each, more than it takes to replace a keeper whose node was lost. */
+  /**
+   * With the patience for each, more than it takes to replace a coordinator whose node was lost.
+   */
   private static final int MAX_TRIES = 5;
 
   private final NodeSettings settings;
   private final ActorSystem<?> system;
-  private final ActorRef<KeeperMessage> keeper;
+  private final ActorRef<CoordinatorMessage> coordinator;
 
   /**
-   * @param keeper of runs, in this part
+   * @param coordinator of runs, in this part
    */
-  OtherParts(NodeSettings settings, ActorSystem<?> system, ActorRef<KeeperMessage> keeper) {
+  OtherParts(
+      NodeSettings settings, ActorSystem<?> system, ActorRef<CoordinatorMessage> coordinator) {
     this.settings = settings;
     this.system = system;
-    this.keeper = keeper;
+    this.coordinator = coordinator;
   }
 
   /** Addresses of all nodes that the one named takes for its cluster. */
@@ -57,9 +60,9 @@ final class OtherParts {
    * Addresses of the nodes in the part around {@code node}, which hears of this part. Nobody, as
    * long as the run that is under way here would be lost to a part without one.
    *
-   * <p>A node that heals from a split may still ask for the keeper of runs as if it were its
+   * <p>A node that heals from a split may still ask for the coordinator of runs as if it were its
    * successor, and Akka then ends the one here for good. A part to which that has happened gives
-   * way to one that has a keeper, however large it is.
+   * way to one that has a coordinator, however large it is.
    */
   Set<String> partAround(HostPort node) {
     Set<String> members = new HashSet<>();
@@ -79,7 +82,7 @@ final class OtherParts {
     Set<String> part = addresses(there, node, NodeStatus::isReachable);
     Optional<ClusterStatus> here = here();
     if (here.isEmpty()) {
-      SplitHealer.giveWayWithoutKeeper(system, node);
+      SplitHealer.giveWayWithoutCoordinator(system, node);
       return Set.of();
     }
     return there.runId().isEmpty() && !here.get().runId().isEmpty() ? Set.of() : part;
@@ -95,8 +98,8 @@ final class OtherParts {
 
   private static Set<String> addresses(
       ClusterStatus status, HostPort node, Predicate<NodeStatus> which) {
-    if (!status.isOfKeeper()) {
-      throw ClusterClient.noKeeper(node.toString());
+    if (!status.isOfCoordinator()) {
+      throw ClusterClient.noCoordinator(node.toString());
     }
     return status.nodes().stream()
         .filter(which)
@@ -104,13 +107,13 @@ final class OtherParts {
         .collect(Collectors.toSet());
   }
 
-  /** What the keeper of this part says; empty when there is none any more. */
+  /** What the coordinator of this part says; empty when there is none any more. */
   private Optional<ClusterStatus> here() {
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       try {
         return Optional.of(
-            AskPattern.<KeeperMessage, ClusterStatus>ask(
-                    keeper, KeeperMessage.GetStatus::new, PATIENCE, system.scheduler())
+            AskPattern.<CoordinatorMessage, ClusterStatus>ask(
+                    coordinator, CoordinatorMessage.GetStatus::new, TIMEOUT, system.scheduler())
                 .toCompletableFuture()
                 .join());
       } catch (CompletionException silent) {

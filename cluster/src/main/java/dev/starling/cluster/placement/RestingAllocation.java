@@ -14,7 +14,7 @@ import scala.concurrent.Future;
  * Allocates shards as another strategy does, but moves none while it rests: a learner that moved
  * after the clocks of its run have stopped would leave its model behind before it is read. What
  * moves already goes on. Any thread may let it rest; it is asked on the node of the oldest member,
- * where the keeper of the run is too.
+ * where the coordinator of the run is too.
  */
 public final class RestingAllocation
     implements ShardCoordinator.ActorSystemDependentAllocationStrategy {

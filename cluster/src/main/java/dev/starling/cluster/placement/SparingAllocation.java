@@ -19,8 +19,8 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Allocates shards as another strategy does, but to no node that is spared, as long as there is
  * another. Shards outlive a run, so all are dealt anew before a run that spares other nodes than
- * the last. Any thread may call it; it is asked on the node of the oldest member, where the keeper
- * of the run is too.
+ * the last. Any thread may call it; it is asked on the node of the oldest member, where the
+ * coordinator of the run is too.
  */
 public final class SparingAllocation
     implements ShardCoordinator.ActorSystemDependentAllocationStrategy {

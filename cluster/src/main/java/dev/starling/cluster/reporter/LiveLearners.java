@@ -45,7 +45,7 @@ final class LiveLearners {
   }
 
   /** Whether some learners live here and all of these are through. */
-  boolean areThrough(NodeContext node) {
+  boolean areFinished(NodeContext node) {
     BitSet unfinished = node.hosted(live);
     boolean isEmpty = unfinished.isEmpty();
     unfinished.andNot(finished);

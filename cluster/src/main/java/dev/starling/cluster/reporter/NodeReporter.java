@@ -16,7 +16,7 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.NodeMemory;
@@ -34,10 +34,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Does on the lanes of one node what the keeper of the run asks, and tells it how they stand. It
- * asks the lanes and waits for no answer; what takes long (loading data, opening streams) runs on
- * the blocking dispatcher. Each answer carries the run that it was asked for, and is dropped when
- * that run is over: a lane that answers late must not speak of the next one.
+ * Does on the lanes of one node what the coordinator of the run asks, and tells it how they stand.
+ * It asks the lanes and waits for no answer; what takes long (loading data, opening streams) runs
+ * on the blocking dispatcher. Each answer carries the run that it was asked for, and is dropped
+ * when that run is over: a lane that answers late must not speak of the next one.
  */
 public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   public static final ServiceKey<ReporterMessage> KEY =
@@ -58,13 +58,13 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private final MessageParts parts;
   private final StalenessExchange exchange;
 
-  private ActorRef<KeeperMessage> keeper;
+  private ActorRef<CoordinatorMessage> coordinator;
   private ReporterMessage.Remember kept = ReporterMessage.Remember.NOTHING;
   private RunDescription asked;
   private PreparedRun run;
   private Readiness readiness;
 
-  private NodeTally tally;
+  private NodeAccumulator tally;
   private ReturnNotices resumed;
   private long startNs;
   private LiveLearners learners = new LiveLearners(new BitSet());
@@ -72,8 +72,8 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private boolean running;
   private int connections;
 
-  /** What was said at the end of the run, for a keeper that asks again; null before. */
-  private KeeperMessage.NodeEnded end;
+  /** What was said at the end of the run, for a coordinator that asks again; null before. */
+  private CoordinatorMessage.NodeEnded end;
 
   private NodeReporter(
       ActorContext<ReporterMessage> context,
@@ -126,7 +126,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private Behavior<ReporterMessage> onPrepare(ReporterMessage.Prepare prepare) {
-    keeper = prepare.keeper();
+    coordinator = prepare.coordinator();
     if (prepare.run().equals(asked)) {
       if (run != null) {
         tellPrepared();
@@ -170,8 +170,8 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     tasks.whenDone(
         CompletableFuture.supplyAsync(() -> RunAssembly.countOwn(counted, node.data()), blocking),
         samples ->
-            keeper.tell(
-                new KeeperMessage.NodeHolds(
+            coordinator.tell(
+                new CoordinatorMessage.NodeHolds(
                     tasks.runId(), getContext().getSelf(), node.name(), samples)));
   }
 
@@ -211,15 +211,15 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       return;
     }
     long elapsedNs = running ? node.clock().nanoTime() - startNs : NOT_RUNNING;
-    keeper.tell(
-        new KeeperMessage.NodePrepared(
+    coordinator.tell(
+        new CoordinatorMessage.NodePrepared(
             tasks.runId(),
             node.route(),
             getContext().getSelf(),
             elapsedNs,
             readiness.strength(),
             readiness.loads()));
-    resumed.tell(keeper);
+    resumed.tell(coordinator);
   }
 
   private void connect(ReporterMessage.Connect connect) {
@@ -241,7 +241,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
       return;
     }
     if (node.plane().isConnectedTo(routes)) {
-      keeper.tell(new KeeperMessage.NodeConnected(tasks.runId(), node.name()));
+      coordinator.tell(new CoordinatorMessage.NodeConnected(tasks.runId(), node.name()));
       tellIfFinished();
     } else {
       tasks.later(() -> awaitConnection(connection, routes), CONNECT_CHECK);
@@ -261,7 +261,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     node.lanes().all().forEach(Lane::begin);
     Duration interval =
         Duration.ofNanos((long) (run.description().measuring().evaluationSeconds() * NANOS));
-    reports = new PeriodicReports(node, tasks, run, tally, this::tellKeeper);
+    reports = new PeriodicReports(node, tasks, run, tally, this::tellCoordinator);
     tasks.every(interval, reports::next);
     tasks.every(exchange.interval(), exchange::tellVersions);
     tasks.every(TELL_LINKS, () -> exchange.tellLinks(node.hosted(learners.live())));
@@ -301,7 +301,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void onResumed(ResumedLearner back) {
     learners.onResumed(back.learner());
-    resumed.add(back, keeper);
+    resumed.add(back, coordinator);
   }
 
   private void onFinished(int learner) {
@@ -310,21 +310,22 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private void tellIfFinished() {
-    if (running && learners.areThrough(node)) {
-      keeper.tell(new KeeperMessage.NodeFinished(tasks.runId(), node.name(), learners.finished()));
+    if (running && learners.areFinished(node)) {
+      coordinator.tell(
+          new CoordinatorMessage.NodeFinished(tasks.runId(), node.name(), learners.finished()));
     }
   }
 
   private void stop() {
     if (end != null) {
-      tellKeeper(end);
+      tellCoordinator(end);
     }
     if (!running) {
       return;
     }
     endReports();
     tasks.cancelTimed();
-    boolean isThrough = learners.hasAsManyAsLiveHere(node);
+    boolean isFinished = learners.hasAsManyAsLiveHere(node);
     new RunShutdown(
             node,
             tasks,
@@ -332,17 +333,17 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             run,
             tally,
             readiness == null ? NodeMemory.NONE : readiness.memory(),
-            this::tellKeeper,
+            this::tellCoordinator,
             ended -> {
               end = ended;
-              tellKeeper(ended);
+              tellCoordinator(ended);
             })
-        .begin(!isThrough);
+        .begin(!isFinished);
   }
 
   /** What may be large: it grows with the learners. */
-  private void tellKeeper(KeeperMessage message) {
-    parts.tell(keeper, message, asked.learners());
+  private void tellCoordinator(CoordinatorMessage message) {
+    parts.tell(coordinator, message, asked.learners());
   }
 
   private void endReports() {
@@ -364,7 +365,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private Behavior<ReporterMessage> onRecall(ReporterMessage.Recall recall) {
     int learners = kept.record().stream().mapToInt(record -> record.run().learners()).sum();
-    parts.tell(recall.keeper(), new KeeperMessage.Recalled(getContext().getSelf(), kept), learners);
+    parts.tell(
+        recall.coordinator(),
+        new CoordinatorMessage.Recalled(getContext().getSelf(), kept),
+        learners);
     return this;
   }
 
@@ -393,8 +397,8 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void giveUp(Throwable fault) {
     String cause = errors.ofNode(tasks.runId(), fault);
-    keeper.tell(
-        new KeeperMessage.NodeFailed(
+    coordinator.tell(
+        new CoordinatorMessage.NodeFailed(
             tasks.runId(), getContext().getSelf(), node.name(), cause, ErrorLine.isOfData(fault)));
   }
 

@@ -3,44 +3,44 @@ package dev.starling.cluster.reporter;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeMemory;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sends the scores of a node's learners and the state of its lanes to the keeper, once per
+ * Sends the scores of a node's learners and the state of its lanes to the coordinator, once per
  * interval, while a run goes on. Used by the node's reporter.
  */
 final class PeriodicReports {
   private final NodeContext node;
   private final RunTasks tasks;
   private final PreparedRun run;
-  private final NodeTally tally;
-  private final Consumer<KeeperMessage> keeper;
+  private final NodeAccumulator tally;
+  private final Consumer<CoordinatorMessage> coordinator;
   private boolean scoring;
   private boolean isOver;
 
   /**
-   * @param keeper is told
+   * @param coordinator is told
    */
   PeriodicReports(
       NodeContext node,
       RunTasks tasks,
       PreparedRun run,
-      NodeTally tally,
-      Consumer<KeeperMessage> keeper) {
+      NodeAccumulator tally,
+      Consumer<CoordinatorMessage> coordinator) {
     this.node = node;
     this.tasks = tasks;
     this.run = run;
     this.tally = tally;
-    this.keeper = keeper;
+    this.coordinator = coordinator;
   }
 
   /** Scores and reports, once per interval. */
   void next() {
     if (scoring) {
-      // A round that takes longer than the interval must not leave the keeper without a word.
+      // A round that takes longer than the interval must not leave the coordinator without a word.
       report();
       return;
     }
@@ -56,8 +56,8 @@ final class PeriodicReports {
   private void onScores(NodeScores scores) {
     scoring = false;
     if (!isOver) {
-      keeper.accept(
-          new KeeperMessage.Scored(
+      coordinator.accept(
+          new CoordinatorMessage.Scored(
               tasks.runId(),
               node.name(),
               scores.learners(),
@@ -73,8 +73,8 @@ final class PeriodicReports {
 
   private void onSnapshots(List<LaneSnapshot> lanes) {
     if (!isOver) {
-      keeper.accept(
-          new KeeperMessage.Reported(
+      coordinator.accept(
+          new CoordinatorMessage.Reported(
               tally.report(lanes, node.clock().nanoTime(), true, NodeMemory.NONE)));
     }
   }

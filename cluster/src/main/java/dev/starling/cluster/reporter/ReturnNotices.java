@@ -1,16 +1,16 @@
 package dev.starling.cluster.reporter;
 
 import akka.actor.typed.ActorRef;
-import dev.starling.cluster.churn.ReturnBook;
+import dev.starling.cluster.churn.ReturnLog;
 import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
 /**
- * Tells the keeper which learners that were lost or moved go on at this node. A new keeper is told
- * again, as it may not have heard it. Used by the node's reporter.
+ * Tells the coordinator which learners that were lost or moved go on at this node. A new
+ * coordinator is told again, as it may not have heard it. Used by the node's reporter.
  */
 final class ReturnNotices {
   private final String runId;
@@ -22,18 +22,18 @@ final class ReturnNotices {
     this.node = node;
   }
 
-  void add(ResumedLearner back, ActorRef<KeeperMessage> keeper) {
+  void add(ResumedLearner back, ActorRef<CoordinatorMessage> coordinator) {
     latest.add(back);
-    if (latest.size() > ReturnBook.MAX_KEPT) {
+    if (latest.size() > ReturnLog.MAX_KEPT) {
       latest.remove();
     }
-    keeper.tell(new KeeperMessage.Resumed(runId, node, List.of(back)));
+    coordinator.tell(new CoordinatorMessage.Resumed(runId, node, List.of(back)));
   }
 
-  /** The latest of them, as many as a keeper keeps. */
-  void tell(ActorRef<KeeperMessage> keeper) {
+  /** The latest of them, as many as a coordinator keeps. */
+  void tell(ActorRef<CoordinatorMessage> coordinator) {
     if (!latest.isEmpty()) {
-      keeper.tell(new KeeperMessage.Resumed(runId, node, List.copyOf(latest)));
+      coordinator.tell(new CoordinatorMessage.Resumed(runId, node, List.copyOf(latest)));
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.starling.cluster.reporter;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
 import java.time.Duration;
@@ -28,16 +28,16 @@ final class RunShutdown {
   private final RunTasks tasks;
   private final Executor blocking;
   private final PreparedRun run;
-  private final NodeTally tally;
+  private final NodeAccumulator tally;
   private final NodeMemory memoryBefore;
   private final AtomicInteger scores = new AtomicInteger();
   private final long stopNs;
-  private final Consumer<KeeperMessage> keeper;
-  private final Consumer<KeeperMessage.NodeEnded> next;
+  private final Consumer<CoordinatorMessage> coordinator;
+  private final Consumer<CoordinatorMessage.NodeEnded> next;
 
   /**
    * @param memoryBefore what the node took when no learner was there
-   * @param keeper is told how far the scores are
+   * @param coordinator is told how far the scores are
    * @param next what is done with the end, as the reporter
    */
   RunShutdown(
@@ -45,17 +45,17 @@ final class RunShutdown {
       RunTasks tasks,
       Executor blocking,
       PreparedRun run,
-      NodeTally tally,
+      NodeAccumulator tally,
       NodeMemory memoryBefore,
-      Consumer<KeeperMessage> keeper,
-      Consumer<KeeperMessage.NodeEnded> next) {
+      Consumer<CoordinatorMessage> coordinator,
+      Consumer<CoordinatorMessage.NodeEnded> next) {
     this.node = node;
     this.tasks = tasks;
     this.blocking = blocking;
     this.run = run;
     this.tally = tally;
     this.memoryBefore = memoryBefore;
-    this.keeper = keeper;
+    this.coordinator = coordinator;
     this.next = next;
     stopNs = node.clock().nanoTime();
   }
@@ -69,7 +69,9 @@ final class RunShutdown {
     // From here on: a lane with many learners does not even stop at once.
     tasks.every(
         TELL_SCORED,
-        () -> keeper.accept(new KeeperMessage.Scoring(tasks.runId(), node.name(), scores.get())));
+        () ->
+            coordinator.accept(
+                new CoordinatorMessage.Scoring(tasks.runId(), node.name(), scores.get())));
     tasks.whenDone(
         node.onEachLane(Lane::stopClocks),
         // Who answers now looks at its stream once more before it answers again, when no lane of
@@ -115,7 +117,8 @@ final class RunShutdown {
         validation.thenCombine(
             test,
             (v, t) ->
-                new KeeperMessage.NodeEnded(report, v.learners(), t.learners(), v.consensus())),
+                new CoordinatorMessage.NodeEnded(
+                    report, v.learners(), t.learners(), v.consensus())),
         ended -> {
           tasks.cancelTimed();
           next.accept(ended);

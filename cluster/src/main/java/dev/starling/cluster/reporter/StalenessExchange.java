@@ -32,7 +32,7 @@ final class StalenessExchange {
   private final Map<ActorRef<ReporterMessage>, LinkTotals> heard = new HashMap<>();
   private Set<ActorRef<ReporterMessage>> others = Set.of();
   private PreparedRun run;
-  private NodeTally tally;
+  private NodeAccumulator tally;
   private MeasuringStart<ActorRef<ReporterMessage>> start = new MeasuringStart<>();
 
   StalenessExchange(ActorRef<ReporterMessage> self, MessageParts parts) {
@@ -41,11 +41,11 @@ final class StalenessExchange {
   }
 
   /** The next run is this one; returns what adds its lanes up. */
-  NodeTally prepare(PreparedRun next, String node) {
+  NodeAccumulator prepare(PreparedRun next, String node) {
     run = next;
     heard.clear();
     start = new MeasuringStart<>();
-    tally = new NodeTally(node, next, start);
+    tally = new NodeAccumulator(node, next, start);
     return tally;
   }
 
@@ -58,7 +58,7 @@ final class StalenessExchange {
 
   /** Time between two messages with rows, once the grid is there. */
   Duration interval() {
-    Duration wanted = Duration.ofNanos(run.grid().patienceNs() / TIMES_HEARD);
+    Duration wanted = Duration.ofNanos(run.grid().timeoutNs() / TIMES_HEARD);
     Duration most = wanted.compareTo(MOST_INTERVAL) < 0 ? wanted : MOST_INTERVAL;
     return most.compareTo(LEAST_INTERVAL) < 0 ? LEAST_INTERVAL : most;
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Media drivers as processes of their own, which live, die and are cleaned up after. */
 @Timeout(300)
 class SharedDriverTest {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final String HERE = "127.0.0.1";
   private static final String THERE = "127.0.0.2";
 
@@ -37,7 +37,7 @@ class SharedDriverTest {
   @Test
   void shouldCarryFramesBetweenNodesOfOneMachine() throws Exception {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(directories()).hasSize(1);
       assertThat(rig.first.isConnectedTo(List.of(rig.firstRoute, rig.secondRoute))).isTrue();
     }
@@ -46,7 +46,7 @@ class SharedDriverTest {
   @Test
   void shouldCarryFramesBetweenMachines() throws Exception {
     try (PlaneRig rig = new PlaneRig(parent, HERE, THERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(directories()).hasSize(2);
     }
   }
@@ -61,7 +61,7 @@ class SharedDriverTest {
             PlaneRig.driver(other, HERE),
             HERE,
             DataPlane.DEFAULT_UDP_MTU_BYTES)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(rig.firstRoute.driver()).isNotEqualTo(rig.secondRoute.driver());
     }
   }
@@ -69,7 +69,7 @@ class SharedDriverTest {
   @Test
   void shouldGoOnWithANewDriverWhenItsOwnIsKilled() {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       ProcessHandle killed = driversOf(parent).get(0);
       assertThat(DriverLife.pidOf(directories().get(0))).hasValue(killed.pid());
       killed.destroyForcibly();
@@ -80,9 +80,9 @@ class SharedDriverTest {
             rig.push(rig.second, 1);
             return rig.first.outages() + rig.second.outages() >= 2;
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "both see the outage");
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(rig.first.outages()).isEqualTo(1);
       assertThat(rig.second.outages()).isEqualTo(1);
       assertThat(rig.first.outageNs()).isPositive();
@@ -94,7 +94,7 @@ class SharedDriverTest {
   @Test
   void shouldGoOnWithANewDriverWhenItsOwnIsAskedToEnd() {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       ProcessHandle asked = driversOf(parent).get(0);
       asked.destroy();
       asked.onExit().join();
@@ -104,9 +104,9 @@ class SharedDriverTest {
             rig.push(rig.second, 1);
             return rig.first.outages() + rig.second.outages() >= 2;
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "both see the outage");
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(driversOf(parent)).hasSize(1).doesNotContain(asked);
     }
   }
@@ -115,13 +115,13 @@ class SharedDriverTest {
   void shouldEndTheDriverAfterItsLastClient() {
     ProcessHandle driver;
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       driver = driversOf(parent).get(0);
       rig.first.close();
-      rig.awaitPush(rig.second, rig.secondRoute, rig.second, PATIENCE_SECONDS);
+      rig.awaitPush(rig.second, rig.secondRoute, rig.second, TIMEOUT_SECONDS);
       rig.second.close();
-      rig.await(() -> !driver.isAlive(), PATIENCE_SECONDS, "the driver ends");
-      rig.await(() -> entries().isEmpty(), PATIENCE_SECONDS, "all its files are gone");
+      rig.await(() -> !driver.isAlive(), TIMEOUT_SECONDS, "the driver ends");
+      rig.await(() -> entries().isEmpty(), TIMEOUT_SECONDS, "all its files are gone");
     }
   }
 
@@ -140,7 +140,7 @@ class SharedDriverTest {
   @Test
   void shouldRemoveWhatAKilledDriverLeft() {
     PlaneRig before = new PlaneRig(parent, THERE, THERE);
-    before.awaitBothWays(PATIENCE_SECONDS);
+    before.awaitBothWays(TIMEOUT_SECONDS);
     Path directory = DriverDirectory.ofHost(parent, "rig", THERE);
     // As long as somebody has its lock the driver does not end by itself, and clean up.
     try (DriverLock lock =
@@ -158,7 +158,7 @@ class SharedDriverTest {
             DriverDirectory.removeLeftovers(parent);
             return directories().size() == 1;
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "the leftover goes");
       assertThat(directories()).singleElement().asString().contains(HERE);
     }
@@ -185,7 +185,7 @@ class SharedDriverTest {
   void shouldStartInADirectoryGivenByARelativePath() {
     Path relative = Path.of("").toAbsolutePath().relativize(parent);
     try (PlaneRig rig = new PlaneRig(relative, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       assertThat(directories()).hasSize(1);
     } finally {
       driversOf(relative).forEach(ProcessHandle::destroyForcibly);
@@ -217,7 +217,7 @@ class SharedDriverTest {
             received[0] += rig.poll(rig.second);
             return received[0] == frames;
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "all frames arrive");
     }
   }
@@ -250,7 +250,7 @@ class SharedDriverTest {
   @Test
   void shouldNotWaitForAReceiverThatStandsStill() {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       int node = rig.first.addRoute(rig.secondRoute);
       SendStream stream = rig.first.streamTo(node, 0, 0);
       rig.await(
@@ -258,7 +258,7 @@ class SharedDriverTest {
             rig.push(rig.first, node, NodeDriver.MAX_PAYLOAD_BYTES);
             return stream.isStuck();
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "the stream counts as stuck");
       assertThat(stream.isConnected()).isFalse();
       assertThat(stream.hasSubscriber()).as("Aeron still waits for it").isTrue();
@@ -267,7 +267,7 @@ class SharedDriverTest {
             rig.poll(rig.second);
             return rig.push(rig.first, node);
           },
-          PATIENCE_SECONDS,
+          TIMEOUT_SECONDS,
           "the stream takes messages again");
       assertThat(stream.isStuck()).isFalse();
     }
@@ -276,7 +276,7 @@ class SharedDriverTest {
   @Test
   void shouldKeepTheIndexOfANodeThatLeavesAndComesBack() {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {
-      rig.awaitBothWays(PATIENCE_SECONDS);
+      rig.awaitBothWays(TIMEOUT_SECONDS);
       int node = rig.first.addRoute(rig.secondRoute);
       SendStream before = rig.first.streamTo(node, 0, 0);
       rig.first.setRoutes(List.of());
@@ -286,7 +286,7 @@ class SharedDriverTest {
       assertThat(rig.first.isConnectedTo(List.of(rig.secondRoute))).isFalse();
       rig.first.setRoutes(List.of(rig.firstRoute, rig.secondRoute));
       assertThat(rig.first.addRoute(rig.secondRoute)).isEqualTo(node);
-      rig.awaitPush(rig.first, rig.secondRoute, rig.second, PATIENCE_SECONDS);
+      rig.awaitPush(rig.first, rig.secondRoute, rig.second, TIMEOUT_SECONDS);
     }
   }
 

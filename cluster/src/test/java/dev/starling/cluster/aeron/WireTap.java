@@ -20,7 +20,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * there what he likes.
  */
 public final class WireTap implements AutoCloseable {
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
   private static final int MAX_FRAGMENTS = 16;
 
   private final Aeron aeron;
@@ -80,7 +80,7 @@ public final class WireTap implements AutoCloseable {
   /** Lets the machines work until something is so. */
   public void await(BooleanSupplier isSo) {
     YieldingIdleStrategy idle = new YieldingIdleStrategy();
-    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + PATIENCE_NS;
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TIMEOUT_NS;
     while (!isSo.getAsBoolean()) {
       assertThat(SystemNanoClock.INSTANCE.nanoTime()).isLessThan(deadlineNs);
       meanwhile.run();

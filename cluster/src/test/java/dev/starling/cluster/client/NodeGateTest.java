@@ -9,7 +9,7 @@ import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -24,11 +24,11 @@ class NodeGateTest {
           ConfigFactory.parseString("akka.actor.testkit.typed.single-expect-default = 30s")
               .withFallback(ManualTime.config()));
   private final ManualTime time = ManualTime.get(kit.system());
-  private final TestProbe<KeeperMessage> keeper = kit.createTestProbe();
+  private final TestProbe<CoordinatorMessage> coordinator = kit.createTestProbe();
   private final TestProbe<ClusterStatus> client = kit.createTestProbe();
   private final BlockingQueue<HostPort> greeted = new LinkedBlockingQueue<>();
-  private final ActorRef<KeeperMessage> gate =
-      kit.spawn(NodeGate.create(keeper.getRef(), () -> status("here"), greeted::add));
+  private final ActorRef<CoordinatorMessage> gate =
+      kit.spawn(NodeGate.create(coordinator.getRef(), () -> status("here"), greeted::add));
 
   @AfterEach
   void end() {
@@ -36,31 +36,31 @@ class NodeGateTest {
   }
 
   @Test
-  void shouldTellWhatTheKeeperSays() {
-    gate.tell(new KeeperMessage.GetStatus(client.getRef()));
-    keeper.expectMessageClass(KeeperMessage.GetStatus.class).replyTo().tell(status(""));
-    assertThat(client.receiveMessage().isOfKeeper()).isTrue();
+  void shouldTellWhatTheCoordinatorSays() {
+    gate.tell(new CoordinatorMessage.GetStatus(client.getRef()));
+    coordinator.expectMessageClass(CoordinatorMessage.GetStatus.class).replyTo().tell(status(""));
+    assertThat(client.receiveMessage().isOfCoordinator()).isTrue();
   }
 
   @Test
-  void shouldTellWhatItsNodeSeesWhenNoKeeperAnswers() {
-    gate.tell(new KeeperMessage.GetStatus(client.getRef()));
+  void shouldTellWhatItsNodeSeesWhenNoCoordinatorAnswers() {
+    gate.tell(new CoordinatorMessage.GetStatus(client.getRef()));
     ActorRef<ClusterStatus> late =
-        keeper.expectMessageClass(KeeperMessage.GetStatus.class).replyTo();
+        coordinator.expectMessageClass(CoordinatorMessage.GetStatus.class).replyTo();
     client.expectNoMessage(Duration.ZERO);
-    time.timePasses(NodeGate.PATIENCE);
+    time.timePasses(NodeGate.TIMEOUT);
     assertThat(client.receiveMessage().seenBy()).isEqualTo("here");
     late.tell(status(""));
-    gate.tell(new KeeperMessage.StopNodes("a"));
-    keeper.expectMessage(new KeeperMessage.StopNodes("a"));
+    gate.tell(new CoordinatorMessage.StopNodes("a"));
+    coordinator.expectMessage(new CoordinatorMessage.StopNodes("a"));
     client.expectNoMessage(Duration.ZERO);
   }
 
   @Test
-  void shouldHearOfOtherPartsOfTheClusterWithoutTheKeeper() throws InterruptedException {
-    gate.tell(new KeeperMessage.Greet("10.0.0.7:25520"));
+  void shouldHearOfOtherPartsOfTheClusterWithoutTheCoordinator() throws InterruptedException {
+    gate.tell(new CoordinatorMessage.Greet("10.0.0.7:25520"));
     assertThat(greeted.poll(10, TimeUnit.SECONDS)).isEqualTo(new HostPort("10.0.0.7", 25520));
-    keeper.expectNoMessage(Duration.ZERO);
+    coordinator.expectNoMessage(Duration.ZERO);
   }
 
   private static ClusterStatus status(String seenBy) {

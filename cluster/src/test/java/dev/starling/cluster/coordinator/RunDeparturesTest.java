@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import dev.starling.cluster.churn.Attendance;
-import dev.starling.cluster.churn.AttendanceBook;
 import dev.starling.cluster.churn.LearnerLoss;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.MessageParts;
@@ -21,12 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new keeper hears in any order that the former one's node has gone, and what time it is. */
+/**
+ * A new coordinator hears in any order that the former one's node has gone, and what time it is.
+ */
 class RunDeparturesTest {
   private static final Membership.Absence LEFT = Membership.Absence.UNSEEN.of("left");
 
   private final TestInbox<RunEvent> submitter = TestInbox.create();
-  private final AttendanceBook book = new AttendanceBook(Attendance.NONE);
+  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
   private final RunState run = emptyRun();
   private final RunClock clock = new RunClock(() -> 0);
   private final RunDepartures departures = new RunDepartures(run, book, clock);
@@ -36,7 +38,7 @@ class RunDeparturesTest {
     RunState before = emptyRun();
     RunNode first = welcome(before, "first");
     for (int learner = 0; learner < before.size(); learner++) {
-      before.seat(learner, first, 0);
+      before.learnerSlot(learner, first, 0);
     }
     RunBackup record = before.record();
     run.resume(record);
@@ -85,10 +87,10 @@ class RunDeparturesTest {
   }
 
   @Test
-  void shouldLeaveTheCauseToTheNextKeeperBeforeTheTimeIsKnown() {
+  void shouldLeaveTheCauseToTheNextCoordinatorBeforeTheTimeIsKnown() {
     remove(welcome(run, "first"), LEFT.of("failed"));
 
-    assertThat(run.record().attendance().departures())
+    assertThat(run.record().membershipEvents().departures())
         .extracting(NodeDeparture::cause)
         .containsExactly("failed");
   }

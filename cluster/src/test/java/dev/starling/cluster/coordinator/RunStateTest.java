@@ -7,12 +7,12 @@ import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.churn.Attendance;
-import dev.starling.cluster.churn.AttendanceBook;
 import dev.starling.cluster.churn.LearnerLoss;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.churn.NodeOutages;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.NodeMemory;
@@ -22,7 +22,7 @@ import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
 import java.util.BitSet;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RunStateTest {
-  private final AttendanceBook book = new AttendanceBook(Attendance.NONE);
+  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
   private final RunState run =
       new RunState(
           TestRun.describe("kept", 3, 100),
@@ -48,9 +48,9 @@ class RunStateTest {
   @BeforeEach
   void begin() {
     assertThat(run.advance()).isTrue();
-    run.seat(0, first, 0);
-    run.seat(1, first, 0);
-    run.seat(2, second, 0);
+    run.learnerSlot(0, first, 0);
+    run.learnerSlot(1, first, 0);
+    run.learnerSlot(2, second, 0);
     assertThat(run.advance()).isTrue();
     first.reach(RunNode.State.CONNECTED);
     second.reach(RunNode.State.CONNECTED);
@@ -61,7 +61,7 @@ class RunStateTest {
   @Test
   void shouldNotEndBeforeALearnerHasMadeItsUpdatesWhereItHasMovedTo() {
     run.handOver(1, 5);
-    run.seat(1, second, 5.1);
+    run.learnerSlot(1, second, 5.1);
     assertThat(run.finish(second, learners(2))).as("told before it knew of learner 1").isFalse();
     assertThat(run.finish(first, learners(0, 1))).as("1 lives there no more").isFalse();
     assertThat(run.finish(second, learners(1, 2))).isTrue();
@@ -69,23 +69,25 @@ class RunStateTest {
 
   @Test
   void shouldRememberWhatALearnerWasWhenItsNodeIsLost() {
-    run.seats().noteScore(2, 40, 0.75, 6);
-    run.seats().noteScore(2, 41, Double.NaN, 7);
+    run.learnerSlots().noteScore(2, 40, 0.75, 6);
+    run.learnerSlots().noteScore(2, 41, Double.NaN, 7);
     run.remove(second, 8);
     assertThat(book.list().missing())
         .containsExactly(new LearnerLoss(2, "second", false, 0, 41, 0.75, 6, 8));
     RunBackup record = run.record();
-    assertThat(record.attendance().missing()).hasSize(1);
+    assertThat(record.membershipEvents().missing()).hasSize(1);
     assertThat(record.accuracies()[2]).isEqualTo(0.75f);
   }
 
   @Test
-  void shouldRememberAsWhoALearnerLivedAlsoAfterTwoChangesOfKeeper() {
-    run.seats().noteLife(2, 4);
+  void shouldRememberAsWhoALearnerLivedAlsoAfterTwoChangesOfCoordinator() {
+    run.learnerSlots().noteLife(2, 4);
     RunState next = follow(follow(run));
-    assertThat(next.seats().incarnations()[2]).as("never again as who it was").isGreaterThan(4);
+    assertThat(next.learnerSlots().incarnations()[2])
+        .as("never again as who it was")
+        .isGreaterThan(4);
     RunNode home = node(next, "third", 3);
-    next.seat(2, home, 7);
+    next.learnerSlot(2, home, 7);
     next.remove(home, 8);
     assertThat(book.list().missing())
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
@@ -98,13 +100,13 @@ class RunStateTest {
 
   @Test
   void shouldNotTakeTheRestForTheSlowestWhileALearnerIsLost() {
-    run.seats().noteUpdates(2, 32);
+    run.learnerSlots().noteUpdates(2, 32);
     run.report(first, report("first", 2, 85));
     run.report(second, report("second", 1, 32));
     assertThat(run.progress().updatesMin()).isEqualTo(32);
     run.remove(second, 8);
     assertThat(run.progress().updatesMin()).as("learner 2 is lost").isEqualTo(32);
-    run.seat(2, first, 9);
+    run.learnerSlot(2, first, 9);
     run.report(first, report("first", 2, 88));
     assertThat(run.progress().updatesMin()).as("told before it had its seat").isEqualTo(32);
     run.report(first, report("first", 3, 34));
@@ -143,21 +145,21 @@ class RunStateTest {
     assertThat(over.conclude()).as("a run to go on with").isEmpty();
   }
 
-  /** What a keeper that follows hears of the first node. */
+  /** What a coordinator that follows hears of the first node. */
   private BackupQuery recalled() {
     ReporterMessage.Remember last = null;
     while (inbox.hasMessages()) {
       last = (ReporterMessage.Remember) inbox.receiveMessage();
     }
     BackupQuery backupQuery = new BackupQuery();
-    ActorRef<KeeperMessage> keeper = TestInbox.<KeeperMessage>create().getRef();
-    backupQuery.ask(Set.of(inbox.getRef()), keeper);
-    assertThat(backupQuery.hear(new KeeperMessage.Recalled(inbox.getRef(), last))).isTrue();
+    ActorRef<CoordinatorMessage> coordinator = TestInbox.<CoordinatorMessage>create().getRef();
+    backupQuery.ask(Set.of(inbox.getRef()), coordinator);
+    assertThat(backupQuery.hear(new CoordinatorMessage.Recalled(inbox.getRef(), last))).isTrue();
     inbox.receiveMessage();
     return backupQuery;
   }
 
-  /** The run as the keeper that follows has it. */
+  /** The run as the coordinator that follows has it. */
   private RunState follow(RunState before) {
     RunState next =
         new RunState(
@@ -199,8 +201,8 @@ class RunStateTest {
         updatesMin,
         0,
         0,
-        CarriedGossip.NONE,
-        Totals.none(),
+        AchievedGossip.NONE,
+        CounterTotals.none(),
         Lateness.NONE,
         Lateness.NONE,
         NodeMemory.NONE,

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.churn.NodeOutages;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.cluster.messages.KeeperMessage;
+import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.cluster.node.TestRun;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.OwnVersions;
@@ -71,7 +71,9 @@ class RunStatisticsTest {
     ledger.welcome("a");
     ledger.add(report("a", 5, 2, 10));
     RunProgress progress = ledger.progress();
-    assertThat(progress.totals().get(Tally.UPDATES)).as("of 20 and 10 seconds").isEqualTo(300);
+    assertThat(progress.totals().get(LaneCounter.UPDATES))
+        .as("of 20 and 10 seconds")
+        .isEqualTo(300);
     assertThat(progress.nodes()).isEqualTo(1);
   }
 
@@ -84,7 +86,7 @@ class RunStatisticsTest {
     ledger.add(report("b", 11, 2, 22));
     ledger.add(report("a", 20, 2, 40));
     RunProgress alone = ledger.progress();
-    assertThat(alone.totals().get(Tally.UPDATES)).as("of 40 and 14 seconds").isEqualTo(540);
+    assertThat(alone.totals().get(LaneCounter.UPDATES)).as("of 40 and 14 seconds").isEqualTo(540);
     assertThat(alone.updateRate()).as("of those that are left").isCloseTo(10, within(1e-9));
     assertThat(alone.learners()).isEqualTo(2);
     assertThat(alone.nodes()).isEqualTo(1);
@@ -95,7 +97,7 @@ class RunStatisticsTest {
   }
 
   @Test
-  void shouldGoOnWithWhatTheKeeperBeforeHadHeardOfANodeThatHasGone() {
+  void shouldGoOnWithWhatTheCoordinatorBeforeHadHeardOfANodeThatHasGone() {
     ledger.add(report("a", 10, 2, 20));
     ledger.add(report("b", 10, 2, 20));
     ledger.forget("b");
@@ -103,27 +105,27 @@ class RunStatisticsTest {
     next.addGone(ledger.countedByGone());
     next.addGone(ledger.counted("a"));
     next.add(report("c", 12, 4, 8));
-    assertThat(next.progress().totals().get(Tally.UPDATES))
+    assertThat(next.progress().totals().get(LaneCounter.UPDATES))
         .as("of 20, 20 and 8 seconds")
         .isEqualTo(480);
-    assertThat(next.counted("nobody").get(Tally.UPDATES)).isZero();
+    assertThat(next.counted("nobody").get(LaneCounter.UPDATES)).isZero();
   }
 
   @Test
-  void shouldCountANodeAsTheKeeperBeforeHadItUntilItReportsOrHasGone() {
+  void shouldCountANodeAsTheCoordinatorBeforeHadItUntilItReportsOrHasGone() {
     ledger.add(report("a", 10, 2, 20));
     ledger.add(report("b", 10, 2, 20));
     RunStatistics next = new RunStatistics(run, new ChurnSchedule(run.churn(), run.learners()));
     next.expect("host:1", ledger.counted("a"));
     next.expect("host:2", ledger.counted("b"));
     next.add(report("c", 12, 4, 8));
-    long all = next.progress().totals().get(Tally.UPDATES);
+    long all = next.progress().totals().get(LaneCounter.UPDATES);
     assertThat(all).as("of 20, 20 and 8 seconds").isEqualTo(480);
     next.giveUp("host:1");
-    assertThat(next.progress().totals().get(Tally.UPDATES)).as("one has gone").isEqualTo(all);
+    assertThat(next.progress().totals().get(LaneCounter.UPDATES)).as("one has gone").isEqualTo(all);
     next.hearFrom("host:2");
     next.add(report("b", 12, 2, 24));
-    assertThat(next.progress().totals().get(Tally.UPDATES))
+    assertThat(next.progress().totals().get(LaneCounter.UPDATES))
         .as("by its own report, four seconds later")
         .isEqualTo(all + 40);
   }
@@ -197,7 +199,7 @@ class RunStatisticsTest {
     ledger.add(scoredModel("a", 1, 5));
     assertThat(ledger.progress().consensusRms()).as("of a single model").isZero();
     ledger.add(scoredModel("b", 7, -3));
-    ledger.add(new KeeperMessage.Scored("ledger", "empty", List.of(), 0, ModelMoments.NONE));
+    ledger.add(new CoordinatorMessage.Scored("ledger", "empty", List.of(), 0, ModelMoments.NONE));
     // Both models are (3, 4) away from their mean.
     assertThat(ledger.progress().consensusRms()).isCloseTo(Math.sqrt(12.5), within(1e-12));
     ledger.forget("b");
@@ -264,8 +266,9 @@ class RunStatisticsTest {
     return new LearnerActivity(learner, 1, updates, Double.NaN, 0, 0, 0, 0, 0);
   }
 
-  private static KeeperMessage.Scored scoredModel(String node, double... model) {
-    return new KeeperMessage.Scored("ledger", node, List.of(), 0, new ModelMoments(1, model, 0));
+  private static CoordinatorMessage.Scored scoredModel(String node, double... model) {
+    return new CoordinatorMessage.Scored(
+        "ledger", node, List.of(), 0, new ModelMoments(1, model, 0));
   }
 
   private static NodeReport measured(
@@ -291,8 +294,8 @@ class RunStatisticsTest {
         0,
         0,
         0,
-        CarriedGossip.NONE,
-        Totals.none(),
+        AchievedGossip.NONE,
+        CounterTotals.none(),
         lateness,
         lateness,
         NodeMemory.NONE,
@@ -312,12 +315,12 @@ class RunStatisticsTest {
 
   private static NodeReport report(
       String node, double elapsed, int learners, double learnerSeconds, StalenessPart staleness) {
-    Totals totals =
-        Totals.none()
-            .add(Tally.UPDATES, Math.round(10 * learnerSeconds))
-            .add(Tally.PUSHES_MIXED, Math.round(20 * learnerSeconds))
-            .add(Tally.LEARNER_NS, (long) (learnerSeconds * 1e9))
-            .add(Tally.LANE_NS, (long) (elapsed * 1e9));
+    CounterTotals totals =
+        CounterTotals.none()
+            .add(LaneCounter.UPDATES, Math.round(10 * learnerSeconds))
+            .add(LaneCounter.PUSHES_MIXED, Math.round(20 * learnerSeconds))
+            .add(LaneCounter.LEARNER_NS, (long) (learnerSeconds * 1e9))
+            .add(LaneCounter.LANE_NS, (long) (elapsed * 1e9));
     return new NodeReport(
         "ledger",
         node,
@@ -330,7 +333,7 @@ class RunStatisticsTest {
         0,
         0,
         0,
-        CarriedGossip.NONE,
+        AchievedGossip.NONE,
         totals,
         Lateness.NONE,
         Lateness.NONE,
@@ -371,8 +374,8 @@ class RunStatisticsTest {
         of.laneBusy());
   }
 
-  private static KeeperMessage.Scored scored(String node, int learner, double accuracy) {
-    return new KeeperMessage.Scored(
+  private static CoordinatorMessage.Scored scored(String node, int learner, double accuracy) {
+    return new CoordinatorMessage.Scored(
         "ledger",
         node,
         List.of(new LearnerScore(learner, 10, 0.5, accuracy, false)),

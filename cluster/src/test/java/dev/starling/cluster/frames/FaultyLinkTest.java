@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.lane.LaneRig;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
@@ -67,13 +67,13 @@ class FaultyLinkTest {
     RunDescription.Faults faults = new RunDescription.Faults(0, "fixed:0.02", 1, "", 0);
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 20, faults))) {
       rig.begin();
-      Totals totals = rig.awaitMore(Tally.PUSHES_MIXED, 20 * LEARNERS);
-      assertThat(totals.get(Tally.FRAMES_HELD))
+      CounterTotals totals = rig.awaitMore(LaneCounter.PUSHES_MIXED, 20 * LEARNERS);
+      assertThat(totals.get(LaneCounter.FRAMES_HELD))
           .as("each frame is held twice")
-          .isGreaterThanOrEqualTo(2 * totals.get(Tally.PUSHES_MIXED));
-      assertThat(totals.get(Tally.DROPPED_MISFIT)).as("frames of second copies").isPositive();
-      assertThat(totals.get(Tally.DROPPED_UNHELD)).isZero();
-      assertThat(totals.get(Tally.DROPPED_MALFORMED)).isZero();
+          .isGreaterThanOrEqualTo(2 * totals.get(LaneCounter.PUSHES_MIXED));
+      assertThat(totals.get(LaneCounter.DROPPED_MISFIT)).as("frames of second copies").isPositive();
+      assertThat(totals.get(LaneCounter.DROPPED_UNHELD)).isZero();
+      assertThat(totals.get(LaneCounter.DROPPED_MALFORMED)).isZero();
     }
   }
 

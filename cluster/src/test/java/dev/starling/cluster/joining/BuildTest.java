@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class BuildTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Build OURS = Build.current();
 
   @Test
@@ -42,9 +42,9 @@ class BuildTest {
         TestMember same = new TestMember(OURS.config())) {
       BuildGreeter.start(seed.system, OURS);
       HostPort known = new HostPort("127.0.0.1", seed.port());
-      assertThat(BuildGreeter.find(same.system, known, OURS, PATIENCE)).isEqualTo(known);
+      assertThat(BuildGreeter.find(same.system, known, OURS, TIMEOUT)).isEqualTo(known);
       HostPort byName = new HostPort("localhost", seed.port());
-      assertThat(BuildGreeter.find(same.system, byName, OURS, PATIENCE)).isEqualTo(known);
+      assertThat(BuildGreeter.find(same.system, byName, OURS, TIMEOUT)).isEqualTo(known);
       same.join(seed).awaitUp();
       same.awaitMembers(2);
     }
@@ -61,7 +61,7 @@ class BuildTest {
           .isThrownBy(
               () ->
                   BuildGreeter.find(
-                      old.system, new HostPort("127.0.0.1", seed.port()), other, PATIENCE))
+                      old.system, new HostPort("127.0.0.1", seed.port()), other, TIMEOUT))
           .withMessage(
               "the node at 127.0.0.1:%d is of another build (version 0.0.9 here and %s there):"
                       .formatted(seed.port(), OURS.parts().get("version"))

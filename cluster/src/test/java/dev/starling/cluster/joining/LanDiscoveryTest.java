@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 class LanDiscoveryTest {
-  private static final long PATIENCE_MS = 1000;
+  private static final long TIMEOUT_MS = 1000;
   private static final int MAX_LOOKED = 30;
   private static final int PROBE_MS = 500;
   private static final String GROUP = "224.0.0.251";
@@ -68,9 +68,9 @@ class LanDiscoveryTest {
 
   /** What is found once so many are, or in the end. */
   private static List<Node> foundBy(LanDiscovery discovery, int nodes) throws InterruptedException {
-    List<Node> found = discovery.lookUp(PATIENCE_MS);
+    List<Node> found = discovery.lookUp(TIMEOUT_MS);
     for (int looked = 1; looked < MAX_LOOKED && found.size() < nodes; looked++) {
-      found = discovery.lookUp(PATIENCE_MS);
+      found = discovery.lookUp(TIMEOUT_MS);
     }
     return found;
   }

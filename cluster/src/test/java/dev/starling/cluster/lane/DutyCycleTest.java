@@ -2,7 +2,7 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ class DutyCycleTest {
   @Test
   void shouldNotTakeAPauseOfTheMachineForAQuietStream() {
     try (FuzzedLane lane = new FuzzedLane(LaneRig.describe(2, SLOW, 100))) {
-      lane.seat();
+      lane.learnerSlot();
       DutyCycle duty = lane.newDutyCycle();
       AtomicLong quietNs = new AtomicLong();
       long received = 0;
@@ -34,7 +34,7 @@ class DutyCycleTest {
               quietNs.set(duty.quietNs());
             });
         lane.cycle(duty);
-        received = lane.totals().get(Tally.FRAMES_RECEIVED);
+        received = lane.totals().get(LaneCounter.FRAMES_RECEIVED);
       }
       assertThat(quietNs).as("after frames have come").hasValue(0);
     }
@@ -43,7 +43,7 @@ class DutyCycleTest {
   @Test
   void shouldCountTheTimeInWhichItLooksAndFindsNothing() {
     try (FuzzedLane lane = new FuzzedLane(LaneRig.describe(2, SLOW, 100))) {
-      lane.seat();
+      lane.learnerSlot();
       DutyCycle duty = lane.newDutyCycle();
       long received = 0;
       int quiet = 0;
@@ -52,7 +52,7 @@ class DutyCycleTest {
         lane.pass(LOOK_NS);
         lane.cycle(duty);
         long before = received;
-        received = lane.totals().get(Tally.FRAMES_RECEIVED);
+        received = lane.totals().get(LaneCounter.FRAMES_RECEIVED);
         quiet = received > before ? 0 : quiet + 1;
       }
       assertThat(duty.quietNs()).isEqualTo(QUIET_CYCLES * LOOK_NS);
@@ -62,7 +62,7 @@ class DutyCycleTest {
   @Test
   void shouldNotTakeAPauseBeforeALookForAQuietStream() {
     try (FuzzedLane lane = new FuzzedLane(LaneRig.describe(2, SLOW, 100))) {
-      lane.seat();
+      lane.learnerSlot();
       DutyCycle duty = lane.newDutyCycle();
       lane.cycle(duty);
       long beforeNs = duty.quietNs();

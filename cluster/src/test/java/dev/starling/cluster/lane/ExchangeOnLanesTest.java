@@ -3,7 +3,7 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.run.RunDescription;
@@ -27,11 +27,11 @@ class ExchangeOnLanesTest {
   void shouldEndAtTheMeanOfTheModelsThatItBeganWith() throws Exception {
     int n = 16;
     try (LaneRig rig = new LaneRig(2, exchanges(n, 500))) {
-      rig.seat();
+      rig.learnerSlot();
       double[] before = Models.of(rig).mean();
       rig.begin();
       // Each exchange takes 1/(n−1) of the disagreement: e⁻⁶⁰ of it is left.
-      rig.awaitOnEachLane(Tally.PUSHES_MIXED, 60L * n);
+      rig.awaitOnEachLane(LaneCounter.PUSHES_MIXED, 60L * n);
       rig.stopClocks();
       Models after = Models.of(rig);
       assertThat(after.disagreement()).isLessThan(1e-9);
@@ -47,10 +47,10 @@ class ExchangeOnLanesTest {
     // κ = λn/(n−1), whatever λ the machine reaches: E V falls by e per n−1 exchanges.
     int n = 64;
     try (LaneRig rig = new LaneRig(2, exchanges(n, 20))) {
-      rig.seat();
+      rig.learnerSlot();
       Models before = Models.of(rig);
       rig.begin();
-      rig.awaitMore(Tally.PUSHES_MIXED, 2L * 16 * n);
+      rig.awaitMore(LaneCounter.PUSHES_MIXED, 2L * 16 * n);
       Models after = Models.of(rig);
       double exchanges = after.exchanges - before.exchanges;
       double decay = StrictMath.log(before.disagreement() / after.disagreement()) / exchanges;

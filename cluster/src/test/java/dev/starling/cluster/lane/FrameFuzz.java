@@ -3,8 +3,8 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.Header;
@@ -42,8 +42,10 @@ final class FrameFuzz implements AutoCloseable {
   /** Frames that one set of learners hears. */
   private static final int CONVERSATION = 2_000;
 
-  private static final List<Tally> DROPS =
-      Arrays.stream(Tally.values()).filter(tally -> tally.name().startsWith("DROPPED_")).toList();
+  private static final List<LaneCounter> DROPS =
+      Arrays.stream(LaneCounter.values())
+          .filter(tally -> tally.name().startsWith("DROPPED_"))
+          .toList();
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final RandomStream random;
@@ -54,7 +56,7 @@ final class FrameFuzz implements AutoCloseable {
   private final String origin;
   private final long wanted;
   private long inputs;
-  private final Totals sum = Totals.none();
+  private final CounterTotals sum = CounterTotals.none();
   private long allMixed;
   private long mixed;
   private long taken;
@@ -84,7 +86,7 @@ final class FrameFuzz implements AutoCloseable {
    * believe of others stays, and most of what it hears after the first lies it no longer takes.
    */
   private void converse(long until) {
-    lane.seat();
+    lane.learnerSlot();
     long before = inputs;
     mixed = 0;
     taken = 0;
@@ -98,8 +100,8 @@ final class FrameFuzz implements AutoCloseable {
     for (GuardedParameters model : lane.models) {
       assertThat(model.changedSlackBytes()).as("bytes beside θ, %s", origin).isZero();
     }
-    Totals totals = lane.totals();
-    assertThat(totals.get(Tally.FRAMES_RECEIVED)).as(origin).isEqualTo(inputs - before);
+    CounterTotals totals = lane.totals();
+    assertThat(totals.get(LaneCounter.FRAMES_RECEIVED)).as(origin).isEqualTo(inputs - before);
     assertThat(DROPS.stream().mapToLong(totals::get).sum() + mixed + taken)
         .as("dropped for a reason, mixed, or taken for what they say; %s", origin)
         .isEqualTo(inputs - before);
@@ -118,7 +120,7 @@ final class FrameFuzz implements AutoCloseable {
   }
 
   /** Frames dropped for a reason. */
-  long dropped(Tally reason) {
+  long dropped(LaneCounter reason) {
     return sum.get(reason);
   }
 
@@ -207,9 +209,9 @@ final class FrameFuzz implements AutoCloseable {
   }
 
   private long dropped() {
-    Totals totals = lane.totals();
+    CounterTotals totals = lane.totals();
     long sum = 0;
-    for (Tally reason : DROPS) {
+    for (LaneCounter reason : DROPS) {
       sum += totals.get(reason);
     }
     return sum;

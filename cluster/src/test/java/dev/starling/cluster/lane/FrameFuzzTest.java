@@ -2,7 +2,7 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,13 +24,13 @@ class FrameFuzzTest {
   private static final int WAYS = 4;
   private static final int REPEATED_FRAMES = 6_000;
 
-  private static final List<Tally> REASONS =
+  private static final List<LaneCounter> REASONS =
       List.of(
-          Tally.DROPPED_MALFORMED,
-          Tally.DROPPED_FOREIGN,
-          Tally.DROPPED_ABSENT,
-          Tally.DROPPED_INSANE,
-          Tally.DROPPED_MISFIT);
+          LaneCounter.DROPPED_MALFORMED,
+          LaneCounter.DROPPED_FOREIGN,
+          LaneCounter.DROPPED_ABSENT,
+          LaneCounter.DROPPED_INSANE,
+          LaneCounter.DROPPED_MISFIT);
 
   private static final RunDescription.Clock PACED =
       new RunDescription.Clock("paced", 20, 0, List.of(1.0));
@@ -60,7 +60,7 @@ class FrameFuzzTest {
     try (FrameFuzz fuzz = new FrameFuzz(describe(way), SEED, frames / WAYS).run()) {
       assertThat(fuzz.heapBytesPerFrame()).isLessThan(MEAN_HEAP_BYTES);
       assertThat(fuzz.mixed()).as("frames mixed, seed %d", SEED).isGreaterThan(frames / WAYS / 50);
-      for (Tally reason : REASONS) {
+      for (LaneCounter reason : REASONS) {
         assertThat(fuzz.dropped(reason)).as("%s, seed %d", reason, SEED).isPositive();
       }
     }

@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.Learner;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameWriter;
@@ -48,7 +48,7 @@ class FrameRefusalTest {
 
   @BeforeEach
   void write() {
-    lane.seat();
+    lane.learnerSlot();
     UnsafeBuffer fragment = new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]);
     fragment.putInt(DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET, SESSION);
     header.buffer(fragment).offset(0);
@@ -71,7 +71,7 @@ class FrameRefusalTest {
   void shouldMixAPushThatIsAsItShouldBe() {
     deliver(versions);
     deliver(parameters);
-    assertThat(lane.totals().get(Tally.PUSHES_MIXED)).isEqualTo(1);
+    assertThat(lane.totals().get(LaneCounter.PUSHES_MIXED)).isEqualTo(1);
     assertThat(target.parameters().get(0)).isEqualTo((before[0] + 1) / 2);
   }
 
@@ -79,45 +79,48 @@ class FrameRefusalTest {
   @ValueSource(floats = {Float.NaN, Float.POSITIVE_INFINITY, Float.NEGATIVE_INFINITY})
   void shouldDropAndCountAFrameWithAValueThatIsNotFinite(float value) {
     RawFrame.numbers(parameters).putFloat(FIRST_VALUE, value);
-    requireDropped(Tally.DROPPED_INSANE, parameters);
+    requireDropped(LaneCounter.DROPPED_INSANE, parameters);
   }
 
   @ParameterizedTest
   @ValueSource(floats = {1e30f, -1e30f, Float.MAX_VALUE})
   void shouldDropAndCountAFrameWithAnAbsurdValue(float value) {
     RawFrame.numbers(parameters).putFloat(parameters.length - Float.BYTES, value);
-    requireDropped(Tally.DROPPED_INSANE, parameters);
+    requireDropped(LaneCounter.DROPPED_INSANE, parameters);
   }
 
   @Test
   void shouldDropAndCountAFrameOfAForeignRun() {
     byte[] foreign = FrameMutator.withLong(parameters, RawFrame.RUN, lane.key() + 1);
-    requireDropped(Tally.DROPPED_FOREIGN, foreign);
+    requireDropped(LaneCounter.DROPPED_FOREIGN, foreign);
   }
 
   @Test
   void shouldDropAndCountAFrameOfAnotherVersion() {
     int newer = RawFrame.numbers(parameters).getInt(RawFrame.PROTOCOL) + (1 << 24);
     byte[] other = FrameMutator.withInt(parameters, RawFrame.PROTOCOL, newer);
-    requireDropped(Tally.DROPPED_MALFORMED, other);
+    requireDropped(LaneCounter.DROPPED_MALFORMED, other);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-4, -1, 1, 4, 4096})
   void shouldDropAndCountAFrameThatIsNotAsLongAsItSays(int more) {
-    requireDropped(Tally.DROPPED_MALFORMED, Arrays.copyOf(parameters, parameters.length + more));
+    requireDropped(
+        LaneCounter.DROPPED_MALFORMED, Arrays.copyOf(parameters, parameters.length + more));
   }
 
   @Test
   void shouldDropAndCountAFrameThatIsLongerThanTheModel() {
     int count = before.length + 1;
     byte[] longer = Arrays.copyOf(parameters, parameters.length + Float.BYTES);
-    requireDropped(Tally.DROPPED_MISFIT, FrameMutator.withInt(longer, RawFrame.LENGTH, count));
+    requireDropped(
+        LaneCounter.DROPPED_MISFIT, FrameMutator.withInt(longer, RawFrame.LENGTH, count));
   }
 
   @Test
   void shouldDropAndCountAFrameForALearnerThatIsNotHere() {
-    requireDropped(Tally.DROPPED_ABSENT, FrameMutator.withInt(parameters, RawFrame.TARGET, 2));
+    requireDropped(
+        LaneCounter.DROPPED_ABSENT, FrameMutator.withInt(parameters, RawFrame.TARGET, 2));
   }
 
   @Test
@@ -126,17 +129,17 @@ class FrameRefusalTest {
     deliver(parameters);
     float[] mixed = target.parameters().toArray();
     deliver(parameters);
-    assertThat(lane.totals().get(Tally.DROPPED_MISFIT)).isEqualTo(1);
+    assertThat(lane.totals().get(LaneCounter.DROPPED_MISFIT)).isEqualTo(1);
     assertThat(target.parameters().toArray()).isEqualTo(mixed);
   }
 
-  private void requireDropped(Tally reason, byte[] frame) {
+  private void requireDropped(LaneCounter reason, byte[] frame) {
     deliver(versions);
     deliver(frame);
-    Totals totals = lane.totals();
+    CounterTotals totals = lane.totals();
     assertThat(totals.get(reason)).isEqualTo(1);
-    assertThat(totals.get(Tally.FRAMES_RECEIVED)).isEqualTo(2);
-    assertThat(totals.get(Tally.PUSHES_MIXED)).isZero();
+    assertThat(totals.get(LaneCounter.FRAMES_RECEIVED)).isEqualTo(2);
+    assertThat(totals.get(LaneCounter.PUSHES_MIXED)).isZero();
     assertThat(target.parameters().toArray()).isEqualTo(before);
   }
 

@@ -6,8 +6,8 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
@@ -48,22 +48,22 @@ class FullPeerTest {
     try (FuzzedLane sending = new FuzzedLane(RUN, secret, driver, here);
         FuzzedLane still = new FuzzedLane(RUN, secret, driver, there)) {
       sending.pushTo(there);
-      sending.seat();
-      still.seat();
+      sending.learnerSlot();
+      still.learnerSlot();
       DutyCycle duty = sending.newDutyCycle();
-      Totals before;
-      Totals after = sending.totals();
+      CounterTotals before;
+      CounterTotals after = sending.totals();
       do {
         before = after;
         for (int cycle = 0; cycle < CYCLES; cycle++) {
           cycle(sending, duty);
         }
         after = sending.totals();
-      } while (after.get(Tally.PUSHES_SENT) > before.get(Tally.PUSHES_SENT)
-          || after.get(Tally.BACK_PRESSURED) == 0);
-      assertThat(after.get(Tally.PUSHES_NOT_CONNECTED))
-          .isEqualTo(before.get(Tally.PUSHES_NOT_CONNECTED));
-      assertThat(after.get(Tally.PUSHES_ASKED) - before.get(Tally.PUSHES_ASKED))
+      } while (after.get(LaneCounter.PUSHES_SENT) > before.get(LaneCounter.PUSHES_SENT)
+          || after.get(LaneCounter.BACK_PRESSURED) == 0);
+      assertThat(after.get(LaneCounter.PUSHES_NOT_CONNECTED))
+          .isEqualTo(before.get(LaneCounter.PUSHES_NOT_CONNECTED));
+      assertThat(after.get(LaneCounter.PUSHES_ASKED) - before.get(LaneCounter.PUSHES_ASKED))
           .as("one each, where they wait")
           .isGreaterThan(2 * LEARNERS);
     }

@@ -9,8 +9,8 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.frames.FrameReceiver;
+import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
@@ -50,7 +50,7 @@ final class FuzzedLane implements AutoCloseable {
   private final LaneLog log = new LaneLog();
   private final PreparedRun prepared;
   private final Directory directory = new Directory();
-  private final List<LaneSeat> seats = new ArrayList<>();
+  private final List<LearnerSlot> slots = new ArrayList<>();
   private final List<TestInbox<LearnerMessage>> mailboxes = new ArrayList<>();
   private long nowNs = TimeUnit.HOURS.toNanos(1);
   private final NanoClock clock = () -> nowNs;
@@ -92,17 +92,17 @@ final class FuzzedLane implements AutoCloseable {
     directory.publish(homes);
   }
 
-  /** SeatBook new learners in the place of those before, and starts their clocks. */
-  void seat() {
+  /** PlacementTable new learners in the place of those before, and starts their clocks. */
+  void learnerSlot() {
     unseat();
     run = new LaneRun(prepared, 1, clock, laneClock, log);
     for (int learner = 0; learner < prepared.description().learners(); learner++) {
       TestInbox<LearnerMessage> mailbox = TestInbox.create();
-      LaneSeat seat =
+      LearnerSlot slot =
           run.take(learner, 0, StartingState.NEW, mailbox.getRef(), plane, directory, LANE);
       mailboxes.add(mailbox);
-      seats.add(seat);
-      models.add(GuardedParameters.around(seat.learner(), learner % 2 == 1));
+      slots.add(slot);
+      models.add(GuardedParameters.around(slot.learner(), learner % 2 == 1));
     }
     receiver.listenTo(run);
     prepared.beginMeasuring(nowNs);
@@ -119,18 +119,18 @@ final class FuzzedLane implements AutoCloseable {
     nowNs += ROUND_NS;
     plane.gates().enter(LANE);
     try {
-      run.seats().tick(nowNs, MAX_TICKS);
+      run.learnerSlots().tick(nowNs, MAX_TICKS);
       plane.runDriver(0);
       plane.pollIpc(LANE, taker, MAX_FRAGMENTS);
-      run.seats().sendWaiting();
+      run.learnerSlots().sendWaiting();
     } finally {
       plane.gates().leave(LANE);
     }
     if (run.nextRowNs() <= nowNs) {
       run.recordRow();
     }
-    for (int learner = 0; learner < seats.size(); learner++) {
-      step(mailboxes.get(learner), seats.get(learner));
+    for (int learner = 0; learner < slots.size(); learner++) {
+      step(mailboxes.get(learner), slots.get(learner));
     }
     if (fault.get() != null) {
       throw new AssertionError("the lane's driver or client has a fault", fault.get());
@@ -158,20 +158,20 @@ final class FuzzedLane implements AutoCloseable {
   }
 
   /** All that the lane and its learners have counted since they were seated. */
-  Totals totals() {
-    Totals totals = log.copyTotals();
-    seats.forEach(seat -> totals.addAll(seat.learner().counters()));
+  CounterTotals totals() {
+    CounterTotals totals = log.copyTotals();
+    slots.forEach(slot -> totals.addAll(slot.learner().counters()));
     return totals;
   }
 
   /** Parameter frames that its learners have mixed. */
   long framesMixed() {
-    return seats.stream().mapToLong(seat -> seat.learner().counters().framesMixed()).sum();
+    return slots.stream().mapToLong(slot -> slot.learner().counters().framesMixed()).sum();
   }
 
   /** What all learners know of each other. */
   long[] versions() {
-    return seats.stream().flatMapToLong(FuzzedLane::versions).toArray();
+    return slots.stream().flatMapToLong(FuzzedLane::versions).toArray();
   }
 
   @Override
@@ -185,7 +185,7 @@ final class FuzzedLane implements AutoCloseable {
     CloseHelper.close(run);
     CloseHelper.closeAll(models);
     models.clear();
-    seats.clear();
+    slots.clear();
     mailboxes.clear();
     log.reset();
   }
@@ -195,16 +195,16 @@ final class FuzzedLane implements AutoCloseable {
     fault.compareAndSet(null, found);
   }
 
-  private static LongStream versions(LaneSeat seat) {
-    long[] columns = new long[seat.learner().versions().count()];
-    seat.learner().versions().copyTo(columns);
+  private static LongStream versions(LearnerSlot slot) {
+    long[] columns = new long[slot.learner().versions().count()];
+    slot.learner().versions().copyTo(columns);
     return Arrays.stream(columns);
   }
 
-  private static void step(TestInbox<LearnerMessage> mailbox, LaneSeat seat) {
+  private static void step(TestInbox<LearnerMessage> mailbox, LearnerSlot slot) {
     if (mailbox.hasMessages()) {
       mailbox.receiveMessage();
-      seat.step();
+      slot.step();
     }
   }
 

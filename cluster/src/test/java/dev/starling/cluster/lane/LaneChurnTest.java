@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunDescription;
@@ -27,14 +27,14 @@ class LaneChurnTest {
       for (int restart = 1; restart <= RESTARTS; restart++) {
         rig.restart(victims.nextInt(LEARNERS), restart);
       }
-      Totals totals = rig.totals();
+      CounterTotals totals = rig.totals();
       assertThat(rig.fault.get()).as("a lane broke, seed %d", SEED).isNull();
-      assertThat(totals.get(Tally.DROPPED_ABSENT))
+      assertThat(totals.get(LaneCounter.DROPPED_ABSENT))
           .as("frames that arrived while their learner was away, seed %d", SEED)
           .isPositive();
-      assertThat(totals.get(Tally.DROPPED_MALFORMED)).isZero();
-      assertThat(totals.get(Tally.DROPPED_INSANE)).isZero();
-      assertThat(totals.get(Tally.PUSHES_MIXED)).isPositive();
+      assertThat(totals.get(LaneCounter.DROPPED_MALFORMED)).isZero();
+      assertThat(totals.get(LaneCounter.DROPPED_INSANE)).isZero();
+      assertThat(totals.get(LaneCounter.PUSHES_MIXED)).isPositive();
       for (int learner = 0; learner < LEARNERS; learner++) {
         rig.stop(learner);
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.StateSource;
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.LearnerState;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
@@ -26,11 +26,11 @@ class LaneReturnTest {
   void shouldStartAtOnceFromTheNextPushWhereNothingWasSaved() throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(4, PACED, 200))) {
       rig.begin();
-      rig.awaitOnEachLane(Tally.UPDATES, 20);
+      rig.awaitOnEachLane(LaneCounter.UPDATES, 20);
       rig.stop(1);
       assertThat(rig.stateOf(1)).as("of one that has left").isNull();
       assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.NEXT_PUSH, 0));
-      rig.awaitMore(Tally.PUSHES_MIXED, 400);
+      rig.awaitMore(LaneCounter.PUSHES_MIXED, 400);
       rig.awaitResumed(1);
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
       ResumedLearner back = onlyOf(rig);
@@ -46,12 +46,12 @@ class LaneReturnTest {
   @Test
   void shouldStartWithTheOthersOnANodeWhoseClocksDoNotRunYet() throws Exception {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(2, PACED, 200))) {
-      rig.seat();
+      rig.learnerSlot();
       rig.stop(0);
       assertThat(rig.comeBack(0, 1)).isEqualTo(started(0, StateSource.NEXT_PUSH, 0));
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.CREATED);
       rig.begin();
-      rig.awaitMore(Tally.PUSHES_MIXED, 20);
+      rig.awaitMore(LaneCounter.PUSHES_MIXED, 20);
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.RUNNING);
     }
   }
@@ -61,7 +61,7 @@ class LaneReturnTest {
     RunDescription run = LaneRig.describe(4, PACED, 200).with(saved());
     try (LaneRig rig = new LaneRig(2, run)) {
       rig.begin();
-      rig.awaitOnEachLane(Tally.UPDATES, 20);
+      rig.awaitOnEachLane(LaneCounter.UPDATES, 20);
       long handedOver = rig.stop(1);
       assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.CHECKPOINT, handedOver));
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
@@ -76,7 +76,7 @@ class LaneReturnTest {
                   onlyOf(rig).accuracy()));
       assertThat(onlyOf(rig).accuracy()).isBetween(0.3, 1.0);
       rig.stopClocks();
-      assertThat(rig.totals().get(Tally.UPDATES))
+      assertThat(rig.totals().get(LaneCounter.UPDATES))
           .as("the updates of one learner, counted once")
           .isEqualTo(rig.updatesOfThoseThere());
       assertThat(rig.unfit).isEmpty();
@@ -88,7 +88,7 @@ class LaneReturnTest {
     RunDescription run = LaneRig.describe(2, PACED, 200).with(saved());
     try (LaneRig rig = new LaneRig(1, run)) {
       rig.begin();
-      rig.awaitMore(Tally.CHECKPOINTS, 4);
+      rig.awaitMore(LaneCounter.CHECKPOINTS, 4);
       long handedOver = rig.stop(0);
       Path newest = rig.newestFile(0);
       byte[] bytes = Files.readAllBytes(newest);

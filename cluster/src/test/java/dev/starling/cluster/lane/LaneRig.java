@@ -17,8 +17,8 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.LearnerState;
 import dev.starling.run.InputLogs;
@@ -45,7 +45,7 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class LaneRig implements AutoCloseable {
   static final String RUN = "rig";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   final AtomicReference<Throwable> fault = new AtomicReference<>();
   final LaneGroup lanes;
@@ -102,18 +102,18 @@ public final class LaneRig implements AutoCloseable {
         new PreparedRun(RunAssembly.open(description), RunSecret.NONE, InputLogs.NONE, new Notes());
   }
 
-  /** Gives every learner its seat; their clocks stand still. */
-  void seat() {
+  /** Gives every learner its slot; their clocks stand still. */
+  void learnerSlot() {
     lanes.all().forEach(lane -> lane.prepare(run));
     for (int learner = 0; learner < run.description().learners(); learner++) {
       learners.add(spawn(learner, 0));
     }
   }
 
-  /** SeatBook the learners unless they are, and starts the clocks. */
+  /** PlacementTable the learners unless they are, and starts the clocks. */
   public void begin() throws Exception {
     if (learners.isEmpty()) {
-      seat();
+      learnerSlot();
     }
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     run.beginMeasuring(nowNs);
@@ -133,10 +133,10 @@ public final class LaneRig implements AutoCloseable {
     learners.set(learner, spawn(learner, incarnation));
   }
 
-  /** A learner that has left its seat takes one again, from what is left of it. */
+  /** A learner that has left its slot takes one again, from what is left of it. */
   LearnerEvent.Started comeBack(int learner, int incarnation) {
     learners.set(learner, start(learner, incarnation, true));
-    return (LearnerEvent.Started) events.receiveMessage(PATIENCE);
+    return (LearnerEvent.Started) events.receiveMessage(TIMEOUT);
   }
 
   /** The lane of a learner answers, without the learner that has left. */
@@ -154,7 +154,7 @@ public final class LaneRig implements AutoCloseable {
     return state.get();
   }
 
-  /** Each learner's own count, summed over those that have a seat. */
+  /** Each learner's own count, summed over those that have a slot. */
   long updatesOfThoseThere() throws Exception {
     AtomicLong updates = new AtomicLong();
     for (Lane lane : lanes.all()) {
@@ -171,14 +171,14 @@ public final class LaneRig implements AutoCloseable {
   /** Returns the updates that the learner says it leaves with. */
   long stop(int learner) {
     learners.get(learner).tell(LearnerMessage.Stop.INSTANCE);
-    LearnerEvent.Left left = (LearnerEvent.Left) events.receiveMessage(PATIENCE);
+    LearnerEvent.Left left = (LearnerEvent.Left) events.receiveMessage(TIMEOUT);
     assertThat(left.learner()).isEqualTo(learner);
-    events.expectTerminated(learners.get(learner), PATIENCE);
+    events.expectTerminated(learners.get(learner), TIMEOUT);
     return left.updates();
   }
 
-  Totals totals() throws Exception {
-    Totals totals = Totals.none();
+  CounterTotals totals() throws Exception {
+    CounterTotals totals = CounterTotals.none();
     for (Lane lane : lanes.all()) {
       totals.addAll(await(lane.snapshot()).totals());
     }
@@ -188,9 +188,9 @@ public final class LaneRig implements AutoCloseable {
   /**
    * Waits until {@code tally} has grown by {@code more}, without sleeping: lanes answer in turn.
    */
-  public Totals awaitMore(Tally tally, long more) throws Exception {
+  public CounterTotals awaitMore(LaneCounter tally, long more) throws Exception {
     long wanted = totals().get(tally) + more;
-    AtomicReference<Totals> now = new AtomicReference<>();
+    AtomicReference<CounterTotals> now = new AtomicReference<>();
     awaitSo(
         () -> {
           now.set(totals());
@@ -213,7 +213,7 @@ public final class LaneRig implements AutoCloseable {
    * Waits until {@code tally} is {@code wanted} on each lane: one that gets no time from the
    * machine must not leave all of it to the other.
    */
-  void awaitOnEachLane(Tally tally, long wanted) throws Exception {
+  void awaitOnEachLane(LaneCounter tally, long wanted) throws Exception {
     for (Lane lane : lanes.all()) {
       awaitSo(
           () -> await(lane.snapshot()).totals().get(tally) >= wanted,
@@ -228,7 +228,7 @@ public final class LaneRig implements AutoCloseable {
 
   /** Bytes by which a push has moved the streams so far, on average. */
   double bytesPerPush() throws Exception {
-    return (double) plane.sentPosition() / totals().get(Tally.PUSHES_MIXED);
+    return (double) plane.sentPosition() / totals().get(LaneCounter.PUSHES_MIXED);
   }
 
   /**
@@ -281,7 +281,7 @@ public final class LaneRig implements AutoCloseable {
 
   private ActorRef<LearnerMessage> spawn(int learner, int incarnation) {
     ActorRef<LearnerMessage> actor = start(learner, incarnation, false);
-    assertThat(events.receiveMessage(PATIENCE))
+    assertThat(events.receiveMessage(TIMEOUT))
         .isEqualTo(new LearnerEvent.Started(RUN, learner, "node", incarnation, StateSource.NEW, 0));
     return actor;
   }

@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.measure.LearnerActivity;
@@ -21,23 +21,23 @@ class LaneStopTest {
       new RunDescription.Clock("paced", 200, 0, List.of(1.0));
 
   /** All that a lane can do with its time. */
-  private static final List<Tally> SPENT =
+  private static final List<LaneCounter> SPENT =
       List.of(
-          Tally.STEP_NS,
-          Tally.POLL_NS,
-          Tally.SEND_NS,
-          Tally.EVALUATION_NS,
-          Tally.CHECKPOINT_NS,
-          Tally.DRIVER_NS,
-          Tally.CHORES_NS,
-          Tally.HELD_BACK_NS,
-          Tally.IDLE_NS);
+          LaneCounter.STEP_NS,
+          LaneCounter.POLL_NS,
+          LaneCounter.SEND_NS,
+          LaneCounter.EVALUATION_NS,
+          LaneCounter.CHECKPOINT_NS,
+          LaneCounter.DRIVER_NS,
+          LaneCounter.CHORES_NS,
+          LaneCounter.HELD_BACK_NS,
+          LaneCounter.IDLE_NS);
 
   @Test
   void shouldNotCountTheTimeAfterTheStop() throws Exception {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.begin();
-      rig.awaitMore(Tally.UPDATES, 20);
+      rig.awaitMore(LaneCounter.UPDATES, 20);
       rig.stopClocks();
       List<LearnerActivity> stopped = activities(rig);
       for (int asked = 0; asked < 100; asked++) {
@@ -59,27 +59,27 @@ class LaneStopTest {
   void shouldCountEachMomentBetweenStartAndStopOnce() throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.begin();
-      rig.awaitMore(Tally.PUSHES_MIXED, 20);
+      rig.awaitMore(LaneCounter.PUSHES_MIXED, 20);
       // While its code is new a slow machine has no time to spare.
-      rig.awaitMore(Tally.IDLE_NS, 1);
+      rig.awaitMore(LaneCounter.IDLE_NS, 1);
       rig.stopClocks();
-      Totals totals = rig.totals();
+      CounterTotals totals = rig.totals();
       assertThat(SPENT.stream().mapToLong(totals::get).sum())
-          .isEqualTo(totals.get(Tally.LANE_NS))
+          .isEqualTo(totals.get(LaneCounter.LANE_NS))
           .isPositive();
-      assertThat(totals.get(Tally.IDLE_NS)).as("paced learners leave time").isPositive();
+      assertThat(totals.get(LaneCounter.IDLE_NS)).as("paced learners leave time").isPositive();
     }
   }
 
   @Test
   void shouldTakeWhatIsHeardBeforeTheStartForHeardAtTheStart() throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 100))) {
-      rig.seat();
+      rig.learnerSlot();
       rig.run.beginMeasuring(SystemNanoClock.INSTANCE.nanoTime());
       Lane started = rig.lanes.all().get(0);
       Lane waiting = rig.lanes.all().get(1);
       LaneRig.await(started.begin());
-      while (LaneRig.await(waiting.snapshot()).totals().get(Tally.PUSHES_MIXED) == 0) {
+      while (LaneRig.await(waiting.snapshot()).totals().get(LaneCounter.PUSHES_MIXED) == 0) {
         assertThat(rig.fault.get()).as("a lane broke").isNull();
         Thread.onSpinWait();
       }
@@ -94,11 +94,11 @@ class LaneStopTest {
   @Test
   void shouldCountThePushThatIsHalfThereWhenItsLearnerLeaves() throws Exception {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, PACED, 100))) {
-      rig.seat();
+      rig.learnerSlot();
       LaneRig.await(rig.lanes.all().get(0).visit(LaneStopTest::sendHalfAPush));
-      assertThat(rig.totals().get(Tally.PUSHES_PARTIAL)).isZero();
+      assertThat(rig.totals().get(LaneCounter.PUSHES_PARTIAL)).isZero();
       rig.stop(1);
-      assertThat(rig.totals().get(Tally.PUSHES_PARTIAL)).isEqualTo(1);
+      assertThat(rig.totals().get(LaneCounter.PUSHES_PARTIAL)).isEqualTo(1);
     }
   }
 
@@ -140,7 +140,7 @@ class LaneStopTest {
     }
 
     @Override
-    public double capacityTrim() {
+    public double capacityIntegral() {
       return 0;
     }
 

@@ -7,8 +7,8 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
 import dev.starling.cluster.aeron.WireTap;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
@@ -56,26 +56,28 @@ class SealedLanesTest {
         WireTap tap = new WireTap(driver, thereRoute, lanes::cycle);
         WireTap back = new WireTap(driver, hereRoute, lanes::cycle)) {
       List<byte[]> heard = tap.record(FRAMES);
-      tap.await(() -> lanes.there.totals().get(Tally.FRAMES_RECEIVED) >= FRAMES);
+      tap.await(() -> lanes.there.totals().get(LaneCounter.FRAMES_RECEIVED) >= FRAMES);
       tap.send(former);
       tap.send(heard);
       tap.send(heard.stream().map(SealedLanesTest::ofAnotherSender).toList());
       tap.send(List.of(new byte[1], new byte[200]));
       back.send(heard);
-      tap.await(() -> lanes.there.totals().get(Tally.DROPPED_UNSEALED) == 2);
-      tap.await(() -> lanes.here.totals().get(Tally.DROPPED_REFLECTED) == FRAMES);
+      tap.await(() -> lanes.there.totals().get(LaneCounter.DROPPED_UNSEALED) == 2);
+      tap.await(() -> lanes.here.totals().get(LaneCounter.DROPPED_REFLECTED) == FRAMES);
 
-      Totals there = lanes.there.totals();
-      assertThat(there.get(Tally.DROPPED_FOREIGN)).isEqualTo(FRAMES);
-      assertThat(there.get(Tally.DROPPED_REPLAYED)).isEqualTo(FRAMES);
-      assertThat(there.get(Tally.DROPPED_FORGED)).isEqualTo(FRAMES);
-      assertThat(there.get(Tally.DROPPED_MISFIT)).as("of pushes that were disturbed").isZero();
-      assertThat(there.get(Tally.PUSHES_PARTIAL)).isZero();
-      long mixed = there.get(Tally.PUSHES_MIXED);
+      CounterTotals there = lanes.there.totals();
+      assertThat(there.get(LaneCounter.DROPPED_FOREIGN)).isEqualTo(FRAMES);
+      assertThat(there.get(LaneCounter.DROPPED_REPLAYED)).isEqualTo(FRAMES);
+      assertThat(there.get(LaneCounter.DROPPED_FORGED)).isEqualTo(FRAMES);
+      assertThat(there.get(LaneCounter.DROPPED_MISFIT))
+          .as("of pushes that were disturbed")
+          .isZero();
+      assertThat(there.get(LaneCounter.PUSHES_PARTIAL)).isZero();
+      long mixed = there.get(LaneCounter.PUSHES_MIXED);
       assertThat(mixed)
           .isPositive()
-          .isLessThanOrEqualTo(lanes.here.totals().get(Tally.PUSHES_SENT));
-      tap.await(() -> lanes.there.totals().get(Tally.PUSHES_MIXED) > mixed);
+          .isLessThanOrEqualTo(lanes.here.totals().get(LaneCounter.PUSHES_SENT));
+      tap.await(() -> lanes.there.totals().get(LaneCounter.PUSHES_MIXED) > mixed);
     }
   }
 
@@ -108,8 +110,8 @@ class SealedLanesTest {
       there = new FuzzedLane(run, secret, driver, thereRoute);
       here.pushTo(thereRoute);
       there.pushTo(hereRoute);
-      here.seat();
-      there.seat();
+      here.learnerSlot();
+      there.learnerSlot();
       hereCycle = here.newDutyCycle();
       thereCycle = there.newDutyCycle();
     }

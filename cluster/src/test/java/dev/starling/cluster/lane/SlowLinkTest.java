@@ -2,9 +2,9 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,10 +22,11 @@ class SlowLinkTest {
     RunDescription.Faults slow = new RunDescription.Faults(0, "none", 0, "", 500_000);
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 200, slow))) {
       rig.begin();
-      Totals totals = rig.awaitMore(Tally.PUSHES_SENT, 80 * LEARNERS);
-      assertThat(totals.get(Tally.HELD_BY_EGRESS)).isPositive();
-      assertThat(totals.get(Tally.PUSHES_BUSY)).isGreaterThan(totals.get(Tally.PUSHES_SENT));
-      AtomicReference<CarriedGossip> carried = new AtomicReference<>(CarriedGossip.NONE);
+      CounterTotals totals = rig.awaitMore(LaneCounter.PUSHES_SENT, 80 * LEARNERS);
+      assertThat(totals.get(LaneCounter.HELD_BY_EGRESS)).isPositive();
+      assertThat(totals.get(LaneCounter.PUSHES_BUSY))
+          .isGreaterThan(totals.get(LaneCounter.PUSHES_SENT));
+      AtomicReference<AchievedGossip> carried = new AtomicReference<>(AchievedGossip.NONE);
       AtomicReference<Long> fewestSent = new AtomicReference<>(Long.MAX_VALUE);
       for (Lane lane : rig.lanes.all()) {
         LaneRig.await(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node that stood still hears from the others whether it is still one of them. */
 class FrozenNodeCheckTest {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private final AtomicLong nowNs = new AtomicLong();
   private final BlockingQueue<HostPort> asked = new ArrayBlockingQueue<>(100);
@@ -89,11 +89,11 @@ class FrozenNodeCheckTest {
             }),
         "standstill",
         Props.empty());
-    assertThat(begun.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(begun.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
 
   private HostPort nextAsked() throws InterruptedException {
-    HostPort node = asked.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    HostPort node = asked.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertThat(node).as("a node that is asked").isNotNull();
     return node;
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node whose process has ended is given up at once, one that is only silent is not. */
 class LostNodeRemoverTest {
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
   /** In this cluster nobody is missed, and nobody given up, but for a refused connection. */
   private static final Config PATIENT =
@@ -92,7 +92,7 @@ class LostNodeRemoverTest {
       String ended = NodeAddress.text(third.cluster.selfAddress());
       await("missed", () -> membership.absenceOf(ended).unreachableNs() != Membership.NEVER);
       tries.drainPermits();
-      assertThat(tries.tryAcquire(10, PATIENCE_NS, TimeUnit.NANOSECONDS)).isTrue();
+      assertThat(tries.tryAcquire(10, TIMEOUT_NS, TimeUnit.NANOSECONDS)).isTrue();
       assertThat(first.cluster.state().getMembers())
           .extracting(Member::status)
           .containsOnly(MemberStatus.up())
@@ -124,7 +124,7 @@ class LostNodeRemoverTest {
   }
 
   private static void await(String what, BooleanSupplier isSo) {
-    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + PATIENCE_NS;
+    long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TIMEOUT_NS;
     while (!isSo.getAsBoolean()) {
       assertThat(SystemNanoClock.INSTANCE.nanoTime()).as(what).isLessThan(deadlineNs);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));

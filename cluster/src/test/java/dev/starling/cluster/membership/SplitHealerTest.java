@@ -73,7 +73,7 @@ class SplitHealerTest {
         ConfigFactory.parseMap(
             Map.of(
                 "akka.cluster.downing-provider-class",
-                ContinueAlone.class.getName(),
+                DownUnreachableNodes.class.getName(),
                 "akka.cluster.failure-detector.acceptable-heartbeat-pause",
                 "2s",
                 "akka.remote.artery.advanced.test-mode",

@@ -21,7 +21,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** An actor system that can be a member of a cluster on this machine, without lanes or learners. */
 public final class TestMember implements AutoCloseable {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   /** Settings of one that soon ends by itself when nobody lets it join. */
   public static final Config IMPATIENT =
@@ -73,7 +73,7 @@ public final class TestMember implements AutoCloseable {
 
   /** Waits until it is up, and until those who look at its state see that too. */
   public TestMember awaitUp() {
-    up.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    up.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     await("up", () -> cluster.selfMember().status().equals(MemberStatus.up()));
     return this;
   }
@@ -85,7 +85,7 @@ public final class TestMember implements AutoCloseable {
 
   private void await(String what, BooleanSupplier isSo) {
     long deadlineNs =
-        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!isSo.getAsBoolean()) {
       assertThat(SystemNanoClock.INSTANCE.nanoTime())
           .as("%s, not %s", what, cluster.state())
@@ -99,7 +99,7 @@ public final class TestMember implements AutoCloseable {
     system
         .getWhenTerminated()
         .toCompletableFuture()
-        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .join();
     return CoordinatedShutdown.get(Adapter.toClassic(system)).getShutdownReason().orElseThrow();
   }
@@ -114,7 +114,7 @@ public final class TestMember implements AutoCloseable {
     system
         .getWhenTerminated()
         .toCompletableFuture()
-        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .join();
   }
 }

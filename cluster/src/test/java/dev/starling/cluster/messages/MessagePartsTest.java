@@ -8,11 +8,11 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.churn.NodeOutages;
+import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
-import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.membership.MemberRig;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
 import java.time.Duration;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** Two nodes of one machine, and Akka's own remoting between them. */
 class MessagePartsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int LEARNERS = 100_000;
 
   private final MemberRig here = new MemberRig();
   private final MemberRig there = new MemberRig();
   private final MessageParts parts = MessageParts.of(here.system());
-  private final TestProbe<KeeperMessage> keeper = TestProbe.create(there.system());
-  private final TestProbe<KeeperMessage> plain = TestProbe.create(there.system());
+  private final TestProbe<CoordinatorMessage> coordinator = TestProbe.create(there.system());
+  private final TestProbe<CoordinatorMessage> plain = TestProbe.create(there.system());
 
   @AfterEach
   void end() {
@@ -40,35 +40,35 @@ class MessagePartsTest {
 
   @Test
   void shouldBringWholeWhatIsLargerThanAkkaTakes() {
-    ActorRef<KeeperMessage> joining =
+    ActorRef<CoordinatorMessage> joining =
         fromHere(
             there
                 .system()
                 .systemActorOf(
                     WholeMessages.joined(
-                        Behaviors.<KeeperMessage>receiveMessage(
+                        Behaviors.<CoordinatorMessage>receiveMessage(
                             message -> {
-                              keeper.getRef().tell(message);
+                              coordinator.getRef().tell(message);
                               return Behaviors.same();
                             })),
                     "joining",
                     Props.empty()));
-    KeeperMessage.NodeEnded large = ended(LEARNERS);
-    KeeperMessage small = new KeeperMessage.Scoring("run", "node", 7);
+    CoordinatorMessage.NodeEnded large = ended(LEARNERS);
+    CoordinatorMessage small = new CoordinatorMessage.Scoring("run", "node", 7);
 
     parts.tell(joining, large, LEARNERS);
     parts.tell(joining, small, LEARNERS);
     parts.tell(fromHere(plain.getRef()), small, LEARNERS);
 
-    assertThat(keeper.receiveMessage(PATIENCE))
+    assertThat(coordinator.receiveMessage(TIMEOUT))
         .isInstanceOfSatisfying(
-            KeeperMessage.NodeEnded.class,
+            CoordinatorMessage.NodeEnded.class,
             told -> {
               assertThat(told.validation()).isEqualTo(large.validation());
               assertThat(told.test()).isEqualTo(large.test());
             });
-    assertThat(keeper.receiveMessage(PATIENCE)).as("after the larger one").isEqualTo(small);
-    assertThat(plain.receiveMessage(PATIENCE)).as("to one that joins nothing").isEqualTo(small);
+    assertThat(coordinator.receiveMessage(TIMEOUT)).as("after the larger one").isEqualTo(small);
+    assertThat(plain.receiveMessage(TIMEOUT)).as("to one that joins nothing").isEqualTo(small);
   }
 
   private <M> ActorRef<M> fromHere(ActorRef<M> other) {
@@ -76,7 +76,7 @@ class MessagePartsTest {
         .resolveActorRef(ActorRefResolver.get(there.system()).toSerializationFormat(other));
   }
 
-  private static KeeperMessage.NodeEnded ended(int learners) {
+  private static CoordinatorMessage.NodeEnded ended(int learners) {
     List<LearnerScore> scores =
         IntStream.range(0, learners)
             .mapToObj(learner -> new LearnerScore(learner, learner + 1L, 0.5, 0.25, false))
@@ -94,8 +94,8 @@ class MessagePartsTest {
             learners,
             0,
             0,
-            CarriedGossip.NONE,
-            Totals.none(),
+            AchievedGossip.NONE,
+            CounterTotals.none(),
             Lateness.NONE,
             Lateness.NONE,
             NodeMemory.NONE,
@@ -106,6 +106,6 @@ class MessagePartsTest {
             LearnerDiagnosis.NONE,
             List.of(),
             new double[0]);
-    return new KeeperMessage.NodeEnded(report, scores, scores, ModelMoments.NONE);
+    return new CoordinatorMessage.NodeEnded(report, scores, scores, ModelMoments.NONE);
   }
 }

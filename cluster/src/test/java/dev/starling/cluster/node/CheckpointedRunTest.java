@@ -3,8 +3,8 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.params.ParameterVector;
@@ -54,8 +54,8 @@ class CheckpointedRunTest {
       RunResult result = TestRun.resultOf(part.awaitEnd());
       assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::updates).containsOnly(UPDATES);
-      assertThat(total(result, Tally.UPDATES)).isEqualTo(UPDATES * LEARNERS);
-      assertThat(total(result, Tally.STEPS)).isEqualTo(UPDATES * LEARNERS);
+      assertThat(total(result, LaneCounter.UPDATES)).isEqualTo(UPDATES * LEARNERS);
+      assertThat(total(result, LaneCounter.STEPS)).isEqualTo(UPDATES * LEARNERS);
       requireNobodyAheadOfItsOrigin(node);
     }
     assertThat(ParameterVector.liveBytes()).isZero();
@@ -72,7 +72,7 @@ class CheckpointedRunTest {
       node.endRun("stopped");
       RunResult result = TestRun.resultOf(part.awaitEnd());
       result.test().forEach(score -> made.put(score.learner(), score.updates()));
-      assertThat(total(result, Tally.CHECKPOINTS)).isBetween((long) LEARNERS, 2L * LEARNERS);
+      assertThat(total(result, LaneCounter.CHECKPOINTS)).isBetween((long) LEARNERS, 2L * LEARNERS);
       // The node has not forgotten the learners of the first part.
       part = new TestRun();
       node.submit(first.with(first.checkpoints().resumed(1, 1)), part.events::add);
@@ -95,8 +95,8 @@ class CheckpointedRunTest {
     try (ClusterNode node = TestRun.startNode(1)) {
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
       assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
-      assertThat(total(result, Tally.CHECKPOINTS)).isPositive();
-      assertThat(total(result, Tally.CHECKPOINTS_FAILED)).isPositive();
+      assertThat(total(result, LaneCounter.CHECKPOINTS)).isPositive();
+      assertThat(total(result, LaneCounter.CHECKPOINTS_FAILED)).isPositive();
     }
   }
 
@@ -110,7 +110,7 @@ class CheckpointedRunTest {
       RunDescription run = run("full", 60, new Checkpoints(small.toString(), 0.1));
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
       assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
-      assertThat(total(result, Tally.CHECKPOINTS_FAILED)).isPositive();
+      assertThat(total(result, LaneCounter.CHECKPOINTS_FAILED)).isPositive();
     } finally {
       assertThat(succeeds("umount", small.toString())).isTrue();
     }
@@ -168,7 +168,7 @@ class CheckpointedRunTest {
     }
   }
 
-  private static long total(RunResult result, Tally tally) {
+  private static long total(RunResult result, LaneCounter tally) {
     return result.progress().totals().get(tally);
   }
 }

@@ -46,10 +46,10 @@ class DriverOutageTest {
       client.endRun("driver-killed");
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.attendance().outages())
+      assertThat(result.membershipEvents().outages())
           .extracting(NodeOutages::node)
           .containsExactlyInAnyOrder("first", "second");
-      assertThat(result.attendance().outages())
+      assertThat(result.membershipEvents().outages())
           .allMatch(each -> each.count() == 1 && each.seconds() > 0);
     }
   }

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 class RunFollowedByAnotherTest {
   private static final int LEARNERS = 6;
   private static final long UNTIL_STOPPED = 1_000_000;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final String cluster = "test-" + UUID.randomUUID().toString().substring(0, 8);
   private final TestRun submitted = new TestRun();
   private final TestRun followed = new TestRun();
 
   @Test
-  void shouldTellAnotherOfTheRunAlsoFromTheKeeperThatFollows() throws Exception {
+  void shouldTellAnotherOfTheRunAlsoFromTheCoordinatorThatFollows() throws Exception {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterNode second = TestRun.startStanding(cluster, "second", first)) {
       try (ClusterClient goesAway = clientOf(second)) {
@@ -41,7 +41,7 @@ class RunFollowedByAnotherTest {
         assertThat(followed.next()).isEqualTo(new RunEvent.Begun(2, LEARNERS));
         long before = followed.awaitUpdates(20).updatesMin();
         first.leave();
-        first.whenEnded().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        first.whenEnded().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         followed.await(
             progress ->
                 progress.nodes() == 1
@@ -79,7 +79,7 @@ class RunFollowedByAnotherTest {
         assertThat(comes.readLinks(paced("ended", 60), result).learners()).isEqualTo(LEARNERS);
 
         second.leave();
-        second.whenEnded().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        second.whenEnded().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         TestRun.awaitNodes(comes, 1);
         RunResult left = TestRun.resultOf(comes.follow("ended", 0, followed.events::add));
         assertThat(left.nodes()).hasSize(1);

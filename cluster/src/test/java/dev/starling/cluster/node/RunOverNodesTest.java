@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.NodeReport;
@@ -55,7 +55,7 @@ class RunOverNodesTest {
           .hasSize(LEARNERS)
           .extracting(LearnerScore::updates)
           .containsOnly(200L);
-      assertThat(result.progress().totals().get(Tally.UPDATES)).isEqualTo(200L * LEARNERS);
+      assertThat(result.progress().totals().get(LaneCounter.UPDATES)).isEqualTo(200L * LEARNERS);
       assertThat(result.progress().staleness().exact().mean()).isBetween(0.1, 5.0);
       Map<Integer, float[]> models = new TreeMap<>();
       client.readModels(result, models::put);
@@ -70,7 +70,7 @@ class RunOverNodesTest {
 
   @Test
   @Tag("system")
-  void shouldGoOnWhenTheNodeOfItsKeeperLeaves() throws Exception {
+  void shouldGoOnWhenTheNodeOfItsCoordinatorLeaves() throws Exception {
     try (ClusterNode first = TestRun.startStanding(cluster, "first");
         ClusterNode second = TestRun.startStanding(cluster, "second", first);
         ClusterNode third = TestRun.startStanding(cluster, "third", first);
@@ -86,8 +86,8 @@ class RunOverNodesTest {
         status = client.status();
         assertThat(status)
             .as("no keeper, old or new, denies the run")
-            .matches(told -> !told.isOfKeeper() || told.runId().equals("keeper-leaves"));
-      } while (!ended.isDone() || !status.isOfKeeper());
+            .matches(told -> !told.isOfCoordinator() || told.runId().equals("keeper-leaves"));
+      } while (!ended.isDone() || !status.isOfCoordinator());
       assertThat(ended.get()).isEqualTo(NodeEnd.LEFT);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 

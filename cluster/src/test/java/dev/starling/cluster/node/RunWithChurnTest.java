@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.measure.Tally;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.params.ParameterVector;
@@ -49,7 +49,7 @@ class RunWithChurnTest {
       }
       assertThat(result.progress().learners()).isEqualTo(5);
       assertThat(result.progress().staleness().exact().coverage()).isEqualTo(1);
-      assertThat(result.progress().totals().get(Tally.QUARANTINES)).isZero();
+      assertThat(result.progress().totals().get(LaneCounter.QUARANTINES)).isZero();
     }
     assertThat(ParameterVector.liveBytes()).as("bytes of θ left behind").isZero();
   }

@@ -2,7 +2,7 @@ package dev.starling.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.SeededDraws;
 import dev.starling.run.RunDescription;
@@ -38,7 +38,7 @@ class SeedOverNodesTest {
         // A learner whose shard is allotted anew in mid-run draws from its streams anew, too.
         assertThat(runs).as("learners moved in each run").isLessThan(MAX_RUNS);
         three = train(first, runs++);
-      } while (!three.attendance().returns().isEmpty());
+      } while (!three.membershipEvents().returns().isEmpty());
       onThree = drawsOf(first, second, third);
     }
 
@@ -47,9 +47,12 @@ class SeedOverNodesTest {
     assertThat(onOne.values()).allMatch(SeededDraws::isComplete);
     assertThat(onOne.values().stream().map(SeededDraws::batches).distinct()).hasSize(LEARNERS);
     assertThat(onThree).isEqualTo(onOne);
-    for (Tally tally :
-        new Tally[] {
-          Tally.DRAWS_COMPLETE, Tally.DRAWS_PARTITIONS, Tally.DRAWS_BATCHES, Tally.DRAWS_PEERS
+    for (LaneCounter tally :
+        new LaneCounter[] {
+          LaneCounter.DRAWS_COMPLETE,
+          LaneCounter.DRAWS_PARTITIONS,
+          LaneCounter.DRAWS_BATCHES,
+          LaneCounter.DRAWS_PEERS
         }) {
       assertThat(three.progress().totals().get(tally))
           .as(tally.name())

@@ -29,7 +29,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** A small run on a real node, and what its submitter hears. */
 public final class TestRun {
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   /** Half a minute and more. */
   private static final int MAX_ASKED = 600;
@@ -116,7 +116,8 @@ public final class TestRun {
   }
 
   /**
-   * Waits until the keeper of runs knows of so many nodes: a run begins with those that it knows.
+   * Waits until the coordinator of runs knows of so many nodes: a run begins with those that it
+   * knows.
    */
   static void awaitNodes(String cluster, ClusterNode any, int nodes) {
     try (ClusterClient client =
@@ -130,12 +131,14 @@ public final class TestRun {
     awaitStatus(client, nodes + " nodes", status -> status.nodes().size() == nodes);
   }
 
-  /** Waits until the keeper of runs says what is waited for; what a node sees is not believed. */
+  /**
+   * Waits until the coordinator of runs says what is waited for; what a node sees is not believed.
+   */
   static ClusterStatus awaitStatus(
       ClusterClient client, String what, Predicate<ClusterStatus> isSo) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(50);
     ClusterStatus status = client.status();
-    for (int asked = 0; !(status.isOfKeeper() && isSo.test(status)); asked++) {
+    for (int asked = 0; !(status.isOfCoordinator() && isSo.test(status)); asked++) {
       assertThat(asked).as("%s, at last %s", what, status).isLessThan(MAX_ASKED);
       idle.idle();
       status = client.status();
@@ -210,13 +213,13 @@ public final class TestRun {
   /** The next word beside who comes and goes, which is noted. */
   RunEvent next() {
     try {
-      RunEvent event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      RunEvent event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       while (event instanceof RunEvent.Attended news) {
         attended.add(news);
-        event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
       if (event == null) {
-        throw new AssertionError("nothing was heard of the run for " + PATIENCE_SECONDS + " s");
+        throw new AssertionError("nothing was heard of the run for " + TIMEOUT_SECONDS + " s");
       }
       return event;
     } catch (InterruptedException interrupted) {

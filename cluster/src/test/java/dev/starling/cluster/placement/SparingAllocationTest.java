@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Against Akka's own coordinator, on two members. */
 class SparingAllocationTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int SHARDS = 6;
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "spared");
   private static final Config QUICK =
@@ -37,7 +37,7 @@ class SparingAllocationTest {
       init(second, homes.getRef());
       String one = addressOf(first);
       String other = addressOf(second);
-      homes.awaitAssert(PATIENCE, () -> assertThat(regions(first)).isEqualTo(2));
+      homes.awaitAssert(TIMEOUT, () -> assertThat(regions(first)).isEqualTo(2));
 
       assertThat(dealt(first, allocation, homes)).contains(one, other);
       assertThat(dealt(first, allocation, homes, other)).containsOnly(one);
@@ -51,18 +51,18 @@ class SparingAllocationTest {
 
       allocation.goOnSparing(List.of(one));
       assertThat(allocation.isSettled()).as("in mid-run").isTrue();
-      homes.awaitAssert(PATIENCE, () -> assertThat(shards(first)).as("left behind").isZero());
+      homes.awaitAssert(TIMEOUT, () -> assertThat(shards(first)).as("left behind").isZero());
     }
   }
 
   private static List<String> dealt(
       TestMember member, SparingAllocation allocation, TestProbe<String> homes, String... spared) {
     allocation.spare(List.of(spared));
-    homes.awaitAssert(PATIENCE, () -> assertThat(allocation.isSettled()).isTrue());
+    homes.awaitAssert(TIMEOUT, () -> assertThat(allocation.isSettled()).isTrue());
     for (int id = 0; id < SHARDS; id++) {
       ClusterSharding.get(member.system).entityRefFor(TYPE, Integer.toString(id)).tell("where");
     }
-    return homes.receiveSeveralMessages(SHARDS, PATIENCE);
+    return homes.receiveSeveralMessages(SHARDS, TIMEOUT);
   }
 
   private static int regions(TestMember member) {
@@ -82,7 +82,7 @@ class SparingAllocationTest {
     return Patterns.ask(
             akka.cluster.sharding.ClusterSharding.get(member.system).shardRegion(TYPE.name()),
             question,
-            PATIENCE)
+            TIMEOUT)
         .toCompletableFuture()
         .join();
   }

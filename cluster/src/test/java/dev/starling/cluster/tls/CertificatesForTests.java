@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Makes an authority and certificates with openssl, by the README's commands. */
 record CertificatesForTests(Path folder) {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   /** Gives the test up, and says so, where there is no openssl. */
   static CertificatesForTests in(Path folder) throws IOException, InterruptedException {
@@ -83,7 +83,7 @@ record CertificatesForTests(Path folder) {
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())
             .start();
-    assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).as(Files.readString(said)).isZero();
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TlsClusterTest {
-  private static final int PATIENCE_MS = 30_000;
+  private static final int TIMEOUT_MS = 30_000;
   private static final int MAX_TRIED = 20;
 
   @TempDir private static Path folder;
@@ -42,7 +42,7 @@ class TlsClusterTest {
   void shouldFormAClusterOverTls() {
     try (TestMember seed = new TestMember(first.config()).form();
         TestMember joining = new TestMember(second.config())) {
-      JoinProbe.require(new HostPort("127.0.0.1", seed.port()), Optional.of(second), PATIENCE_MS);
+      JoinProbe.require(new HostPort("127.0.0.1", seed.port()), Optional.of(second), TIMEOUT_MS);
       joining.join(seed).awaitUp();
       joining.awaitMembers(2);
     }
@@ -89,12 +89,12 @@ class TlsClusterTest {
     int port;
     try (TestMember seed = new TestMember(ConfigFactory.empty()).form()) {
       port = seed.port();
-      JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), PATIENCE_MS);
+      JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS);
       assertThat(whyNot(seed, Optional.of(first))).contains("does not speak TLS");
     }
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
-            () -> JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), PATIENCE_MS))
+            () -> JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS))
         .withMessage("no node listens at 127.0.0.1:" + port + ": start it, or look up its port");
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
@@ -171,7 +171,7 @@ class TlsClusterTest {
         () -> {
           // One that is busy may close on a plain greeting later than the probe waits for that.
           for (int tried = 0; tried < MAX_TRIED; tried++) {
-            JoinProbe.require(new HostPort("127.0.0.1", seed.port()), tls, PATIENCE_MS);
+            JoinProbe.require(new HostPort("127.0.0.1", seed.port()), tls, TIMEOUT_MS);
           }
         });
   }

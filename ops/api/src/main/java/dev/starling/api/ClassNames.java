@@ -23,8 +23,8 @@ final class ClassNames {
       }
       char[] text = name.toCharArray();
       if (areNumbers
-          ? NumberText.isGapAmongNumbers(text, 0, text.length)
-          : NumberText.isGap(text, 0, text.length)) {
+          ? NumberText.isMissingNumber(text, 0, text.length)
+          : NumberText.isMissing(text, 0, text.length)) {
         throw refused(row, name, "stands for a gap in tables: choose another name");
       }
       String plain = plain(name);

@@ -12,7 +12,7 @@ import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.ops.nodes.JoinList;
-import dev.starling.ops.nodes.StandingNode;
+import dev.starling.ops.nodes.LongRunningNode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.timeline.Timeline;
 import java.util.ArrayDeque;
@@ -46,8 +46,9 @@ public final class StarlingNode implements AutoCloseable {
 
   private StarlingNode(NodeOptions options) {
     this.options = options;
-    StandingNode node =
-        new StandingNode(settings(options), Silence.CONSOLE, interruption, Timeline.NONE, this::up);
+    LongRunningNode node =
+        new LongRunningNode(
+            settings(options), SilentConsole.CONSOLE, interruption, Timeline.NONE, this::up);
     thread = new Thread(() -> run(node), "starling-node");
     thread.setDaemon(true);
   }
@@ -121,7 +122,7 @@ public final class StarlingNode implements AutoCloseable {
     address.complete(node.address());
   }
 
-  private void run(StandingNode node) {
+  private void run(LongRunningNode node) {
     try {
       node.run();
       address.completeExceptionally(new IllegalStateException("the node has ended"));

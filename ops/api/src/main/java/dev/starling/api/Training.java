@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /** A training under way. Used by any thread. */
 public final class Training {
   private static final Logger LOG = LoggerFactory.getLogger(Training.class);
-  private static final long PATIENCE_MILLIS = 500;
+  private static final long TIMEOUT_MILLIS = 500;
   private static final int DRAWN_DIGITS = 8;
 
   private final List<Consumer<TrainingProgress>> listeners = new CopyOnWriteArrayList<>();
@@ -53,7 +53,7 @@ public final class Training {
   private Training(
       TrainRequest request,
       Supplier<ClusterClient> cluster,
-      PassingFolder folder,
+      TemporaryFolder folder,
       Future<Void> before) {
     thread = new Thread(() -> run(request, cluster, folder, before), "starling-training");
     thread.setDaemon(true);
@@ -64,7 +64,7 @@ public final class Training {
    * @param before completes when it is the turn of this training
    */
   static Training begin(TrainingPlan plan, Supplier<ClusterClient> cluster, Future<Void> before) {
-    PassingFolder folder = PassingFolder.create();
+    TemporaryFolder folder = TemporaryFolder.create();
     try {
       TrainRequest request = request(plan, folder.path());
       Training training = new Training(request, cluster, folder, before);
@@ -85,7 +85,7 @@ public final class Training {
     keys.add("output.report=" + (plan.directory() != null));
     Map<String, String> set = plan.keys(folder);
     if ("refuse".equals(set.get("data.missing"))) {
-      plan.data().requireNoGaps();
+      plan.data().requireNoMissingValues();
     }
     set.forEach((key, value) -> keys.add(key + "=" + value));
     keys.add("data.source=" + plan.data().nameIn(folder));
@@ -119,16 +119,16 @@ public final class Training {
   private void run(
       TrainRequest request,
       Supplier<ClusterClient> cluster,
-      PassingFolder folder,
+      TemporaryFolder folder,
       Future<Void> before) {
     RemoteTrainer remote =
-        new RemoteTrainer(request, () -> reach(cluster), Silence.CONSOLE, interruption);
+        new RemoteTrainer(request, () -> reach(cluster), SilentConsole.CONSOLE, interruption);
     Trainer told =
         (assembly, directory, rows, finished) ->
-            remote.train(assembly, directory, new ToldRun(rows, this::tell), finished);
+            remote.train(assembly, directory, new ProgressForwarder(rows, this::tell), finished);
     try (folder) {
       before.get();
-      new TrainingRun(request, told, () -> RunDisplay.NONE, Silence.CONSOLE, interruption)
+      new TrainingRun(request, told, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
           .execute();
       result.complete(readResult(request.directory()));
     } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {
@@ -190,7 +190,7 @@ public final class Training {
     while (thread.isAlive()) {
       thread.interrupt();
       try {
-        thread.join(PATIENCE_MILLIS);
+        thread.join(TIMEOUT_MILLIS);
       } catch (InterruptedException later) {
         wasInterrupted = true;
       }

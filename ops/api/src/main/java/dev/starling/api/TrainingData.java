@@ -114,7 +114,7 @@ public abstract sealed class TrainingData {
    *
    * @throws IllegalArgumentException naming the first gap
    */
-  void requireNoGaps() {}
+  void requireNoMissingValues() {}
 
   private static final class Named extends TrainingData {
     private final String name;
@@ -158,7 +158,7 @@ public abstract sealed class TrainingData {
     }
 
     @Override
-    void requireNoGaps() {
+    void requireNoMissingValues() {
       for (int sample = 0; sample < features.length; sample++) {
         for (int feature = 0; feature < features[sample].length; feature++) {
           if (Float.isNaN(features[sample][feature])) {

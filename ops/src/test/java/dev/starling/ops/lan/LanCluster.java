@@ -114,8 +114,8 @@ final class LanCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until the keeper of runs knows all nodes, which is a moment after they are members: a run
-   * begins with those that it knows.
+   * Waits until the coordinator of runs knows all nodes, which is a moment after they are members:
+   * a run begins with those that it knows.
    */
   void awaitAllKnown() {
     String status = "";

@@ -32,7 +32,9 @@ class LanFailureTest {
   /** Three of a run, one that takes the place of a dead one, and one to sit at. */
   private static final int MACHINES = 5;
 
-  /** A keeper of a run tells the others once per second how far the learners are; twice that. */
+  /**
+   * A coordinator of a run tells the others once per second how far the learners are; twice that.
+   */
   private static final int HANDED_ON_EVERY_UPDATES = 40;
 
   /** Updates after which something happens. */
@@ -95,7 +97,7 @@ class LanFailureTest {
   @Test
   void shouldTrainTogetherToTheEnd() {
     LanRun run = cluster.train(cluster.youngest(), options(120));
-    RunSummary summary = run.awaitEnd(patienceSeconds(120));
+    RunSummary summary = run.awaitEnd(timeoutSeconds(120));
     assertThat(summary.run().nodes()).isEqualTo(3);
     assertThat(summary.run().learners()).isEqualTo(LEARNERS);
     assertThat(summary.run().exit()).isEqualTo("updates");
@@ -145,13 +147,13 @@ class LanFailureTest {
     run.awaitUpdates(MID_RUN, 30);
     cluster.kill(victim);
     int observer = cluster.oldest();
-    LanJvm keeper = cluster.node(observer);
+    LanJvm coordinator = cluster.node(observer);
     LanJvm fresh = cluster.startUpTo(3);
-    keeper.awaitWord("live again", 60);
+    coordinator.awaitWord("live again", 60);
     String status = cluster.status(observer);
-    awaitInRun(keeper, cluster.youngest());
+    awaitInRun(coordinator, cluster.youngest());
     cluster.stopRun();
-    RunSummary summary = run.awaitEnd(patienceSeconds(updates));
+    RunSummary summary = run.awaitEnd(timeoutSeconds(updates));
 
     assertThat(summary.run().exit()).isEqualTo("interrupted");
     assertThat(summary.run().nodes()).isEqualTo(3);
@@ -167,7 +169,7 @@ class LanFailureTest {
     assertThat(gone.learners()).isPositive();
     assertThat(gone.fromPush()).isEqualTo(gone.learners());
     assertThat(run.printed()).contains("departed    node n" + victim + " was lost: noticed after");
-    assertThat(keeper.news()).contains("node n" + victim + " was lost");
+    assertThat(coordinator.news()).contains("node n" + victim + " was lost");
     assertThat(status).contains("departed    node n" + victim + " was lost");
     assertThat(fresh.isAlive()).isTrue();
     assertThat(summary.arrivals()).hasSize(1);
@@ -206,7 +208,7 @@ class LanFailureTest {
     ProcessHandle driver = cluster.driver(machine);
     driver.destroyForcibly();
     node.awaitWord("is up again after", 60);
-    RunSummary summary = run.awaitEnd(patienceSeconds(250));
+    RunSummary summary = run.awaitEnd(timeoutSeconds(250));
 
     assertThat(summary.run().exit()).isEqualTo("updates");
     assertThat(summary.run().nodes()).isEqualTo(3);
@@ -233,12 +235,12 @@ class LanFailureTest {
   /** The node comes back in mid-run, and hosts learners again that nobody else hosts. */
   private void assertReturnOf(int machine, LanRun run, int updates) {
     String name = LanCluster.nodeName(machine);
-    LanJvm keeper = cluster.node(cluster.oldest());
+    LanJvm coordinator = cluster.node(cluster.oldest());
     cluster.noteReturn(machine);
-    awaitInRun(keeper, machine);
+    awaitInRun(coordinator, machine);
     awaitEveryLearnerOnce();
     cluster.stopRun();
-    RunSummary summary = run.awaitEnd(patienceSeconds(updates));
+    RunSummary summary = run.awaitEnd(timeoutSeconds(updates));
 
     assertThat(summary.run().exit()).isEqualTo("interrupted");
     assertThat(summary.run().nodes()).isEqualTo(3);
@@ -250,9 +252,9 @@ class LanFailureTest {
     assertNoUpdateIsTakenBack(run.rows(), gone, 0);
   }
 
-  private static void awaitInRun(LanJvm keeper, int machine) {
+  private static void awaitInRun(LanJvm coordinator, int machine) {
     String address = lan.address(machine) + ":" + NodePorts.DEFAULT_CONTROL;
-    keeper.awaitWord("node " + LanCluster.nodeName(machine) + " (" + address + ") begins", 60);
+    coordinator.awaitWord("node " + LanCluster.nodeName(machine) + " (" + address + ") begins", 60);
   }
 
   /**
@@ -316,7 +318,7 @@ class LanFailureTest {
     return Math.max(least, (int) (UPDATE_RATE * seconds));
   }
 
-  private static long patienceSeconds(int updates) {
+  private static long timeoutSeconds(int updates) {
     return updates / UPDATE_RATE + 120L;
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class OutagesIT {
   private static final Path SCRIPT = Path.of("src/test/bash/outages").toAbsolutePath();
-  private static final long PATIENCE_SECONDS = 400;
+  private static final long TIMEOUT_SECONDS = 400;
 
   @TempDir private static Path folder;
   private static Installation installation;
@@ -43,7 +43,7 @@ class OutagesIT {
     Installation.Answer answer =
         installation.run(
             Map.of("REBOOT_SECONDS", "12"),
-            PATIENCE_SECONDS,
+            TIMEOUT_SECONDS,
             List.of("bash", SCRIPT.toString(), what, "1", installation.command().toString()));
     assertThat(answer.text()).contains("1 of 1 went well");
     assertThat(answer.code()).isZero();

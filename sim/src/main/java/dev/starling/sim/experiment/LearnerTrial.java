@@ -1,9 +1,9 @@
 package dev.starling.sim.experiment;
 
-import dev.starling.baseline.BoundScore;
-import dev.starling.baseline.BoundsProgress;
+import dev.starling.baseline.BaselineProgress;
+import dev.starling.baseline.BaselineScore;
 import dev.starling.baseline.CentralisedSgd;
-import dev.starling.baseline.IsolatedLearners;
+import dev.starling.baseline.LocalOnlyBaseline;
 import dev.starling.baseline.ProgressListener;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -136,7 +136,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     RunAssembly assembly = RunAssembly.open(plan.config(seed).describe("trial"));
     RunDescription run = assembly.description();
     long updates = run.limits().updates();
-    BoundsProgress progress = new BoundsProgress(Long.MAX_VALUE, UNHEARD);
+    BaselineProgress progress = new BaselineProgress(Long.MAX_VALUE, UNHEARD);
     double seconds = updates / run.clock().updateRate();
     double[] losses =
         plan.method() == TrialMethod.CENTRALISED
@@ -151,8 +151,8 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
   }
 
   private static double[] isolated(
-      RunAssembly assembly, long updates, double seconds, BoundsProgress progress) {
-    IsolatedLearners learners = new IsolatedLearners(assembly, seconds);
+      RunAssembly assembly, long updates, double seconds, BaselineProgress progress) {
+    LocalOnlyBaseline learners = new LocalOnlyBaseline(assembly, seconds);
     double[] losses = new double[assembly.description().learners()];
     try (Workspace workspace = assembly.newWorkspace()) {
       for (int id = 0; id < losses.length; id++) {
@@ -162,7 +162,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
     return losses;
   }
 
-  private static double loss(BoundScore score) {
+  private static double loss(BaselineScore score) {
     return score.test().loss();
   }
 

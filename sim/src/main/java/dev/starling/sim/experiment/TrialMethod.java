@@ -1,7 +1,7 @@
 package dev.starling.sim.experiment;
 
 import dev.starling.baseline.CentralisedSgd;
-import dev.starling.baseline.IsolatedLearners;
+import dev.starling.baseline.LocalOnlyBaseline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +10,7 @@ import java.util.Locale;
 public enum TrialMethod {
   /** By gossip, as a run of the cluster. */
   GOSSIP,
-  /** Each alone, with as many updates: see {@link IsolatedLearners}. */
+  /** Each alone, with as many updates: see {@link LocalOnlyBaseline}. */
   ISOLATED,
   /** One learner with all the data and as many sample gradients: see {@link CentralisedSgd}. */
   CENTRALISED,

@@ -2,7 +2,7 @@ package dev.starling.sim.trial;
 
 import dev.starling.learning.LearnerState;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.metrics.SettlingJudge;
+import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
@@ -138,7 +138,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   }
 
   private Settling.Change firstChange() {
-    return SettlingJudge.judge(rows, run).changes().get(0);
+    return SettlingAnalysis.judge(rows, run).changes().get(0);
   }
 
   /** Ticks of the gossip clocks, whether the push arrived or not, beside the law's rate. */

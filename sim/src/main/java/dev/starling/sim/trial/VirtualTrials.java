@@ -1,7 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfig;
-import dev.starling.metrics.SettlingJudge;
+import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualOptions;
@@ -45,7 +45,7 @@ public final class VirtualTrials implements TrialHost {
         throw new IllegalArgumentException(
             "run.model must be linear on data.source " + TWO_MEANS + " to measure " + figure.key());
       }
-      if (figure.needsChange() && SettlingJudge.judge(List.of(), run) == null) {
+      if (figure.needsChange() && SettlingAnalysis.judge(List.of(), run) == null) {
         throw new IllegalArgumentException(
             "churn.events must change something, and gossip.capacity be law on the complete graph,"
                 + " to measure "

@@ -27,7 +27,7 @@ final class ModelHost implements AutoCloseable {
   private static final double NANOS = 1e9;
 
   private final Learner[] learners;
-  private final Seat[] seats;
+  private final VirtualSlot[] slots;
   private final FlatTask task = new FlatTask();
   private final DeadlineQueue wakes;
   private final Frame frame = new Frame();
@@ -42,12 +42,12 @@ final class ModelHost implements AutoCloseable {
             .withPace(UpdatePace.poisson(1))
             .withCapacity(new CapacitySettings.Fixed(gossipRate));
     learners = new Learner[count];
-    seats = new Seat[count];
+    slots = new VirtualSlot[count];
     wakes = new DeadlineQueue(2 * count);
     for (int i = 0; i < count; i++) {
       learners[i] = new Learner(i, settings, task, topology, seed, 0);
-      seats[i] = new Seat(i);
-      learners[i].start(0, seats[i]);
+      slots[i] = new VirtualSlot(i);
+      learners[i].start(0, slots[i]);
     }
   }
 
@@ -84,22 +84,22 @@ final class ModelHost implements AutoCloseable {
 
   private void step(Learner learner) {
     long before = learner.counters().updates();
-    learner.onStep(nowNs, seats[learner.id()]);
+    learner.onStep(nowNs, slots[learner.id()]);
     if (learner.counters().updates() > before) {
       onUpdate.accept(learner.id());
     }
   }
 
   private void tick(Learner learner) {
-    Seat seat = seats[learner.id()];
-    seat.peer = -1;
-    learner.onGossipTick(nowNs, seat);
-    if (seat.peer >= 0) {
-      Learner target = learners[seat.peer];
-      target.onFrame(frame.ofVersions(learner, target.id()), nowNs, seats[target.id()]);
-      target.onFrame(frame.ofParameters(), nowNs, seats[target.id()]);
+    VirtualSlot learnerSlot = slots[learner.id()];
+    learnerSlot.peer = -1;
+    learner.onGossipTick(nowNs, learnerSlot);
+    if (learnerSlot.peer >= 0) {
+      Learner target = learners[learnerSlot.peer];
+      target.onFrame(frame.ofVersions(learner, target.id()), nowNs, slots[target.id()]);
+      target.onFrame(frame.ofParameters(), nowNs, slots[target.id()]);
       onPush.pushed(learner.id(), target.id());
-      learner.onPushSent(Offer.SENT, nowNs, seat);
+      learner.onPushSent(Offer.SENT, nowNs, learnerSlot);
     }
   }
 
@@ -111,11 +111,11 @@ final class ModelHost implements AutoCloseable {
     task.gradient.close();
   }
 
-  private final class Seat implements LearnerEffects {
+  private final class VirtualSlot implements LearnerEffects {
     private final int id;
     private int peer = -1;
 
-    Seat(int id) {
+    VirtualSlot(int id) {
       this.id = id;
     }
 
@@ -217,8 +217,8 @@ final class ModelHost implements AutoCloseable {
     }
 
     @Override
-    public double capacityTrim() {
-      return source.capacityTrim();
+    public double capacityIntegral() {
+      return source.capacityIntegral();
     }
 
     @Override

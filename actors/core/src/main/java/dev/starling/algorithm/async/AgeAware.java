@@ -14,7 +14,7 @@ import dev.starling.params.ParameterVector;
  * where ages are in seconds, which take clocks that agree, and where a model of which only a part
  * has come is mixed with a lower weight; here it comes whole or not at all.
  */
-public final class AgeAware extends ClockAlgorithm {
+public final class AgeAware extends AsyncAlgorithm {
   public static final Setting AGE_SCALE =
       Setting.ofInt(
               "age-scale",
@@ -26,15 +26,15 @@ public final class AgeAware extends ClockAlgorithm {
   private final RunningMean mean = saved(new RunningMean());
   private final double lifetime;
 
-  public AgeAware(ClockSetup setup) {
+  public AgeAware(AsyncSetup setup) {
     super(setup);
     lifetime = setup.settings().getInt(AGE_SCALE);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    double age = updatesSince(source, parcel.version());
-    mean.add(parcel, StrictMath.exp(-age / lifetime), theta);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    double age = updatesSince(source, message.version());
+    mean.add(message, StrictMath.exp(-age / lifetime), theta);
   }
 
   @Override

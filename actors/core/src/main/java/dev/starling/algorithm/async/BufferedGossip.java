@@ -16,7 +16,7 @@ import dev.starling.params.StateWriter;
  * with staleness. Once something has waited for {@value #LONGEST_WAIT} own updates all is mixed,
  * however little is there. After FedBuff, which has a server; the rule is ours. Memory: K models.
  */
-public final class BufferedGossip extends ClockAlgorithm {
+public final class BufferedGossip extends AsyncAlgorithm {
   public static final Setting BUFFER_SIZE =
       Setting.ofInt("buffer-size", 2, "[1, inf)", "K: models that are mixed at once.")
           .withAlias("every");
@@ -30,15 +30,15 @@ public final class BufferedGossip extends ClockAlgorithm {
   /** Own updates since something was there that is not mixed. */
   private int waited;
 
-  public BufferedGossip(ClockSetup setup) {
+  public BufferedGossip(AsyncSetup setup) {
     super(setup);
     // Of each neighbour one model is kept: more slots would never be full.
     slots = Math.min(setup.settings().getInt(BUFFER_SIZE), Math.max(1, topology().degree(self())));
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    buffer.of(source).set(parcel);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    buffer.of(source).set(message);
     if (buffer.all().size() >= slots) {
       mix(theta);
     }

@@ -4,8 +4,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
 /**
- * What is in a parcel: a vector as long as the model, or a part of one, and a number. Used again
- * for parcel after parcel; used by one thread.
+ * What is in a message: a vector as long as the model, or a part of one, and a number. Used again
+ * for message after message; used by one thread.
  */
 public final class Contents implements AutoCloseable {
   private final ParameterVector vector;
@@ -22,7 +22,7 @@ public final class Contents implements AutoCloseable {
     vector = ParameterVector.allocate(parameters);
   }
 
-  /** Begins a parcel of {@code newKind}, with the number 0. */
+  /** Begins a message of {@code newKind}, with the number 0. */
   public void begin(int newKind, int newFrom, int newTo) {
     kind = newKind;
     from = newFrom;
@@ -32,7 +32,7 @@ public final class Contents implements AutoCloseable {
     life = 0;
   }
 
-  /** One of those that the algorithm has; see {@link ClockAlgorithm#kinds}. */
+  /** One of those that the algorithm has; see {@link AsyncAlgorithm#kinds}. */
   public int kind() {
     return kind;
   }

@@ -20,7 +20,7 @@ import java.util.List;
  * <p>Source: sacs-epfl/divshare, async-dp/src/asyncNodes/node/DivShare.py; arXiv 2410.12918. There,
  * parts are drawn parameter by parameter; here one is a stretch of the model.
  */
-public final class DivShare extends ClockAlgorithm {
+public final class DivShare extends AsyncAlgorithm {
   public static final Setting FRAGMENTS =
       Setting.ofInt("fragments", 10, "[1, inf)", "F: fragments in which the model is sent.")
           .withAlias("every");
@@ -29,7 +29,7 @@ public final class DivShare extends ClockAlgorithm {
   private final int parts;
   private final long seed;
 
-  public DivShare(ClockSetup setup) {
+  public DivShare(AsyncSetup setup) {
     super(setup);
     seed = setup.seed();
     parts = Math.min(setup.settings().getInt(FRAGMENTS), setup.parameters());
@@ -71,8 +71,8 @@ public final class DivShare extends ClockAlgorithm {
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    means.get(parcel.kind()).add(parcel, 1, theta);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    means.get(message.kind()).add(message, 1, theta);
   }
 
   @Override

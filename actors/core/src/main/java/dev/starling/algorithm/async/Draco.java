@@ -11,7 +11,7 @@ import dev.starling.params.StateWriter;
  *
  * <pre>  x_i ← x_i + (1/m)·Σ_j Δ_j</pre>
  *
- * <p>over the first m parcels since the last update, of which at most Ψ are taken: as many as a
+ * <p>over the first m messages since the last update, of which at most Ψ are taken: as many as a
  * learner sends, {@code algorithm.fanout-fraction} of its neighbours. So x_i is where it began,
  * with its own steps and the weighted Δ that it took. A Δ reaches neighbours alone. So after every
  * H updates, {@code algorithm.broadcast-period}, one learner sends its model, and those who get it
@@ -20,7 +20,7 @@ import dev.starling.params.StateWriter;
  * <p>Where data differ much this ends well below algorithms that mix models. After the abstract
  * (OJCOMS 2025); the rule is ours. Memory: four vectors.
  */
-public final class Draco extends ClockAlgorithm {
+public final class Draco extends AsyncAlgorithm {
   public static final Setting BROADCAST_PERIOD =
       Setting.ofInt(
               "broadcast-period",
@@ -40,7 +40,7 @@ public final class Draco extends ClockAlgorithm {
   private int accepted;
   private boolean hasSteps;
 
-  public Draco(ClockSetup setup) {
+  public Draco(AsyncSetup setup) {
     super(setup);
     every = setup.settings().getInt(BROADCAST_PERIOD);
   }
@@ -86,17 +86,17 @@ public final class Draco extends ClockAlgorithm {
   }
 
   @Override
-  public void write(int target, ParameterVector theta, Contents parcel) {
-    parcel.vector().copyFrom(parcel.kind() == MODEL ? theta : leaving);
+  public void write(int target, ParameterVector theta, Contents message) {
+    message.vector().copyFrom(message.kind() == MODEL ? theta : leaving);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    if (parcel.kind() == MODEL) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    if (message.kind() == MODEL) {
       unifying.clear();
-      unifying.of(source).set(parcel);
+      unifying.of(source).set(message);
     } else if (accepted < fanOut()) {
-      Kernels.axpy(1, parcel.vector(), inbox);
+      Kernels.axpy(1, message.vector(), inbox);
       accepted++;
     }
   }

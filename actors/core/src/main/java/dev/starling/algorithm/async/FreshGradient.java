@@ -17,10 +17,10 @@ import dev.starling.params.ParameterVector;
  *
  * <p>After the abstract of ADSGD, arXiv 2505.10322; the rule is ours.
  */
-public final class FreshGradient extends ClockAlgorithm {
+public final class FreshGradient extends AsyncAlgorithm {
   private final NeighbourModels newest;
 
-  public FreshGradient(ClockSetup setup) {
+  public FreshGradient(AsyncSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
   }
@@ -31,8 +31,8 @@ public final class FreshGradient extends ClockAlgorithm {
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    newest.set(source, parcel);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    newest.set(source, message);
   }
 
   @Override

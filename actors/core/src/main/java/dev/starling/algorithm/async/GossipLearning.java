@@ -14,11 +14,11 @@ import dev.starling.params.StateWriter;
  * <p>t counts the updates that a model was made with, along the longest way. Source: DASKLearn,
  * simulation/gossip; makgyver/gossipy. Memory: one model.
  */
-public final class GossipLearning extends ClockAlgorithm {
+public final class GossipLearning extends AsyncAlgorithm {
   private final PeerVectors pending = peerVectors();
   private double age;
 
-  public GossipLearning(ClockSetup setup) {
+  public GossipLearning(AsyncSetup setup) {
     super(setup);
   }
 
@@ -28,16 +28,16 @@ public final class GossipLearning extends ClockAlgorithm {
   }
 
   @Override
-  public void write(int target, ParameterVector theta, Contents parcel) {
-    super.write(target, theta, parcel);
-    parcel.setNumber(age);
+  public void write(int target, ParameterVector theta, Contents message) {
+    super.write(target, theta, message);
+    message.setNumber(age);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
     pending.all().forEach(older -> dropped(older.learner));
     pending.clear();
-    pending.of(source).set(parcel);
+    pending.of(source).set(message);
   }
 
   @Override

@@ -22,14 +22,14 @@ final class NeighbourModels implements SavedPart {
   private final PeerVectors newest;
   private final Optional<RobustRule> rule;
 
-  NeighbourModels(ClockSetup setup) {
+  NeighbourModels(AsyncSetup setup) {
     row = setup.topology().rounds().row(setup.self(), 0);
     newest = new PeerVectors(setup.parameters());
     rule = setup.settings().robustRule();
   }
 
-  void set(int neighbour, Contents parcel) {
-    newest.of(neighbour).set(parcel);
+  void set(int neighbour, Contents message) {
+    newest.of(neighbour).set(message);
   }
 
   boolean has(int neighbour) {

@@ -26,7 +26,7 @@ import java.util.Locale;
  * <p>Source: gensyn-ai/noloco, sparse_optimizer_c.py. There, φ travels as well; it cancels out
  * where its weight is γ, as it is there.
  */
-public final class NoLoCo extends ClockAlgorithm {
+public final class NoLoCo extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =
       Setting.ofInt("sync-period", 10, "[1, inf)", "H: updates between two outer steps.")
           .withAlias("every");
@@ -56,7 +56,7 @@ public final class NoLoCo extends ClockAlgorithm {
   /** Whether there is something to be sent. */
   private boolean hasSent;
 
-  public NoLoCo(ClockSetup setup) {
+  public NoLoCo(AsyncSetup setup) {
     super(setup);
     every = setup.settings().getInt(SYNC_PERIOD);
     size = setup.settings().getDouble(OUTER_LR);
@@ -122,19 +122,19 @@ public final class NoLoCo extends ClockAlgorithm {
   }
 
   @Override
-  public void write(int target, ParameterVector theta, Contents parcel) {
-    parcel.vector().copyFrom(sent);
+  public void write(int target, ParameterVector theta, Contents message) {
+    message.vector().copyFrom(sent);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
     if (isOpen) {
-      carryOn(theta, parcel.vector());
+      carryOn(theta, message.vector());
       mixed(source);
     } else {
       early.all().forEach(older -> dropped(older.learner));
       early.clear();
-      early.of(source).set(parcel);
+      early.of(source).set(message);
     }
   }
 

@@ -13,7 +13,7 @@ import dev.starling.params.StateWriter;
  *
  * <p>i sends its model, and j answers with e. All that is added to one model is taken from another,
  * so the sum of all stays what it is, whatever steps either makes meanwhile. So that it does when
- * parcels are lost, too, j tells the sum of all e that i ever had from it, and i takes what is new
+ * messages are lost, too, j tells the sum of all e that i ever had from it, and i takes what is new
  * to it. A learner has one question open at a time, or models would swing over slow links. It gives
  * up waiting after {@value #LONGEST_WAIT} updates, and takes the answer whenever it comes.
  *
@@ -21,21 +21,21 @@ import dev.starling.params.StateWriter;
  * models, on a graph of two colours so that none waits in a circle. Memory: two vectors for each
  * neighbour that was met.
  */
-public final class PairAveraging extends ClockAlgorithm {
+public final class PairAveraging extends AsyncAlgorithm {
   static final int LONGEST_WAIT = 8;
 
   private static final int MODEL = 0;
   private static final int DIFFERENCES = 1;
 
   private final PeerVectors owed = peerVectors();
-  private final ToldSums paid;
+  private final CumulativeSums paid;
 
   /** Updates for which an answer may still come before another is asked; 0 if none is open. */
   private int patience;
 
-  public PairAveraging(ClockSetup setup) {
+  public PairAveraging(AsyncSetup setup) {
     super(setup);
-    paid = saved(new ToldSums(setup));
+    paid = saved(new CumulativeSums(setup));
   }
 
   @Override
@@ -55,31 +55,31 @@ public final class PairAveraging extends ClockAlgorithm {
   }
 
   @Override
-  public void write(int target, ParameterVector theta, Contents parcel) {
-    if (parcel.kind() == MODEL) {
-      parcel.vector().copyFrom(theta);
+  public void write(int target, ParameterVector theta, Contents message) {
+    if (message.kind() == MODEL) {
+      message.vector().copyFrom(theta);
     } else {
-      parcel.vector().copyFrom(owed.of(target).vector);
-      parcel.setNumber(owed.of(target).number);
+      message.vector().copyFrom(owed.of(target).vector);
+      message.setNumber(owed.of(target).number);
     }
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    if (parcel.kind() == MODEL) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    if (message.kind() == MODEL) {
       PeerVectors.Kept sum = owed.of(source);
-      meet(theta, parcel.vector(), sum.vector);
+      meet(theta, message.vector(), sum.vector);
       // How often they have met tells how old the sum is; it never begins anew.
-      sum.number = Math.min(sum.number + 1, ToldSums.SPAN - 1);
+      sum.number = Math.min(sum.number + 1, CumulativeSums.SPAN - 1);
       out.add(source, DIFFERENCES);
       return;
     }
     patience = 0;
-    Kernels.axpy(-1, parcel.vector(), theta);
+    Kernels.axpy(-1, message.vector(), theta);
   }
 
   @Override
-  public ToldSums sumsOf(int kind) {
+  public CumulativeSums sumsOf(int kind) {
     return kind == DIFFERENCES ? paid : null;
   }
 

@@ -108,12 +108,12 @@ final class PeerVectors implements SavedPart {
       this.vector = vector;
     }
 
-    /** Takes over all that a parcel says. */
-    void set(Contents parcel) {
-      vector.copyFrom(parcel.vector());
-      number = parcel.number();
-      version = parcel.version();
-      life = parcel.life();
+    /** Takes over all that a message says. */
+    void set(Contents message) {
+      vector.copyFrom(message.vector());
+      number = message.number();
+      version = message.version();
+      life = message.life();
     }
 
     void clear() {

@@ -15,17 +15,17 @@ import dev.starling.params.StateWriter;
  *
  * <p>w begins at 1. With s targets a share is 1/(s + 1), and what comes is added. θ is z, on which
  * giving has no effect: z_i ← z_i − (γ/w_i)·g_i(z_i), and with what comes z_i ← (w_i·z_i + x)/(w_i
- * + w). The sums of all x and all w stay what they are, with what is on its way: a parcel tells all
- * that its sender has given to that target so far, and the target takes what is new to it, so that
- * a lost parcel comes with the next one: see {@link ToldSums}. What a learner holds is lost with
- * it.
+ * + w). The sums of all x and all w stay what they are, with what is on its way: a message tells
+ * all that its sender has given to that target so far, and the target takes what is new to it, so
+ * that a lost message comes with the next one: see {@link CumulativeSums}. What a learner holds is
+ * lost with it.
  *
  * <p>Source: facebookresearch/stochastic_gradient_push, gossip/gossiper.py. There, learners send in
  * step, and w stays near 1. Here one that trains faster than others would give nearly all away, and
  * then make huge steps: it keeps {@value #LEAST_WEIGHT} at least. Memory: two vectors for each
  * neighbour that was sent to or heard.
  */
-public final class PushSum extends ClockAlgorithm {
+public final class PushSum extends AsyncAlgorithm {
   static final double LEAST_WEIGHT = 0.25;
 
   private static final double POOR = 0.5;
@@ -36,11 +36,11 @@ public final class PushSum extends ClockAlgorithm {
   /** The weight that was given to one target when its sum begins anew, before float32 is coarse. */
   static final double FULL = 256;
 
-  /** Parcels that tell a full sum and give nothing: one of them will arrive. */
+  /** Messages that tell a full sum and give nothing: one of them will arrive. */
   static final int REPEATS = 16;
 
   private final PeerVectors given = peerVectors();
-  private final ToldSums taken;
+  private final CumulativeSums taken;
   private double weight = 1;
   private double gift;
   private int poorFor;
@@ -48,9 +48,9 @@ public final class PushSum extends ClockAlgorithm {
   /** Whether weight may have been lost, with a learner that has gone or come back. */
   private boolean isLossy;
 
-  public PushSum(ClockSetup setup) {
+  public PushSum(AsyncSetup setup) {
     super(setup);
-    taken = saved(new ToldSums(setup));
+    taken = saved(new CumulativeSums(setup));
     isLossy = setup.incarnation() > 0;
   }
 
@@ -87,31 +87,31 @@ public final class PushSum extends ClockAlgorithm {
   }
 
   @Override
-  public void write(int target, ParameterVector theta, Contents parcel) {
+  public void write(int target, ParameterVector theta, Contents message) {
     PeerVectors.Kept sum = given.of(target);
-    if (sum.number % ToldSums.SPAN < FULL) {
-      give(theta, sum, parcel.vector());
+    if (sum.number % CumulativeSums.SPAN < FULL) {
+      give(theta, sum, message.vector());
     } else if (++sum.version > REPEATS) {
-      double next = sum.number - sum.number % ToldSums.SPAN + ToldSums.SPAN;
+      double next = sum.number - sum.number % CumulativeSums.SPAN + CumulativeSums.SPAN;
       sum.clear();
       sum.number = next;
-      give(theta, sum, parcel.vector());
+      give(theta, sum, message.vector());
     }
-    parcel.vector().copyFrom(sum.vector);
-    parcel.setNumber(sum.number);
+    message.vector().copyFrom(sum.vector);
+    message.setNumber(sum.number);
   }
 
   @Override
-  public ToldSums sumsOf(int kind) {
+  public CumulativeSums sumsOf(int kind) {
     return taken;
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
     double before = weight;
-    weight += parcel.number();
+    weight += message.number();
     Kernels.scale((float) (before / weight), theta);
-    Kernels.axpy((float) (1 / weight), parcel.vector(), theta);
+    Kernels.axpy((float) (1 / weight), message.vector(), theta);
   }
 
   @Override

@@ -13,11 +13,11 @@ final class RunningMean implements SavedPart {
   private double weights = 1;
 
   /**
-   * θ becomes the mean of all since the last {@link #reset}, {@code parcel} with {@code weight}.
+   * θ becomes the mean of all since the last {@link #reset}, {@code message} with {@code weight}.
    */
-  void add(Contents parcel, double weight, ParameterVector theta) {
+  void add(Contents message, double weight, ParameterVector theta) {
     weights += weight;
-    Kernels.mix(theta, parcel.from(), parcel.part(), (float) (weight / weights));
+    Kernels.mix(theta, message.from(), message.part(), (float) (weight / weights));
   }
 
   /** The mean so far is now the model. */

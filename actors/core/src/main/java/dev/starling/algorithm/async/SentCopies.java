@@ -7,18 +7,18 @@ import dev.starling.params.StateWriter;
 
 /**
  * Models as compressed differences. Both ends of a link keep a copy x̂ of the model that is sent
- * over it; a parcel has what the compressor makes of the difference, and both add that to their
+ * over it; a message has what the compressor makes of the difference, and both add that to their
  * copy:
  *
  * <pre>  q = C(x − x̂),   x̂ ← x̂ + q</pre>
  *
- * <p>What C leaves out is in the next difference, which is error feedback. Parcels may get lost, so
- * each also has one part in {@value #TURNS} of the model as it is, in turn: after so many parcels
- * both copies are alike again, whatever they began with. So there is nothing to agree on and nobody
- * to ask. A copy begins as the own model of whoever keeps it.
+ * <p>What C leaves out is in the next difference, which is error feedback. Messages may get lost,
+ * so each also has one part in {@value #TURNS} of the model as it is, in turn: after so many
+ * messages both copies are alike again, whatever they began with. So there is nothing to agree on
+ * and nobody to ask. A copy begins as the own model of whoever keeps it.
  *
- * <p>Memory: two models for each neighbour. The first word of a parcel is its number. Differences
- * after CHOCO-SGD (Koloskova, Stich and Jaggi), whose parcels are never lost. Used by one thread.
+ * <p>Memory: two models for each neighbour. The first word of a message is its number. Differences
+ * after CHOCO-SGD (Koloskova, Stich and Jaggi), whose messages are never lost. Used by one thread.
  */
 final class SentCopies implements SavedPart {
   static final int TURNS = 64;
@@ -41,17 +41,17 @@ final class SentCopies implements SavedPart {
     copied = new float[parameters];
   }
 
-  /** Words of a parcel. */
+  /** Words of a message. */
   int words() {
     return words.length;
   }
 
-  /** Puts the model in {@code parcel} into words. */
-  void pack(int target, Contents parcel) {
-    PeerVectors.Kept copy = copyOf(sent, target, parcel.vector());
+  /** Puts the model in {@code message} into words. */
+  void pack(int target, Contents message) {
+    PeerVectors.Kept copy = copyOf(sent, target, message.vector());
     int number = (int) copy.number;
     copy.number = (number + 1) & Integer.MAX_VALUE;
-    parcel.vector().copyTo(0, values, 0, values.length);
+    message.vector().copyTo(0, values, 0, values.length);
     copy.vector.copyTo(0, copied, 0, copied.length);
     words[0] = number;
     int first = firstOf(number);
@@ -64,24 +64,24 @@ final class SentCopies implements SavedPart {
     }
     compressor.pack(values, number, words, 1 + part);
     update(copy.vector);
-    parcel.putWords(words);
+    message.putWords(words);
   }
 
   /**
-   * Puts the model that is meant into {@code parcel}, which has words.
+   * Puts the model that is meant into {@code message}, which has words.
    *
    * @param own θ of the receiver
    */
-  void unpack(int source, ParameterVector own, Contents parcel) {
+  void unpack(int source, ParameterVector own, Contents message) {
     PeerVectors.Kept copy = copyOf(heard, source, own);
-    parcel.getWords(words);
+    message.getWords(words);
     copy.vector.copyTo(0, copied, 0, copied.length);
     int first = firstOf(words[0]);
     for (int i = first; i < Math.min(first + part, copied.length); i++) {
       copied[i] = Float.intBitsToFloat(words[1 + i - first]);
     }
     update(copy.vector);
-    parcel.putModel(copied);
+    message.putModel(copied);
   }
 
   /** Adds what was packed to {@link #copied}, the same on both sides, and keeps it. */

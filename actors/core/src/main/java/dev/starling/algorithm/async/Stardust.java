@@ -26,7 +26,7 @@ import java.util.List;
  * <p>A summary that a machine wrote of the work of Mitra and Ulukus speaks of such a method. They
  * have not published one: the rule is ours, and nothing that it does speaks for or against them.
  */
-public final class Stardust extends ClockAlgorithm {
+public final class Stardust extends AsyncAlgorithm {
   public static final Setting PIPELINE_DEPTH =
       Setting.ofInt(
               "pipeline-depth",
@@ -62,7 +62,7 @@ public final class Stardust extends ClockAlgorithm {
   private double variance;
   private long steps;
 
-  public Stardust(ClockSetup setup) {
+  public Stardust(AsyncSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
     guard = saved(new DelayGuard(setup.parameters()));
@@ -100,13 +100,13 @@ public final class Stardust extends ClockAlgorithm {
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
     if (newest.has(source)) {
       ParameterVector move = moves.of(source).vector;
-      move.copyFrom(parcel.vector());
+      move.copyFrom(message.vector());
       Kernels.axpy(-1, newest.of(source), move);
     }
-    newest.set(source, parcel);
+    newest.set(source, message);
   }
 
   @Override

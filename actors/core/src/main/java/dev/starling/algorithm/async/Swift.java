@@ -18,7 +18,7 @@ import dev.starling.params.ParameterVector;
  * old models. The weights there are worked out between neighbours; here they are those of the
  * graph.
  */
-public final class Swift extends ClockAlgorithm {
+public final class Swift extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =
       Setting.ofInt("sync-period", 1, "[1, inf)", "H: updates between two mixings.")
           .withAlias("every");
@@ -26,15 +26,15 @@ public final class Swift extends ClockAlgorithm {
   private final NeighbourModels newest;
   private final int every;
 
-  public Swift(ClockSetup setup) {
+  public Swift(AsyncSetup setup) {
     super(setup);
     newest = saved(new NeighbourModels(setup));
     every = setup.settings().getInt(SYNC_PERIOD);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    newest.set(source, parcel);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    newest.set(source, message);
   }
 
   @Override

@@ -13,16 +13,16 @@ import dev.starling.params.ParameterVector;
  * than others, so that the mean of all stays where it is only in expectation. Source: arXiv
  * 2310.01972, whose local form tells everybody whether a model will come, and waits for all.
  */
-public final class WaitFreeEpidemic extends ClockAlgorithm {
+public final class WaitFreeEpidemic extends AsyncAlgorithm {
   private final RunningMean mean = saved(new RunningMean());
 
-  public WaitFreeEpidemic(ClockSetup setup) {
+  public WaitFreeEpidemic(AsyncSetup setup) {
     super(setup);
   }
 
   @Override
-  public void take(ParameterVector theta, int source, Contents parcel, Outbox out) {
-    mean.add(parcel, 1, theta);
+  public void take(ParameterVector theta, int source, Contents message, Outbox out) {
+    mean.add(message, 1, theta);
   }
 
   @Override

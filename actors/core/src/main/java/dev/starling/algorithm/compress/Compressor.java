@@ -2,7 +2,7 @@ package dev.starling.algorithm.compress;
 
 /**
  * Puts most of a vector into fewer words: what comes out is nearer to the vector than 0 is, at
- * least on average, so that what is left gets less with each parcel. Stateless.
+ * least on average, so that what is left gets less with each message. Stateless.
  */
 public interface Compressor {
   /** How many words it makes of so many values. */

@@ -3,8 +3,8 @@ package dev.starling.algorithm.registry;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
-import dev.starling.algorithm.async.ClockAlgorithm;
-import dev.starling.algorithm.async.ClockSetup;
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.AsyncSetup;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,7 +69,7 @@ public final class AlgorithmRegistry {
   }
 
   /** Creates one learner's instance of an asynchronous algorithm, which the caller must close. */
-  public static ClockAlgorithm create(ClockSetup setup) {
+  public static AsyncAlgorithm create(AsyncSetup setup) {
     return get(setup.settings().name()).create(setup);
   }
 }

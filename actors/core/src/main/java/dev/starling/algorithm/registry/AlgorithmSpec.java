@@ -6,8 +6,8 @@ import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
 import dev.starling.algorithm.Setting;
-import dev.starling.algorithm.async.ClockAlgorithm;
-import dev.starling.algorithm.async.ClockSetup;
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.robust.Attacks;
 import dev.starling.algorithm.robust.RobustRules;
@@ -61,7 +61,7 @@ public final class AlgorithmSpec {
   private Consumer<AlgorithmSettings> constraint = values -> {};
   private BiFunction<Integer, AlgorithmSettings, MixingRounds> ownGraph;
   private Function<RoundSetup, RoundAlgorithm> synchronousFactory;
-  private Function<ClockSetup, ClockAlgorithm> asynchronousFactory;
+  private Function<AsyncSetup, AsyncAlgorithm> asynchronousFactory;
 
   private AlgorithmSpec(String name, Timing timing, String summary) {
     this.name = name;
@@ -74,7 +74,7 @@ public final class AlgorithmSpec {
   }
 
   static AlgorithmSpec asynchronous(
-      String name, String summary, Function<ClockSetup, ClockAlgorithm> factory) {
+      String name, String summary, Function<AsyncSetup, AsyncAlgorithm> factory) {
     AlgorithmSpec spec = new AlgorithmSpec(name, Timing.ASYNCHRONOUS, summary);
     spec.asynchronousFactory = factory;
     return spec;
@@ -356,7 +356,7 @@ public final class AlgorithmSpec {
     return synchronousFactory.apply(setup);
   }
 
-  ClockAlgorithm create(ClockSetup setup) {
+  AsyncAlgorithm create(AsyncSetup setup) {
     requireTiming(Timing.ASYNCHRONOUS);
     constraint.accept(setup.settings());
     return asynchronousFactory.apply(setup);

@@ -1,7 +1,7 @@
 package dev.starling.algorithm.registry;
 
-import dev.starling.algorithm.async.ClockAlgorithm;
-import dev.starling.algorithm.async.ClockSetup;
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.AsyncSetup;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.Outbox;
 import dev.starling.algorithm.custom.AlgorithmContext;
@@ -13,11 +13,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Runs a user's {@link AsynchronousAlgorithm} like a built-in one. */
-final class AsynchronousAdapter extends ClockAlgorithm {
+final class AsynchronousAdapter extends AsyncAlgorithm {
   private final AsynchronousAlgorithm delegate;
 
   AsynchronousAdapter(
-      ClockSetup setup, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
+      AsyncSetup setup, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
     super(setup);
     try {
       delegate =

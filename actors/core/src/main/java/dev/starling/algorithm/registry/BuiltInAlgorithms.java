@@ -30,8 +30,8 @@ import dev.starling.algorithm.SparseAveraging;
 import dev.starling.algorithm.Teleportation;
 import dev.starling.algorithm.TeleportationSearch;
 import dev.starling.algorithm.async.AgeAware;
+import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.BufferedGossip;
-import dev.starling.algorithm.async.ClockAlgorithm;
 import dev.starling.algorithm.async.DivShare;
 import dev.starling.algorithm.async.Draco;
 import dev.starling.algorithm.async.FreshGradient;
@@ -82,7 +82,7 @@ final class BuiltInAlgorithms {
             .from("Assran et al. 2019, as in facebookresearch/stochastic_gradient_push")
             .sends("fanout", YES)
             .needs(GraphRequirement.BOUNDED_DEGREE)
-            .withSettings(ClockAlgorithm.FANOUT_FRACTION),
+            .withSettings(AsyncAlgorithm.FANOUT_FRACTION),
         asynchronous(
                 "fresh-gradient",
                 "begins each update by mixing with the neighbours' newest models",
@@ -91,7 +91,7 @@ final class BuiltInAlgorithms {
             .sends("fanout", NO)
             .needs(GraphRequirement.BOUNDED_SYMMETRIC)
             .with(COMPRESSION, ROBUST_MIXING)
-            .withSettings(ClockAlgorithm.FANOUT_FRACTION),
+            .withSettings(AsyncAlgorithm.FANOUT_FRACTION),
         asynchronous(
                 "stardust",
                 "fresh-gradient with momentum, and shorter steps where neighbours disagree",
@@ -104,7 +104,7 @@ final class BuiltInAlgorithms {
                 Stardust.PIPELINE_DEPTH,
                 Stardust.DAMPING,
                 Stardust.MOMENTUM,
-                ClockAlgorithm.FANOUT_FRACTION),
+                AsyncAlgorithm.FANOUT_FRACTION),
         asynchronous(
                 "wait-free-epidemic",
                 "averages the own model with those received since the last update",
@@ -112,7 +112,7 @@ final class BuiltInAlgorithms {
             .from("Epidemic Learning, arXiv 2310.01972, without its rounds")
             .sends("fanout", ON_AVERAGE)
             .with(COMPRESSION)
-            .withSettings(ClockAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
+            .withSettings(AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
         asynchronous(
                 "age-aware",
                 "epidemic learning with weights that decay with a model's age",
@@ -120,7 +120,7 @@ final class BuiltInAlgorithms {
             .from("arXiv 2606.10774")
             .sends("fanout", ON_AVERAGE)
             .with(COMPRESSION)
-            .withSettings(AgeAware.AGE_SCALE, ClockAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
+            .withSettings(AgeAware.AGE_SCALE, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
         asynchronous(
                 "buffered",
                 "buffers received models, and mixes several at once",
@@ -129,7 +129,7 @@ final class BuiltInAlgorithms {
             .sends("fanout", ON_AVERAGE)
             .with(COMPRESSION)
             .withSettings(
-                BufferedGossip.BUFFER_SIZE, ClockAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
+                BufferedGossip.BUFFER_SIZE, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
         asynchronous(
                 "gossip-learning",
                 "merges the newest received model, weighted by the update counts of both",
@@ -145,13 +145,13 @@ final class BuiltInAlgorithms {
             .sends("fanout", ON_AVERAGE)
             .needs(GraphRequirement.BOUNDED_SYMMETRIC)
             .with(COMPRESSION, ROBUST_MIXING)
-            .withSettings(Swift.SYNC_PERIOD, ClockAlgorithm.FANOUT_FRACTION)
+            .withSettings(Swift.SYNC_PERIOD, AsyncAlgorithm.FANOUT_FRACTION)
             .mixesEvery(Swift.SYNC_PERIOD),
         asynchronous(
                 "divshare", "sends the model in fragments, each to other neighbours", DivShare::new)
             .from("DivShare, arXiv 2410.12918")
             .sends("fanout", ON_AVERAGE)
-            .withSettings(DivShare.FRAGMENTS, ClockAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
+            .withSettings(DivShare.FRAGMENTS, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.25)),
         asynchronous(
                 "noloco",
                 "periodic outer step with momentum towards the mean of two learners",
@@ -168,7 +168,7 @@ final class BuiltInAlgorithms {
                 Draco::new)
             .ownRule("the abstract of DRACO, IEEE OJCOMS 2025")
             .sends("fanout", NO)
-            .withSettings(Draco.BROADCAST_PERIOD, ClockAlgorithm.FANOUT_FRACTION.withDefault(0.5)));
+            .withSettings(Draco.BROADCAST_PERIOD, AsyncAlgorithm.FANOUT_FRACTION.withDefault(0.5)));
   }
 
   static List<AlgorithmSpec> synchronousOnes() {

@@ -2,8 +2,8 @@ package dev.starling.learning.exchange;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
@@ -17,7 +17,7 @@ import dev.starling.version.VersionVector;
  */
 final class AnsweredExchange implements AutoCloseable {
   private final ParameterView slice = new ParameterView();
-  private final SourceNews news = new SourceNews();
+  private final SourceMetadata news = new SourceMetadata();
 
   private boolean open;
   private boolean settled;
@@ -26,13 +26,13 @@ final class AnsweredExchange implements AutoCloseable {
   private long id;
   private long ticket;
   private long usedNs;
-  private boolean hasNews;
+  private boolean hasMetadata;
   private int received;
 
   private ParameterVector difference;
   private long[] ownVersions;
   private long ownVersion;
-  private double ownTrim;
+  private double ownIntegral;
 
   void open(int newInitiator, long newId, long newTicket, long nowNs) {
     open = true;
@@ -42,7 +42,7 @@ final class AnsweredExchange implements AutoCloseable {
     id = newId;
     ticket = newTicket;
     usedNs = nowNs;
-    hasNews = false;
+    hasMetadata = false;
     received = 0;
   }
 
@@ -85,7 +85,7 @@ final class AnsweredExchange implements AutoCloseable {
     usedNs = nowNs;
   }
 
-  SourceNews news() {
+  SourceMetadata news() {
     return news;
   }
 
@@ -128,15 +128,15 @@ final class AnsweredExchange implements AutoCloseable {
   }
 
   boolean expectsVersions(FrameView frame, VersionVector known) {
-    if (!hasNews) {
+    if (!hasMetadata) {
       news.begin(frame, known);
-      hasNews = true;
+      hasMetadata = true;
     }
     return news.expects(frame);
   }
 
   boolean expectsParameters(FrameView frame) {
-    return hasNews && news.isComplete() && frame.offset() == received;
+    return hasMetadata && news.isComplete() && frame.offset() == received;
   }
 
   /** Adds half of what the peer's slice is above θ's to θ, and keeps it. */
@@ -162,13 +162,13 @@ final class AnsweredExchange implements AutoCloseable {
     received += frame.length();
   }
 
-  /** Puts the difference from parameter {@code from} on into {@code parcel}. */
-  void fill(Parcel parcel, int from) {
-    parcel.changeValue(received);
+  /** Puts the difference from parameter {@code from} on into {@code peerMessage}. */
+  void fill(PeerMessage peerMessage, int from) {
+    peerMessage.changeValue(received);
     if (from < received) {
       boolean isWhole = received == difference.length();
-      parcel.carryVersions(isWhole ? ownVersions : null, ownVersion, ownTrim);
-      parcel.carryParameters(difference, from, received);
+      peerMessage.carryVersions(isWhole ? ownVersions : null, ownVersion, ownIntegral);
+      peerMessage.carryParameters(difference, from, received);
     }
   }
 
@@ -189,6 +189,6 @@ final class AnsweredExchange implements AutoCloseable {
     }
     model.versions().copyTo(ownVersions);
     ownVersion = model.versions().own();
-    ownTrim = model.gossip().trim();
+    ownIntegral = model.gossip().trim();
   }
 }

@@ -1,12 +1,12 @@
 package dev.starling.learning.exchange;
 
 import dev.starling.learning.message.ExchangeCounters;
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.ParcelOutbox;
+import dev.starling.learning.message.MessageOutbox;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -21,9 +21,9 @@ import dev.starling.version.Version;
  */
 final class AnsweredExchanges implements AutoCloseable {
   private final MixedModel model;
-  private final ParcelOutbox outbox;
+  private final MessageOutbox outbox;
   private final ExchangeCounters counters;
-  private final FrameContentCheck judge;
+  private final FrameValidator judge;
   private final long timeoutNs;
   private final AnsweredExchange[] slots;
   private long lastTicket;
@@ -34,8 +34,8 @@ final class AnsweredExchanges implements AutoCloseable {
   AnsweredExchanges(
       GossipSettings settings,
       MixedModel model,
-      ParcelOutbox outbox,
-      FrameContentCheck judge,
+      MessageOutbox outbox,
+      FrameValidator judge,
       int incarnation) {
     this.model = model;
     this.outbox = outbox;
@@ -67,7 +67,7 @@ final class AnsweredExchanges implements AutoCloseable {
           return;
         }
         if (frame.pushSequence() == slot.id()) {
-          outbox.add(Parcel.Type.GRANT, source, slot.id(), slot.ticket());
+          outbox.add(PeerMessage.Type.GRANT, source, slot.id(), slot.ticket());
           return;
         }
         end(slot);
@@ -76,12 +76,12 @@ final class AnsweredExchanges implements AutoCloseable {
     AnsweredExchange free = free(nowNs);
     if (free == null) {
       counters.turnedAway++;
-      outbox.add(Parcel.Type.REFUSAL, source, frame.pushSequence(), 0);
+      outbox.add(PeerMessage.Type.REFUSAL, source, frame.pushSequence(), 0);
       return;
     }
     counters.granted++;
     free.open(source, frame.pushSequence(), ++lastTicket, nowNs);
-    outbox.add(Parcel.Type.GRANT, source, frame.pushSequence(), lastTicket);
+    outbox.add(PeerMessage.Type.GRANT, source, frame.pushSequence(), lastTicket);
   }
 
   GossipProtocol.Mixed onModel(
@@ -109,12 +109,12 @@ final class AnsweredExchanges implements AutoCloseable {
   void onQuery(FrameView frame, long nowNs) {
     AnsweredExchange slot = find(frame);
     if (slot == null) {
-      outbox.add(Parcel.Type.GONE, frame.source(), frame.pushSequence(), 0);
+      outbox.add(PeerMessage.Type.GONE, frame.source(), frame.pushSequence(), 0);
     } else if (!slot.isSettled()) {
       settlePartly(slot);
     } else if (frame.value() <= slot.added()) {
       slot.touch(nowNs);
-      outbox.add(Parcel.Type.DIFFERENCE, slot.initiator(), slot.ticket(), frame.value());
+      outbox.add(PeerMessage.Type.DIFFERENCE, slot.initiator(), slot.ticket(), frame.value());
     } else {
       model.counters().framesMalformed++;
     }
@@ -135,20 +135,20 @@ final class AnsweredExchanges implements AutoCloseable {
       if (slot.isOpen() && slot.isSettled() && nowNs - slot.usedNs() > timeoutNs) {
         counters.reminders++;
         slot.touch(nowNs);
-        outbox.add(Parcel.Type.DIFFERENCE, slot.initiator(), slot.ticket(), slot.added());
+        outbox.add(PeerMessage.Type.DIFFERENCE, slot.initiator(), slot.ticket(), slot.added());
       }
     }
   }
 
   /**
-   * Puts the difference that {@code parcel} names into it.
+   * Puts the difference that {@code peerMessage} names into it.
    *
    * @return false when its receipt has come meanwhile
    */
-  boolean fill(Parcel parcel) {
+  boolean fill(PeerMessage peerMessage) {
     for (AnsweredExchange slot : slots) {
-      if (slot.isOf(parcel.target(), parcel.sequence()) && slot.isSettled()) {
-        slot.fill(parcel, (int) parcel.value());
+      if (slot.isOf(peerMessage.target(), peerMessage.sequence()) && slot.isSettled()) {
+        slot.fill(peerMessage, (int) peerMessage.value());
         reading = slot;
         return true;
       }
@@ -156,7 +156,7 @@ final class AnsweredExchanges implements AutoCloseable {
     return false;
   }
 
-  /** The host has no more use for the parcel filled last. */
+  /** The host has no more use for the message filled last. */
   void onSent() {
     reading = null;
   }
@@ -226,9 +226,9 @@ final class AnsweredExchanges implements AutoCloseable {
     slot.settle();
     if (slot.added() == 0) {
       slot.release();
-      outbox.add(Parcel.Type.GONE, slot.initiator(), slot.ticket(), 0);
+      outbox.add(PeerMessage.Type.GONE, slot.initiator(), slot.ticket(), 0);
     } else {
-      outbox.add(Parcel.Type.DIFFERENCE, slot.initiator(), slot.ticket(), 0);
+      outbox.add(PeerMessage.Type.DIFFERENCE, slot.initiator(), slot.ticket(), 0);
     }
   }
 

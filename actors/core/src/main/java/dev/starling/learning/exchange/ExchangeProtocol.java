@@ -1,13 +1,13 @@
 package dev.starling.learning.exchange;
 
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.ParcelOutbox;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -17,14 +17,14 @@ import dev.starling.params.StateWriter;
 
 /**
  * The difference exchange: two learners average their models so that the sum of all models stays
- * what it is, to rounding, whatever happens between the parcels. The asker i sends x_i, and keeps
+ * what it is, to rounding, whatever happens between the messages. The asker i sends x_i, and keeps
  * nothing; the answerer j takes each slice as it comes,
  *
  * <pre>  e = (x_i − x_j)/2      x_j ← x_j + e      and returns e:      x_i ← x_i − e</pre>
  *
  * <p>Local steps and other exchanges may change both models meanwhile: they add to them, and so do
  * ±e, so all orders give one sum. What remains is that each slice of e is added once and taken once
- * although parcels are lost, delayed, doubled and overtake each other:
+ * although messages are lost, delayed, doubled and overtake each other:
  *
  * <ol>
  *   <li>i asks (REQUEST, numbered by i). Nothing has changed yet, so a lost request costs nothing.
@@ -46,7 +46,7 @@ import dev.starling.params.StateWriter;
  * <p>N ← max on both sides, where both models were taken whole; N of the other is as it was before
  * its first slice was read, a lower bound. Each event informs both, so staleness is r·H(n−1)/(2λ),
  * and models contract at κ = λn/(n−1) (both our derivations). Memory: one model per slot, from its
- * first use on, and {@value ParcelOutbox#CAPACITY} short parcels. Used by one thread.
+ * first use on, and {@value MessageOutbox#CAPACITY} short messages. Used by one thread.
  */
 public final class ExchangeProtocol implements GossipProtocol {
   /** What each side takes of the other. */
@@ -54,19 +54,19 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   private final MixedModel model;
   private final LearnerCounters counters;
-  private final FrameContentCheck judge;
-  private final ParcelOutbox outbox;
+  private final FrameValidator judge;
+  private final MessageOutbox outbox;
   private final StartedExchange started;
   private final AnsweredExchanges answered;
-  private final Parcel parcel = new Parcel();
+  private final PeerMessage peerMessage = new PeerMessage();
   private final long[] versions;
   private boolean sending;
 
   public ExchangeProtocol(GossipSettings settings, MixedModel model, int incarnation) {
     this.model = model;
     this.counters = model.counters();
-    this.judge = new FrameContentCheck(model.versions(), model.parameters());
-    this.outbox = new ParcelOutbox(counters.exchanges());
+    this.judge = new FrameValidator(model.versions(), model.parameters());
+    this.outbox = new MessageOutbox(counters.exchanges());
     this.started =
         new StartedExchange(model, outbox, judge, settings.exchangeTimeoutNs(), incarnation);
     this.answered = new AnsweredExchanges(settings, model, outbox, judge, incarnation);
@@ -91,7 +91,7 @@ public final class ExchangeProtocol implements GossipProtocol {
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     if (!sending) {
-      // With one parcel held back there is no use in asking for more.
+      // With one message held back there is no use in asking for more.
       started.onTick(nowNs);
       answered.onTick(nowNs);
       sendNext(effects);
@@ -144,13 +144,13 @@ public final class ExchangeProtocol implements GossipProtocol {
     }
     sending = false;
     answered.onSent();
-    if (outcome != Offer.SENT && parcel.type() == Parcel.Type.REQUEST) {
+    if (outcome != Offer.SENT && peerMessage.type() == PeerMessage.Type.REQUEST) {
       started.onRequestUnsent();
-    } else if (parcel.type() == Parcel.Type.MODEL) {
+    } else if (peerMessage.type() == PeerMessage.Type.MODEL) {
       started.onModelSent(nowNs);
     }
     // A push is what stands for it: of an exchange, the asker's model.
-    if (outcome != Offer.SENT || parcel.type() == Parcel.Type.MODEL) {
+    if (outcome != Offer.SENT || peerMessage.type() == PeerMessage.Type.MODEL) {
       counters.count(outcome);
     }
     sendNext(effects);
@@ -188,32 +188,32 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   private void sendNext(LearnerEffects effects) {
     while (!sending && !outbox.isEmpty()) {
-      outbox.poll(parcel);
+      outbox.poll(peerMessage);
       if (isStillDue()) {
         sending = true;
-        effects.send(parcel);
+        effects.send(peerMessage);
       }
     }
   }
 
-  /** Completes the parcel with what is so now, unless that has come to nothing. */
+  /** Completes the message with what is so now, unless that has come to nothing. */
   private boolean isStillDue() {
-    switch (parcel.type()) {
+    switch (peerMessage.type()) {
       case MODEL -> {
-        if (!started.isStillOffered(parcel)) {
+        if (!started.isStillOffered(peerMessage)) {
           return false;
         }
         model.versions().copyTo(versions);
-        parcel.carryVersions(versions, model.versions().own(), model.gossip().trim());
-        parcel.carryParameters(model.theta(), 0, model.parameters());
+        peerMessage.carryVersions(versions, model.versions().own(), model.gossip().trim());
+        peerMessage.carryParameters(model.theta(), 0, model.parameters());
         return true;
       }
       case DIFFERENCE -> {
-        return answered.fill(parcel);
+        return answered.fill(peerMessage);
       }
       case REQUEST -> {
         // Whoever asks is judged by which of its lives it is in.
-        parcel.carryVersions(null, model.versions().own(), 0);
+        peerMessage.carryVersions(null, model.versions().own(), 0);
         return true;
       }
       default -> {

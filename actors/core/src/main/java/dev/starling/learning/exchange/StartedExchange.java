@@ -1,13 +1,13 @@
 package dev.starling.learning.exchange;
 
 import dev.starling.learning.message.ExchangeCounters;
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.ParcelOutbox;
-import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.message.MessageOutbox;
+import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -23,11 +23,11 @@ final class StartedExchange {
   private static final int UNKNOWN = -1;
 
   private final MixedModel model;
-  private final ParcelOutbox outbox;
+  private final MessageOutbox outbox;
   private final ExchangeCounters counters;
-  private final FrameContentCheck judge;
+  private final FrameValidator judge;
   private final long timeoutNs;
-  private final SourceNews news = new SourceNews();
+  private final SourceMetadata news = new SourceMetadata();
 
   private Phase phase = Phase.IDLE;
   private int peer;
@@ -37,12 +37,12 @@ final class StartedExchange {
   private long heardNs;
   private int taken;
   private int end;
-  private boolean hasNews;
+  private boolean hasMetadata;
 
   StartedExchange(
       MixedModel model,
-      ParcelOutbox outbox,
-      FrameContentCheck judge,
+      MessageOutbox outbox,
+      FrameValidator judge,
       long timeoutNs,
       int incarnation) {
     this.model = model;
@@ -74,7 +74,7 @@ final class StartedExchange {
     begunNs = nowNs;
     heardNs = nowNs;
     counters.begun++;
-    outbox.add(Parcel.Type.REQUEST, peer, id, 0);
+    outbox.add(PeerMessage.Type.REQUEST, peer, id, 0);
   }
 
   /** Gives up a request, asks again for a difference. */
@@ -88,7 +88,7 @@ final class StartedExchange {
     } else if (phase == Phase.GRANTED) {
       counters.queries++;
       heardNs = nowNs;
-      outbox.add(Parcel.Type.QUERY, peer, ticket, taken);
+      outbox.add(PeerMessage.Type.QUERY, peer, ticket, taken);
     }
   }
 
@@ -99,13 +99,13 @@ final class StartedExchange {
       heardNs = nowNs;
       taken = 0;
       end = UNKNOWN;
-      hasNews = false;
-      outbox.add(Parcel.Type.MODEL, peer, ticket, 0);
+      hasMetadata = false;
+      outbox.add(PeerMessage.Type.MODEL, peer, ticket, 0);
     } else {
       counters.stale++;
       if (!holds(frame.source(), frame.value())) {
         // It was granted too late, and the slot is better given to another.
-        outbox.add(Parcel.Type.RECEIPT, frame.source(), frame.value(), 0);
+        outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.value(), 0);
       }
     }
   }
@@ -146,7 +146,7 @@ final class StartedExchange {
       counters.stale++;
       if (frame.kind() == FrameKind.DIFFERENCE) {
         // Ours it was once, or it would not be: its end has not reached the peer.
-        outbox.add(Parcel.Type.RECEIPT, frame.source(), frame.pushSequence(), 0);
+        outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.pushSequence(), 0);
       }
       return GossipProtocol.Mixed.NOTHING;
     }
@@ -173,9 +173,9 @@ final class StartedExchange {
     phase = Phase.IDLE;
   }
 
-  /** Whether {@code parcel}, the model, is still wanted. */
-  boolean isStillOffered(Parcel parcel) {
-    return holds(parcel.target(), parcel.sequence()) && end == UNKNOWN && taken == 0;
+  /** Whether {@code peerMessage}, the model, is still wanted. */
+  boolean isStillOffered(PeerMessage peerMessage) {
+    return holds(peerMessage.target(), peerMessage.sequence()) && end == UNKNOWN && taken == 0;
   }
 
   private boolean isAnswer(FrameView frame) {
@@ -195,9 +195,9 @@ final class StartedExchange {
   }
 
   private void takeVersions(FrameView frame) {
-    if (!hasNews) {
+    if (!hasMetadata) {
       news.begin(frame, model.versions());
-      hasNews = true;
+      hasMetadata = true;
     }
     if (judge.claimsOurFuture(frame)) {
       model.counters().framesImpossible++;
@@ -225,8 +225,8 @@ final class StartedExchange {
     phase = Phase.IDLE;
     counters.completed++;
     model.gossip().onSent(nowNs - begunNs);
-    outbox.add(Parcel.Type.RECEIPT, peer, ticket, 0);
-    if (end < model.parameters() || !hasNews || !news.isComplete()) {
+    outbox.add(PeerMessage.Type.RECEIPT, peer, ticket, 0);
+    if (end < model.parameters() || !hasMetadata || !news.isComplete()) {
       model.counters().pushesPartial++;
       return GossipProtocol.Mixed.NOTHING;
     }

@@ -34,15 +34,15 @@ public enum FrameKind {
   /** Nothing was taken under that ticket, and nothing will be. Value: 0. */
   GONE(Payload.VALUE),
   /**
-   * What goes with a model on own clocks: see {@code ClockProtocol}. Sequence: that of the parcel.
+   * What goes with a model on own clocks: see {@code AsyncProtocol}. Sequence: that of the message.
    * Value: the bits of a float64, at least 0.
    */
   NUMBER(Payload.VALUE),
   /** Words that stand for a model: see {@link dev.starling.algorithm.compress.Compressor}. */
   PACKED_MODEL(Payload.PARAMETERS),
   /**
-   * What one stage of a model gives the next: see {@code StagePasses}. Sequence: that of the pass,
-   * as in the kind that follows.
+   * What one stage of a model gives the next: see {@code MicroBatchScheduler}. Sequence: that of
+   * the pass, as in the kind that follows.
    */
   PASS(Payload.PARAMETERS),
   /** What comes back: derivatives of the loss, and then the loss. */

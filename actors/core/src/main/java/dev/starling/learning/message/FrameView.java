@@ -32,7 +32,7 @@ public interface FrameView {
   long sourceVersion();
 
   /** The source's capacity trim, averaged as θ is; 0 where there is none. */
-  double capacityTrim();
+  double capacityIntegral();
 
   /** Whether this frame carries versions. */
   boolean carriesVersions();

@@ -16,13 +16,13 @@ public interface LearnerEffects {
   void push(int peer);
 
   /**
-   * Send {@code parcel}, which is one of any protocol but push gossip. The host answers with {@code
-   * Learner.onPushSent} exactly once, as for a push; until then it may read the parcel, and the
-   * learner asks for no other. A host that carries pushes only has no such learners.
+   * Send {@code peerMessage}, which is one of any protocol but push gossip. The host answers with
+   * {@code Learner.onPushSent} exactly once, as for a push; until then it may read the message, and
+   * the learner asks for no other. A host that carries pushes only has no such learners.
    */
-  default void send(Parcel parcel) {
+  default void send(PeerMessage peerMessage) {
     throw new UnsupportedOperationException(
-        "this host carries pushes only, and was asked to send " + parcel);
+        "this host carries pushes only, and was asked to send " + peerMessage);
   }
 
   /**

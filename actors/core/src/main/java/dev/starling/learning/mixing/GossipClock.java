@@ -75,8 +75,8 @@ public final class GossipClock {
     armed = false;
   }
 
-  /** For {@code ReadAhead}. */
-  long peek() {
+  /** For {@code LearnerPrefetcher}. */
+  long prefetch() {
     return random.state();
   }
 

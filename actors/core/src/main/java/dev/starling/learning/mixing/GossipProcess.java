@@ -1,7 +1,7 @@
 package dev.starling.learning.mixing;
 
+import dev.starling.gossiprate.BackPressureLimiter;
 import dev.starling.gossiprate.CapacityController;
-import dev.starling.gossiprate.LinkClamp;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
@@ -28,7 +28,7 @@ public final class GossipProcess {
   private final LearnerCounters counters;
   private final boolean lawful;
   private final double readersPerEvent;
-  private final LinkClamp clamp = new LinkClamp();
+  private final BackPressureLimiter clamp = new BackPressureLimiter();
   private RandomStream windows;
   private long windowEndNs;
 
@@ -101,8 +101,8 @@ public final class GossipProcess {
    * A model was mixed; see {@link CapacityController#onMixed}. While the clamp holds, its staleness
    * is not that of the rate asked for and says nothing.
    */
-  void onMixed(double staleness, double weight, double sourceTrim) {
-    capacity.onMixed(clamp.isHolding() ? Double.NaN : staleness, weight, sourceTrim);
+  void onMixed(double staleness, double weight, double sourceIntegral) {
+    capacity.onMixed(clamp.isHolding() ? Double.NaN : staleness, weight, sourceIntegral);
   }
 
   /** A push left whole, {@code tookNs} after it was asked for. */
@@ -110,7 +110,9 @@ public final class GossipProcess {
     clamp.onSent(tookNs);
   }
 
-  /** What left last is on its way for so much longer: see {@link LinkClamp#delaySeconds}. */
+  /**
+   * What left last is on its way for so much longer: see {@link BackPressureLimiter#delaySeconds}.
+   */
   public void noteTransit(long transitNs) {
     clamp.onTransit(transitNs);
   }
@@ -130,7 +132,7 @@ public final class GossipProcess {
     return gossipRate;
   }
 
-  /** Whether link or lane carry less than that: see {@link LinkClamp}. */
+  /** Whether link or lane carry less than that: see {@link BackPressureLimiter}. */
   public boolean isClamped() {
     return clamp.isHolding();
   }
@@ -170,8 +172,8 @@ public final class GossipProcess {
     return updateRate;
   }
 
-  /** For {@code ReadAhead}: what any input reads. */
-  public long peek() {
+  /** For {@code LearnerPrefetcher}: what any input reads. */
+  public long prefetch() {
     return windowEndNs
         + clock.deadlineNs()
         + (clamp.isHolding() ? 1 : 0)
@@ -179,8 +181,8 @@ public final class GossipProcess {
   }
 
   /** What a tick reads beside that. */
-  public long peekClock() {
-    return clock.peek() + clamp.peek();
+  public long prefetchClock() {
+    return clock.prefetch() + clamp.prefetch();
   }
 
   /** Saves the clock and the trim; a restarted learner finds out anew what its link carries. */
@@ -200,7 +202,7 @@ public final class GossipProcess {
     windowEndNs = nowNs + in.getLong();
     updateRate = in.getDouble();
     gossipRate = in.getDouble();
-    capacity.restoreTrim(in.getDouble());
+    capacity.restoreIntegral(in.getDouble());
   }
 
   /** Asks for the tick that is due next, if one is. */

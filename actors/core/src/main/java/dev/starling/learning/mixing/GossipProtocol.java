@@ -83,17 +83,17 @@ public interface GossipProtocol extends AutoCloseable {
   /**
    * The learner trains from now on, with the model that it has.
    *
-   * @param isThrough whether it has made all its updates already
+   * @param isFinished whether it has made all its updates already
    */
-  default void onStart(boolean isThrough, long nowNs, LearnerEffects effects) {}
+  default void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {}
 
   /**
    * A mini-batch is due.
    *
-   * @param isThrough whether the learner has made all its updates, and makes no more
+   * @param isFinished whether the learner has made all its updates, and makes no more
    * @return whether it can be made now; else the protocol asks for another {@code Wake.STEP}
    */
-  default boolean mayStep(boolean isThrough, long nowNs, LearnerEffects effects) {
+  default boolean mayStep(boolean isFinished, long nowNs, LearnerEffects effects) {
     return true;
   }
 
@@ -104,7 +104,7 @@ public interface GossipProtocol extends AutoCloseable {
   default void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {}
 
   /** The learner has just ended its last update, and asks for no further step. */
-  default void onThrough(long nowNs, LearnerEffects effects) {}
+  default void onFinished(long nowNs, LearnerEffects effects) {}
 
   /** The learner has no model, or one that has diverged, and waits for another's. */
   default void onModelLost(long nowNs, LearnerEffects effects) {}
@@ -115,18 +115,18 @@ public interface GossipProtocol extends AutoCloseable {
   /** Who can be reached has changed. */
   void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects);
 
-  /** For {@code ReadAhead}: what any input reads. */
-  default long peek() {
+  /** For {@code LearnerPrefetcher}: what any input reads. */
+  default long prefetch() {
     return 0;
   }
 
   /** What a frame reads beside that. */
-  default long peekIncoming() {
+  default long prefetchIncoming() {
     return 0;
   }
 
   /** What it finds through that: who has sent lately. */
-  default long peekSources() {
+  default long prefetchSources() {
     return 0;
   }
 

@@ -103,8 +103,8 @@ public final class LivePeers {
     return selector.likely(self, random);
   }
 
-  /** For {@code ReadAhead}. */
-  public long peek() {
+  /** For {@code LearnerPrefetcher}. */
+  public long prefetch() {
     return self + random.state() + first.value();
   }
 

@@ -2,7 +2,7 @@ package dev.starling.learning.mixing;
 
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
@@ -76,13 +76,13 @@ public final class MixedModel {
     return rates.perSecond(nowNs);
   }
 
-  /** For {@code ReadAhead}. */
-  public long peek() {
+  /** For {@code LearnerPrefetcher}. */
+  public long prefetch() {
     return firstModels.isGathering() ? 1 : 0;
   }
 
   /** w of a model of which {@code news} tells. */
-  public double weightOf(SourceNews news) {
+  public double weightOf(SourceMetadata news) {
     return firstModels.isGathering()
         ? firstModels.nextWeight()
         : mixing.weight(versions, news.sourceVersion(), news);
@@ -94,7 +94,7 @@ public final class MixedModel {
    * @param weight w with which it was
    * @param replaced whether it took the place of θ, with the versions of the others
    */
-  public void learn(SourceNews news, double weight, boolean replaced, LearnerEffects effects) {
+  public void learn(SourceMetadata news, double weight, boolean replaced, LearnerEffects effects) {
     counters.pushesMixed++;
     int column = versions.origins().columnOf(news.source());
     boolean isTracked = column >= 0;

@@ -113,8 +113,8 @@ public final class UpdateRateEstimator {
     return (EVEN_UPDATES + Math.max(0, progress)) / (EVEN_UPDATES + own);
   }
 
-  /** For {@code ReadAhead}. */
-  public long peek() {
+  /** For {@code LearnerPrefetcher}. */
+  public long prefetch() {
     return heard + newerOwn;
   }
 

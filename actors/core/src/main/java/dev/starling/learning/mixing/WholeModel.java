@@ -2,8 +2,8 @@ package dev.starling.learning.mixing;
 
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 
@@ -16,10 +16,10 @@ public final class WholeModel {
 
   private final MixedModel model;
   private final ParameterVector arriving;
-  private final SourceNews news = new SourceNews();
+  private final SourceMetadata news = new SourceMetadata();
   private final long[] versions;
   private int giver = NOBODY;
-  private boolean hasNews;
+  private boolean hasMetadata;
   private int taken;
 
   /**
@@ -35,7 +35,7 @@ public final class WholeModel {
   /** From now on it is taken from {@code learner}, from the first frame on. */
   public void expectFrom(int learner) {
     giver = learner;
-    hasNews = false;
+    hasMetadata = false;
     taken = 0;
   }
 
@@ -58,16 +58,16 @@ public final class WholeModel {
       return false;
     }
     if (frame.carriesVersions()) {
-      if (!hasNews) {
+      if (!hasMetadata) {
         news.begin(frame, model.versions());
-        hasNews = true;
+        hasMetadata = true;
       }
       if (news.expects(frame)) {
         news.take(frame);
       }
       return false;
     }
-    if (!hasNews || !news.isComplete() || frame.offset() != taken) {
+    if (!hasMetadata || !news.isComplete() || frame.offset() != taken) {
       return false;
     }
     Kernels.clear(arriving, taken, frame.length());
@@ -82,10 +82,10 @@ public final class WholeModel {
     return true;
   }
 
-  /** Puts θ as it is now into {@code parcel}. */
-  public void fill(Parcel parcel) {
+  /** Puts θ as it is now into {@code peerMessage}. */
+  public void fill(PeerMessage peerMessage) {
     model.versions().copyTo(versions);
-    parcel.carryVersions(versions, model.versions().own(), 0);
-    parcel.carryParameters(model.theta(), 0, model.parameters());
+    peerMessage.carryVersions(versions, model.versions().own(), 0);
+    peerMessage.carryParameters(model.theta(), 0, model.parameters());
   }
 }

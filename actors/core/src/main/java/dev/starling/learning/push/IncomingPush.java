@@ -2,7 +2,7 @@ package dev.starling.learning.push;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.SourceNews;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.version.VersionVector;
 
 /**
@@ -11,7 +11,7 @@ import dev.starling.version.VersionVector;
  * thread.
  */
 final class IncomingPush {
-  private final SourceNews news = new SourceNews();
+  private final SourceMetadata news = new SourceMetadata();
 
   private int parameters;
   private double weight;
@@ -45,7 +45,7 @@ final class IncomingPush {
   }
 
   /** What it says of its source. */
-  SourceNews news() {
+  SourceMetadata news() {
     return news;
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.learning.push;
 
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.version.VersionVector;
@@ -26,7 +26,7 @@ final class IncomingPushes {
 
   private final VersionVector known;
   private final int parameters;
-  private final FrameContentCheck judge;
+  private final FrameValidator judge;
   private final LearnerCounters counters;
 
   private final int slots;
@@ -55,7 +55,7 @@ final class IncomingPushes {
     this.blocks = blocks;
     this.known = known;
     this.parameters = parameters;
-    this.judge = new FrameContentCheck(known, parameters);
+    this.judge = new FrameValidator(known, parameters);
     this.counters = counters;
     slots = slotCount;
     table = new long[2 * slots];
@@ -121,13 +121,13 @@ final class IncomingPushes {
     }
   }
 
-  /** For {@code ReadAhead}: where the table begins. */
-  long peek() {
+  /** For {@code LearnerPrefetcher}: where the table begins. */
+  long prefetch() {
     return (long) parameters + table.length;
   }
 
   /** The rest of it, as far as a new source reads it. */
-  long peekTable() {
+  long prefetchTable() {
     return table[slots / 2] + table[slots - 1] + table[slots + after(front)];
   }
 

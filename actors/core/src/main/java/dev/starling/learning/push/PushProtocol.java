@@ -117,18 +117,18 @@ public final class PushProtocol implements GossipProtocol {
   }
 
   @Override
-  public long peek() {
+  public long prefetch() {
     return sequence + model.parameters();
   }
 
   @Override
-  public long peekIncoming() {
-    return incoming.peek() + model.peek();
+  public long prefetchIncoming() {
+    return incoming.prefetch() + model.prefetch();
   }
 
   @Override
-  public long peekSources() {
-    return incoming.peekTable();
+  public long prefetchSources() {
+    return incoming.prefetchTable();
   }
 
   @Override

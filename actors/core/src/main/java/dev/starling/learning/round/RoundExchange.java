@@ -11,27 +11,27 @@ import dev.starling.params.Kernels;
 final class RoundExchange {
   private final MixedModel model;
   private final Attack attack;
-  private final RoundEra era;
+  private final MembershipEpoch epoch;
   private final RoundPlan plan;
   private final RoundReading reading;
   private final RoundOffer offer;
   private final RoundSum sum;
-  private final RoundPost post;
+  private final RoundSender post;
   private boolean isOffered;
   private boolean isBroken;
 
   RoundExchange(
       MixedModel model,
       Attack attack,
-      RoundEra era,
+      MembershipEpoch epoch,
       RoundPlan plan,
       RoundReading reading,
       RoundOffer offer,
       RoundSum sum,
-      RoundPost post) {
+      RoundSender post) {
     this.model = model;
     this.attack = attack;
-    this.era = era;
+    this.epoch = epoch;
     this.plan = plan;
     this.reading = reading;
     this.offer = offer;
@@ -41,7 +41,7 @@ final class RoundExchange {
 
   /** What frames call it. */
   long label() {
-    return era.label(plan.exchange());
+    return epoch.label(plan.exchange());
   }
 
   /** Whether what the learner would offer is not finite. */
@@ -59,11 +59,11 @@ final class RoundExchange {
     return sum.isComplete();
   }
 
-  /** An era begins, and nothing of the one before counts. */
-  void beginEra() {
+  /** An epoch begins, and nothing of the one before counts. */
+  void beginEpoch() {
     offer.withdraw();
     isOffered = false;
-    reading.beginEra();
+    reading.beginEpoch();
   }
 
   /** The model is gone, and with it what was offered of it. */

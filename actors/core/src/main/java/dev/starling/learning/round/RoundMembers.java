@@ -9,7 +9,7 @@ import dev.starling.topology.Topology;
 import java.util.Arrays;
 
 /**
- * Who takes part in the rounds of one era, and the graphs between them. While all learners of the
+ * Who takes part in the rounds of one epoch, and the graphs between them. While all learners of the
  * run are there that is the run's graph. Those who are left when some are away are numbered anew
  * and mix along a Base-2 graph, which keeps the mean for any number of them; with a robust rule,
  * which needs several models at a time, along an exponential one. Every learner works this out for

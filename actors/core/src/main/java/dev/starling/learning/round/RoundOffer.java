@@ -1,7 +1,7 @@
 package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundMixing;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
 
@@ -95,14 +95,14 @@ final class RoundOffer implements AutoCloseable {
     return readers;
   }
 
-  /** Puts what is offered from element {@code from} on into {@code parcel}. */
-  void fill(Parcel parcel, int from) {
-    parcel.vouch();
-    parcel.carryVersions(versions, ownVersion, 0);
+  /** Puts what is offered from element {@code from} on into {@code peerMessage}. */
+  void fill(PeerMessage peerMessage, int from) {
+    peerMessage.vouch();
+    peerMessage.carryVersions(versions, ownVersion, 0);
     int end = Math.min(mixing.to(), vector.length());
-    parcel.carryParameters(vector, Math.min(Math.max(from, mixing.from()), end), end);
+    peerMessage.carryParameters(vector, Math.min(Math.max(from, mixing.from()), end), end);
     if (mixing.isPacked()) {
-      parcel.markPacked();
+      peerMessage.markPacked();
     }
   }
 

@@ -6,8 +6,8 @@ import dev.starling.topology.MixingRow;
 import java.util.List;
 
 /**
- * Which exchange of models comes next in an era. Exchanges are counted from 0 on, the same for all
- * learners: after the update of a round come the mixings that the algorithm asks for; one with
+ * Which exchange of models comes next in an epoch. Exchanges are counted from 0 on, the same for
+ * all learners: after the update of a round come the mixings that the algorithm asks for; one with
  * neighbours is one exchange, one among all is as many as their mean takes. Used by one thread.
  */
 final class RoundPlan {
@@ -26,7 +26,7 @@ final class RoundPlan {
   }
 
   /**
-   * An era begins among {@code those}.
+   * An epoch begins among {@code those}.
    *
    * @param isUpdated whether the update of round 0 is made
    */

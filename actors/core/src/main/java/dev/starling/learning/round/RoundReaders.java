@@ -2,15 +2,15 @@ package dev.starling.learning.round;
 
 import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** Those who read this learner: what they ask of it, and what it answers. Used by one thread. */
 final class RoundReaders {
   private final ExchangeCounters rounds;
-  private final RoundEra era;
+  private final MembershipEpoch epoch;
   private final RoundOffer offer;
-  private final RoundPost post;
+  private final RoundSender post;
 
   /** By reader: the exchange for which it waits, which is not offered yet. */
   private final Int2ObjectHashMap<Long> waiting = new Int2ObjectHashMap<>();
@@ -18,9 +18,9 @@ final class RoundReaders {
   /** The newest exchange that somebody wants of this learner. */
   private long wanted = RoundOffer.NONE;
 
-  RoundReaders(ExchangeCounters rounds, RoundEra era, RoundOffer offer, RoundPost post) {
+  RoundReaders(ExchangeCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender post) {
     this.rounds = rounds;
-    this.era = era;
+    this.epoch = epoch;
     this.offer = offer;
     this.post = post;
   }
@@ -30,8 +30,8 @@ final class RoundReaders {
     waiting.clear();
   }
 
-  /** An era begins. */
-  void beginEra() {
+  /** An epoch begins. */
+  void beginEpoch() {
     waiting.clear();
     wanted = RoundOffer.NONE;
   }
@@ -60,11 +60,11 @@ final class RoundReaders {
       if ((frame.value() & RoundReading.EARLY) == 0) {
         want(asked);
       } else if (isResting) {
-        post.addOnce(Parcel.Type.GONE, reader, asked, era.value(0));
+        post.addOnce(PeerMessage.Type.GONE, reader, asked, epoch.value(0));
       }
     } else if (asked < offer.label()) {
       // It has had that, unless it was away for a while that nobody noticed.
-      post.addOnce(Parcel.Type.GONE, reader, next, era.value(0));
+      post.addOnce(PeerMessage.Type.GONE, reader, next, epoch.value(0));
     } else if (offer.isFor(reader)) {
       answer(reader, (int) (frame.value() & ~RoundReading.EARLY));
     }
@@ -86,12 +86,12 @@ final class RoundReaders {
     for (int reader : offer.readers()) {
       if (offer.isFor(reader)) {
         rounds.queries++;
-        post.addOnce(Parcel.Type.QUERY, reader, offer.label(), era.value(0));
+        post.addOnce(PeerMessage.Type.QUERY, reader, offer.label(), epoch.value(0));
       }
     }
   }
 
   private void answer(int reader, int from) {
-    post.addOnce(Parcel.Type.MODEL, reader, offer.label(), from);
+    post.addOnce(PeerMessage.Type.MODEL, reader, offer.label(), from);
   }
 }

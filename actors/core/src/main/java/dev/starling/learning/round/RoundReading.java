@@ -2,7 +2,7 @@ package dev.starling.learning.round;
 
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounters;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 
 /**
  * What a learner reads in the next exchange: it asks for it, perhaps while it still makes the
@@ -13,26 +13,30 @@ final class RoundReading {
   static final long EARLY = 1L << (Integer.SIZE - 1);
 
   private final LearnerCounters counters;
-  private final RoundEra era;
+  private final MembershipEpoch epoch;
   private final RoundPlan plan;
   private final RoundSum sum;
-  private final RoundPost post;
+  private final RoundSender post;
   private boolean isAsked;
 
   /** Whether some of those who are read are through, and mix on only for who needs it. */
   private boolean hasResting;
 
   RoundReading(
-      LearnerCounters counters, RoundEra era, RoundPlan plan, RoundSum sum, RoundPost post) {
+      LearnerCounters counters,
+      MembershipEpoch epoch,
+      RoundPlan plan,
+      RoundSum sum,
+      RoundSender post) {
     this.counters = counters;
-    this.era = era;
+    this.epoch = epoch;
     this.plan = plan;
     this.sum = sum;
     this.post = post;
   }
 
   private long label() {
-    return era.label(plan.exchange());
+    return epoch.label(plan.exchange());
   }
 
   boolean isAsked() {
@@ -49,18 +53,19 @@ final class RoundReading {
     isAsked = false;
   }
 
-  /** An era begins, and nothing of the one before counts. */
-  void beginEra() {
+  /** An epoch begins, and nothing of the one before counts. */
+  void beginEpoch() {
     hasResting = false;
     isAsked = false;
   }
 
   void ask() {
-    sum.begin(plan.row(), era.members(), plan.mixing());
+    sum.begin(plan.row(), epoch.members(), plan.mixing());
     isAsked = true;
     counters.exchanges().begun++;
     for (int source : sum.sources()) {
-      post.add(Parcel.Type.REQUEST, source, label(), era.value(0) | (plan.isDue() ? 0 : EARLY));
+      post.add(
+          PeerMessage.Type.REQUEST, source, label(), epoch.value(0) | (plan.isDue() ? 0 : EARLY));
     }
   }
 
@@ -83,7 +88,7 @@ final class RoundReading {
     counters.framesMixed++;
     if (sum.has(frame.source())) {
       counters.pushesMixed++;
-      post.add(Parcel.Type.RECEIPT, frame.source(), label(), 0);
+      post.add(PeerMessage.Type.RECEIPT, frame.source(), label(), 0);
     }
     return true;
   }
@@ -125,7 +130,7 @@ final class RoundReading {
     long asked = frame.pushSequence();
     boolean isNext = isAsked && asked == label();
     if (asked < label() || (isNext && sum.has(source))) {
-      post.addOnce(Parcel.Type.RECEIPT, source, asked, 0);
+      post.addOnce(PeerMessage.Type.RECEIPT, source, asked, 0);
     } else if (isNext && sum.taken(source) >= 0) {
       askAgain(source);
     }
@@ -133,7 +138,7 @@ final class RoundReading {
 
   private void askAgain(int source) {
     if (!sum.has(source)) {
-      post.addOnce(Parcel.Type.REQUEST, source, label(), era.value(sum.taken(source)));
+      post.addOnce(PeerMessage.Type.REQUEST, source, label(), epoch.value(sum.taken(source)));
     }
   }
 }

@@ -1,18 +1,18 @@
 package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
-import dev.starling.learning.message.ParcelOutbox;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
-import dev.starling.learning.mixing.RoundPatience;
+import dev.starling.learning.mixing.RoundTimeout;
 import dev.starling.learning.mixing.UpdateDrivenProtocol;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.mixing.WholeModel;
@@ -38,23 +38,23 @@ import dev.starling.version.VersionVector;
  *
  * <p>Waiting points to earlier work alone, so there is no circle of it. After some patience a
  * learner asks again from where on something is missing, and asks readers without a receipt
- * (QUERY). When learners come or go, those who are there begin an era: round 0 again, on the graph
- * between them, from the models that they have. Frames name their era, and questions also who is
- * thought to be there; a higher era is taken over from whoever agrees on that. A learner that has
- * lost its model asks any other for the whole of it, and begins an era with it.
+ * (QUERY). When learners come or go, those who are there begin an epoch: round 0 again, on the
+ * graph between them, from the models that they have. Frames name their epoch, and questions also
+ * who is thought to be there; a higher epoch is taken over from whoever agrees on that. A learner
+ * that has lost its model asks any other for the whole of it, and begins an epoch with it.
  *
  * <p>Memory: two vectors as long as θ, beside those of the algorithm. Used by one thread.
  */
 public final class RoundsProtocol implements UpdateDrivenProtocol {
   private final LearnerCounters counters;
-  private final FrameContentCheck judge;
+  private final FrameValidator judge;
   private final LivePeers peers;
-  private final RoundPatience patience;
+  private final RoundTimeout patience;
   private final RoundOffer offer;
   private final RoundSum sum;
   private final WholeModel whole;
-  private final RoundPost post;
-  private final RoundCourse course;
+  private final RoundSender post;
+  private final RoundStateMachine lifecycle;
   private boolean takesPart;
 
   public RoundsProtocol(
@@ -65,17 +65,18 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       MixedModel model) {
     this.peers = peers;
     counters = model.counters();
-    judge = new FrameContentCheck(model.versions(), model.parameters());
-    patience = new RoundPatience(settings.exchangeTimeoutNs());
+    judge = new FrameValidator(model.versions(), model.parameters());
+    patience = new RoundTimeout(settings.exchangeTimeoutNs());
     offer = new RoundOffer(model.parameters(), model.versions().count());
     sum =
         new RoundSum(
             model.parameters(), model.versions().count(), algorithm.attack(), algorithm.rule());
     whole = new WholeModel(model, sum.vector());
-    int capacity = Math.max(ParcelOutbox.CAPACITY, 8 * topology.size());
-    ParcelOutbox outbox = new ParcelOutbox(counters.exchanges(), capacity);
-    post = new RoundPost(outbox, offer, whole, counters);
-    course = new RoundCourse(model, algorithm, topology, peers, patience, offer, sum, post);
+    int capacity = Math.max(MessageOutbox.CAPACITY, 8 * topology.size());
+    MessageOutbox outbox = new MessageOutbox(counters.exchanges(), capacity);
+    post = new RoundSender(outbox, offer, whole, counters);
+    lifecycle =
+        new RoundStateMachine(model, algorithm, topology, peers, patience, offer, sum, post);
   }
 
   /** Does nothing: in rounds the own count says how far all learners are. */
@@ -84,12 +85,12 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public boolean isWaiting() {
-    return course.isUpdateOpen();
+    return lifecycle.isUpdateOpen();
   }
 
   @Override
   public boolean isBroken() {
-    return course.isBroken();
+    return lifecycle.isBroken();
   }
 
   @Override
@@ -105,16 +106,16 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public long sequence() {
-    return course.label();
+    return lifecycle.label();
   }
 
   @Override
-  public void onStart(boolean isThrough, long nowNs, LearnerEffects effects) {
-    course.rest(isThrough);
+  public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
+    lifecycle.rest(isFinished);
     if (!takesPart) {
       takesPart = true;
       whole.forget();
-      course.join();
+      lifecycle.join();
     }
     patience.hear(nowNs);
     goOn(effects);
@@ -123,8 +124,8 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
-    course.rest(isLast);
-    course.onUpdate();
+    lifecycle.rest(isLast);
+    lifecycle.onUpdate();
     patience.hear(nowNs);
     goOn(effects);
   }
@@ -143,8 +144,8 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       if (patience.endsWait(nowNs)) {
         askForWhole(effects);
       }
-    } else if (course.isUpdated() && patience.endsWait(nowNs)) {
-      course.remind();
+    } else if (lifecycle.isUpdated() && patience.endsWait(nowNs)) {
+      lifecycle.remind();
       goOn(effects);
     }
     effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
@@ -170,10 +171,10 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     if (!takesPart) {
       return takeWhole(frame, nowNs, effects);
     }
-    if (frame.kind() == FrameKind.REQUEST && frame.pushSequence() == RoundPost.WHOLE_MODEL) {
-      post.addOnce(Parcel.Type.MODEL, frame.source(), RoundPost.WHOLE_MODEL, 0);
+    if (frame.kind() == FrameKind.REQUEST && frame.pushSequence() == RoundSender.WHOLE_MODEL) {
+      post.addOnce(PeerMessage.Type.MODEL, frame.source(), RoundSender.WHOLE_MODEL, 0);
     } else {
-      course.onFrame(frame, nowNs);
+      lifecycle.onFrame(frame, nowNs);
     }
     goOn(effects);
     return Mixed.NOTHING;
@@ -187,7 +188,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public void onPeersChanged(LivePeers changed, long nowNs, LearnerEffects effects) {
-    if (takesPart && course.regroup()) {
+    if (takesPart && lifecycle.regroup()) {
       patience.hear(nowNs);
       goOn(effects);
     }
@@ -196,11 +197,13 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   @Override
   public void abandonAll() {
     takesPart = false;
-    course.abandon();
+    lifecycle.abandon();
     post.clear();
   }
 
-  /** Eras are numbered anew: whoever comes back is in one of its own, and learns of the others'. */
+  /**
+   * Epochs are numbered anew: whoever comes back is in one of its own, and learns of the others'.
+   */
   @Override
   public void save(StateWriter out) {
     out.putLong(0);
@@ -221,7 +224,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   private void goOn(LearnerEffects effects) {
     if (takesPart) {
-      course.advance();
+      lifecycle.advance();
     }
     post.sendNext(effects);
   }
@@ -230,17 +233,17 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     int giver = peers.draw();
     if (giver >= 0) {
       whole.expectFrom(giver);
-      post.addOnce(Parcel.Type.REQUEST, giver, RoundPost.WHOLE_MODEL, 0);
+      post.addOnce(PeerMessage.Type.REQUEST, giver, RoundSender.WHOLE_MODEL, 0);
       post.sendNext(effects);
     }
   }
 
   private Mixed takeWhole(FrameView frame, long nowNs, LearnerEffects effects) {
-    course.hearOf(frame.pushSequence());
+    lifecycle.hearOf(frame.pushSequence());
     boolean isModel =
         frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS;
     if (!isModel
-        || frame.pushSequence() != RoundPost.WHOLE_MODEL
+        || frame.pushSequence() != RoundSender.WHOLE_MODEL
         || !whole.isFrom(frame.source())) {
       return Mixed.NOTHING;
     }

@@ -2,7 +2,7 @@ package dev.starling.learning.settings;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.RoundAlgorithm;
-import dev.starling.algorithm.async.ClockAlgorithm;
+import dev.starling.algorithm.async.AsyncAlgorithm;
 import java.util.Optional;
 
 /**
@@ -83,7 +83,7 @@ public record GossipSettings(
     EXCHANGE,
     /** All mix after each update, and wait for each other: see {@link RoundAlgorithm}. */
     ROUNDS,
-    /** Each sends after each of its updates, and waits for nobody: see {@link ClockAlgorithm}. */
+    /** Each sends after each of its updates, and waits for nobody: see {@link AsyncAlgorithm}. */
     OWN_CLOCKS,
     /** As {@link #PUSH}, with compressed differences in place of models. */
     PACKED_PUSH

@@ -15,9 +15,9 @@ final class KeptVersions implements AutoCloseable {
   private final Deque<ParameterVector> free = new ArrayDeque<>();
 
   /** Keeps {@code theta} for those of {@code passes} that went forward with it. */
-  void keep(ParameterVector theta, Pass[] passes) {
+  void keep(ParameterVector theta, MicroBatch[] passes) {
     ParameterVector kept = null;
-    for (Pass pass : passes) {
+    for (MicroBatch pass : passes) {
       if (needsVersion(pass) && pass.version == null) {
         if (kept == null) {
           kept = take(theta);
@@ -28,13 +28,13 @@ final class KeptVersions implements AutoCloseable {
   }
 
   /** The pass needs its version no more. */
-  void release(Pass done, Pass[] passes) {
+  void release(MicroBatch done, MicroBatch[] passes) {
     ParameterVector version = done.version;
     done.version = null;
     if (version == null) {
       return;
     }
-    for (Pass pass : passes) {
+    for (MicroBatch pass : passes) {
       if (pass.version == version) {
         return;
       }
@@ -47,8 +47,8 @@ final class KeptVersions implements AutoCloseable {
     return all.size() - free.size();
   }
 
-  private static boolean needsVersion(Pass pass) {
-    return pass.state == Pass.State.AHEAD || pass.state == Pass.State.RETURNED;
+  private static boolean needsVersion(MicroBatch pass) {
+    return pass.state == MicroBatch.State.AHEAD || pass.state == MicroBatch.State.RETURNED;
   }
 
   private ParameterVector take(ParameterVector theta) {

@@ -1,7 +1,7 @@
 package dev.starling.learning.stage;
 
-import dev.starling.learning.message.FrameContentCheck;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -27,10 +27,10 @@ import dev.starling.version.VersionVector;
  */
 public final class StageProtocol implements GossipProtocol {
   private final GossipProtocol between;
-  private final StagePasses passes;
+  private final MicroBatchScheduler passes;
   private final MixedModel model;
-  private final FrameContentCheck check;
-  private final StagePost post;
+  private final FrameValidator check;
+  private final StageSender post;
   private boolean hasModel;
   private boolean isIdle;
 
@@ -38,20 +38,20 @@ public final class StageProtocol implements GossipProtocol {
    * @param between speaks to like stages; becomes this object's
    * @param passes become this object's
    */
-  public StageProtocol(GossipProtocol between, StagePasses passes, MixedModel model) {
+  public StageProtocol(GossipProtocol between, MicroBatchScheduler passes, MixedModel model) {
     this.between = between;
     this.passes = passes;
     this.model = model;
-    check = new FrameContentCheck(model.versions(), passes.longestParcel());
-    post = new StagePost(passes);
+    check = new FrameValidator(model.versions(), passes.longestMessage());
+    post = new StageSender(passes);
   }
 
   @Override
-  public boolean mayStep(boolean isThrough, long nowNs, LearnerEffects effects) {
+  public boolean mayStep(boolean isFinished, long nowNs, LearnerEffects effects) {
     isIdle = false;
     passes.expire(nowNs);
     boolean canStep = passes.canGoBack() && !between.isWaiting();
-    if (canStep && !isThrough) {
+    if (canStep && !isFinished) {
       return true;
     }
     if (canStep) {
@@ -78,7 +78,7 @@ public final class StageProtocol implements GossipProtocol {
   }
 
   @Override
-  public void onThrough(long nowNs, LearnerEffects effects) {
+  public void onFinished(long nowNs, LearnerEffects effects) {
     effects.wakeAt(Wake.STEP, nowNs);
   }
 
@@ -167,10 +167,10 @@ public final class StageProtocol implements GossipProtocol {
   }
 
   @Override
-  public void onStart(boolean isThrough, long nowNs, LearnerEffects effects) {
+  public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
     hasModel = true;
-    between.onStart(isThrough, nowNs, post.to(effects));
-    if (isThrough) {
+    between.onStart(isFinished, nowNs, post.to(effects));
+    if (isFinished) {
       effects.wakeAt(Wake.STEP, nowNs);
     }
   }

@@ -27,7 +27,7 @@ final class ClockLab implements AutoCloseable {
   /** What counts begin at, so that a model can be older than that. */
   private static final long FIRST = 1_000;
 
-  final List<ClockAlgorithm> algorithms = new ArrayList<>();
+  final List<AsyncAlgorithm> algorithms = new ArrayList<>();
   final ParameterVector[] models;
 
   private final AlgorithmSettings settings;
@@ -114,7 +114,7 @@ final class ClockLab implements AutoCloseable {
     };
   }
 
-  /** From now on parcels are lost with this probability, and late by up to so many events. */
+  /** From now on messages are lost with this probability, and late by up to so many events. */
   ClockLab rough(double newLoss, int newLongestDelay) {
     loss = newLoss;
     longestDelay = newLongestDelay;
@@ -158,7 +158,7 @@ final class ClockLab implements AutoCloseable {
 
   /** {@code target} gets a model of {@code value}, which is so many updates old. */
   void hand(int source, int target, float value, long age) {
-    ClockAlgorithm algorithm = algorithms.get(target);
+    AsyncAlgorithm algorithm = algorithms.get(target);
     contents.begin(0, algorithm.firstOf(0), algorithm.endOf(0));
     contents.vector().fill(value);
     contents.setVersion(version(source, age), lives[source]);
@@ -214,15 +214,15 @@ final class ClockLab implements AutoCloseable {
 
   @Override
   public void close() {
-    algorithms.forEach(ClockAlgorithm::close);
+    algorithms.forEach(AsyncAlgorithm::close);
     Arrays.stream(models).forEach(ParameterVector::close);
     gradient.close();
     contents.close();
   }
 
-  private ClockAlgorithm make(int learner, int incarnation) {
+  private AsyncAlgorithm make(int learner, int incarnation) {
     return AlgorithmRegistry.create(
-        new ClockSetup(
+        new AsyncSetup(
             settings,
             new SgdOptimizer(0),
             gradient.length(),
@@ -264,7 +264,7 @@ final class ClockLab implements AutoCloseable {
     if (isGone[target]) {
       return;
     }
-    ClockAlgorithm algorithm = algorithms.get(source);
+    AsyncAlgorithm algorithm = algorithms.get(source);
     contents.begin(kind, algorithm.firstOf(kind), algorithm.endOf(kind));
     algorithm.fill(target, models[source], contents);
     algorithm.pack(target, contents);
@@ -291,20 +291,20 @@ final class ClockLab implements AutoCloseable {
         continue;
       }
       newest.put(edge, flight.number);
-      ClockAlgorithm algorithm = algorithms.get(flight.target);
+      AsyncAlgorithm algorithm = algorithms.get(flight.target);
       contents.begin(flight.kind, algorithm.firstOf(flight.kind), algorithm.endOf(flight.kind));
       contents.vector().copyFrom(flight.vector);
       contents.setNumber(flight.scalar);
       contents.setVersion(flight.version, Version.incarnation(flight.version));
       algorithm.unpack(flight.source, models[flight.target], contents, null);
-      ToldSums sums = algorithm.sumsOf(flight.kind);
+      CumulativeSums sums = algorithm.sumsOf(flight.kind);
       if (sums == null || sums.open(flight.source, contents)) {
         algorithm.receive(models[flight.target], flight.source, contents, from(flight.target));
       }
     }
   }
 
-  /** A parcel on its way. */
+  /** A message on its way. */
   private record Flight(
       int source,
       int target,

@@ -15,7 +15,7 @@ class FreshGradientTest {
 
   @ParameterizedTest(name = "loss {0}, delays of up to {1} events, one learner {2} times as fast")
   @CsvSource({"0, 0, 1", "0.5, 0, 1", "0, 200, 1", "0, 0, 5", "0.5, 200, 5"})
-  void shouldSettleWhereItDoesWhateverBecomesOfParcels(double loss, int delay, int speed) {
+  void shouldSettleWhereItDoesWhateverBecomesOfMessages(double loss, int delay, int speed) {
     long seed = 11;
     try (ClockLab lab = ClockLab.ofRing("fresh-gradient", 0.1, seed)) {
       lab.rough(loss, delay).run(30_000, speed);

@@ -40,8 +40,8 @@ class MixingOnOwnClocksTest {
   void shouldCutTheModelIntoPartsThatMakeUpTheWhole() {
     for (int parameters = 1; parameters < 40; parameters++) {
       AlgorithmSettings tenth = TestSettings.of("divshare", 10, 1, 0, 1);
-      ClockSetup setup =
-          new ClockSetup(
+      AsyncSetup setup =
+          new AsyncSetup(
               tenth,
               new SgdOptimizer(0),
               parameters,
@@ -50,7 +50,7 @@ class MixingOnOwnClocksTest {
               0,
               Topologies.parse("ring", 3, 0),
               (learner, version) -> 0);
-      try (ClockAlgorithm algorithm = AlgorithmRegistry.create(setup)) {
+      try (AsyncAlgorithm algorithm = AlgorithmRegistry.create(setup)) {
         int end = 0;
         for (int part = 0; part < algorithm.kinds(); part++) {
           assertThat(algorithm.firstOf(part)).isEqualTo(end);

@@ -12,7 +12,7 @@ class PairAveragingTest {
   private static final AlgorithmSettings PAIRS = TestSettings.of("ad-psgd", 1, 1, 0, 1);
 
   @Test
-  void shouldKeepTheSumWhateverBecomesOfParcels() {
+  void shouldKeepTheSumWhateverBecomesOfMessages() {
     for (int seed = 0; seed < 1_000; seed++) {
       int learners = 3 + seed % 6;
       try (ClockLab lab = still(learners, seed)) {

@@ -45,7 +45,7 @@ class PushSumTest {
   }
 
   @Test
-  void shouldKeepAllMassWhateverBecomesOfParcels() {
+  void shouldKeepAllMassWhateverBecomesOfMessages() {
     for (int seed = 0; seed < 1_000; seed++) {
       int learners = 3 + seed % 6;
       Topology graph = Topologies.parse("exponential", learners, seed);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SentCopiesTest {
   private static final int PARAMETERS = 200;
 
-  /** Where {@link FreshGradient} settles without packing, though every third parcel is lost. */
+  /** Where {@link FreshGradient} settles without packing, though every third message is lost. */
   @ParameterizedTest
   @ValueSource(strings = {"top-k:0.1", "random-k:0.1", "qsgd:4", "rotated:2", "sign", "half"})
   void shouldSettleWhereWholeModelsDo(String compression) {

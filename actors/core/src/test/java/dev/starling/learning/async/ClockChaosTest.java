@@ -70,7 +70,7 @@ class ClockChaosTest {
         network.runUntil(5 * SECOND);
         loseAndBringBack(seed % count, network, live);
         network.runUntil(15 * SECOND);
-        // Where frames are lost to the end it may be that a learner never gets a whole parcel.
+        // Where frames are lost to the end it may be that a learner never gets a whole message.
         network.heal();
         while (!areAllFinished(network)) {
           assertThat(network.nowNs()).as(name).isLessThan(500 * SECOND);

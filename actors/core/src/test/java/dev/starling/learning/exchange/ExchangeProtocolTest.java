@@ -13,7 +13,7 @@ import dev.starling.learning.TestFrames;
 import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
@@ -275,7 +275,7 @@ class ExchangeProtocolTest {
   void shouldCountEveryFrameThatItHasNoUseFor() {
     ask(0);
     pass("REQUEST", 0);
-    Parcel grant = effects[1].messages.get(0);
+    PeerMessage grant = effects[1].messages.get(0);
     TestFrames.of(grant, 1, frameLength, frame, each -> learners[0].onFrame(each, 1, effects[0]));
     pass("GRANT", 1);
     assertThat(learners[0].counters().framesRefused()).as("the second grant").isEqualTo(1);
@@ -311,7 +311,7 @@ class ExchangeProtocolTest {
 
   /** Delivers the first frames of the message that {@code source} is sending. */
   private void passFrames(String type, int source, int frames) {
-    Parcel message = effects[source].messages.remove(0);
+    PeerMessage message = effects[source].messages.remove(0);
     assertThat(message.toString()).startsWith(type + " ");
     int target = message.target();
     int[] left = {frames};

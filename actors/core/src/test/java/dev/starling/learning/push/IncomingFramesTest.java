@@ -223,8 +223,8 @@ class IncomingFramesTest {
     learner.onFrame(frame.versions(versions, 0, 0), 0, effects);
     learner.onFrame(frame.parameters(model, 0, 3).at(4), 0, effects);
     learner.onFrame(frame.parameters(model, 0, 3).at(Integer.MAX_VALUE), 0, effects);
-    sendTrim(Double.NaN);
-    sendTrim(2.1);
+    sendIntegral(Double.NaN);
+    sendIntegral(2.1);
     versions[3] = -1;
     sendVersions(0, LEARNERS);
     assertThat(counters.framesMalformed()).isEqualTo(11);
@@ -240,7 +240,7 @@ class IncomingFramesTest {
     assertThat(counters.pushesMixed()).isEqualTo(2);
   }
 
-  private void sendTrim(double trim) {
+  private void sendIntegral(double trim) {
     frame.trim(trim);
     sendVersions(0, LEARNERS);
     frame.trim(0);

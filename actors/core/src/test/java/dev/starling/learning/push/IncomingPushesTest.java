@@ -81,7 +81,7 @@ class IncomingPushesTest {
     }
 
     @Override
-    public double capacityTrim() {
+    public double capacityIntegral() {
       return 0;
     }
 

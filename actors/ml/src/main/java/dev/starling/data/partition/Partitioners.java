@@ -47,12 +47,12 @@ public final class Partitioners {
     String kind = colon < 0 ? spec : spec.substring(0, colon);
     String argument = colon < 0 ? "" : spec.substring(colon + 1);
     return switch (kind) {
-      case "iid" -> new Partitioner(bare(spec, argument), new IidDealing());
-      case "sorted" -> new Partitioner(bare(spec, argument), ShardDealing.inOrder());
-      case "ranges" -> new Partitioner(bare(spec, argument), new RangeDealing());
-      case "dirichlet" -> new Partitioner(spec, new DirichletDealing(alpha(spec, argument)));
-      case "quantity" -> new Partitioner(spec, new QuantityDealing(alpha(spec, argument)));
-      case "shards" -> new Partitioner(spec, ShardDealing.shuffled(shards(spec, argument)));
+      case "iid" -> new Partitioner(bare(spec, argument), new IidPartitioner());
+      case "sorted" -> new Partitioner(bare(spec, argument), ShardPartitioner.inOrder());
+      case "ranges" -> new Partitioner(bare(spec, argument), new RangePartitioner());
+      case "dirichlet" -> new Partitioner(spec, new DirichletPartitioner(alpha(spec, argument)));
+      case "quantity" -> new Partitioner(spec, new QuantitySkewPartitioner(alpha(spec, argument)));
+      case "shards" -> new Partitioner(spec, ShardPartitioner.shuffled(shards(spec, argument)));
       case "copies" -> copies(spec, argument);
       default ->
           throw new IllegalArgumentException(

@@ -114,7 +114,7 @@ public final class SampleReader {
   private static SampleReader like(SampleFile file, byte[] partOf, int parts, DataSchema schema) {
     SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
     reader.fill(schema);
-    GapFiller.fill(reader.features, schema);
+    MedianImputer.fill(reader.features, schema);
     return reader;
   }
 
@@ -190,8 +190,8 @@ public final class SampleReader {
 
   private DataSchema read(DataSchema measured) {
     fill(measured);
-    DataSchema filled = new GapFiller(features, sizes, this::decides).measure(measured);
-    GapFiller.fill(features, filled);
+    DataSchema filled = new MedianImputer(features, sizes, this::decides).measure(measured);
+    MedianImputer.fill(features, filled);
     return filled;
   }
 

@@ -11,7 +11,7 @@ import dev.starling.data.text.NumberText;
  * @param name what it is called in messages
  * @param words of which each becomes a feature; null for numbers
  */
-record ColumnCoder(int column, String name, WordTable words, NumberText numbers) {
+record ColumnCoder(int column, String name, CategoryIndex words, NumberText numbers) {
   int features() {
     return words == null ? 1 : words.size();
   }
@@ -22,14 +22,14 @@ record ColumnCoder(int column, String name, WordTable words, NumberText numbers)
     return words.size() - (hasGaps ? 1 : 0);
   }
 
-  boolean isGap(Row row) {
+  boolean isMissing(Row row) {
     if (column < 0 || column >= row.size()) {
       return true;
     }
     char[] text = row.chars();
     return words == null
-        ? NumberText.isGapAmongNumbers(text, row.start(column), row.end(column))
-        : NumberText.isGap(text, row.start(column), row.end(column));
+        ? NumberText.isMissingNumber(text, row.start(column), row.end(column))
+        : NumberText.isMissing(text, row.start(column), row.end(column));
   }
 
   /** Writes the features of a cell, the first at {@code at}. */
@@ -37,13 +37,13 @@ record ColumnCoder(int column, String name, WordTable words, NumberText numbers)
     if (words != null) {
       codeWord(row, features, at);
     } else {
-      features[at] = isGap(row) ? Double.NaN : number(file, row);
+      features[at] = isMissing(row) ? Double.NaN : number(file, row);
     }
   }
 
   /** Whether a cell that has been coded holds a word that is none of those known. */
   boolean isUnknown(Row row, double[] features, int at) {
-    if (words == null || isGap(row)) {
+    if (words == null || isMissing(row)) {
       return false;
     }
     for (int i = 0; i < words.size(); i++) {
@@ -58,9 +58,9 @@ record ColumnCoder(int column, String name, WordTable words, NumberText numbers)
     for (int i = 0; i < words.size(); i++) {
       features[at + i] = 0;
     }
-    boolean isGap = isGap(row);
-    int from = isGap ? 0 : row.start(column);
-    int index = words.find(row.chars(), from, isGap ? 0 : row.end(column));
+    boolean isMissing = isMissing(row);
+    int from = isMissing ? 0 : row.start(column);
+    int index = words.find(row.chars(), from, isMissing ? 0 : row.end(column));
     if (index >= 0) {
       features[at + index] = 1;
     }

@@ -116,7 +116,7 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
     List<ColumnCoder> coders = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
       FeatureColumn column = schema.columns().get(i);
-      WordTable words = column.holdsWords() ? WordTable.of(column.words()) : null;
+      CategoryIndex words = column.holdsWords() ? CategoryIndex.of(column.words()) : null;
       coders.add(new ColumnCoder(places.get(i), column.name(), words, numbers));
     }
     return coders;

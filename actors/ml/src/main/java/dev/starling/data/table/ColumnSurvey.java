@@ -5,10 +5,10 @@ import dev.starling.data.text.NumberText;
 /** What the cells of one column are, counted while a table is read for the first time. */
 final class ColumnSurvey {
   private final NumberText numbers;
-  private final WordTable texts;
+  private final CategoryIndex texts;
   private long rows;
   private long gaps;
-  private long gapsAmongNumbers;
+  private long missingNumbers;
   private long numeric;
   private long truths;
   private long firstWordLine;
@@ -22,12 +22,12 @@ final class ColumnSurvey {
    */
   ColumnSurvey(NumberText numbers, int mostTexts) {
     this.numbers = numbers;
-    this.texts = new WordTable(mostTexts);
+    this.texts = new CategoryIndex(mostTexts);
   }
 
   void add(char[] text, int from, int to, long line) {
     rows++;
-    if (NumberText.isGap(text, from, to)) {
+    if (NumberText.isMissing(text, from, to)) {
       gaps++;
       counting = false;
       return;
@@ -50,8 +50,8 @@ final class ColumnSurvey {
     counting = false;
     if (!Double.isNaN(NumberText.truth(text, from, to))) {
       truths++;
-    } else if (NumberText.isGapAmongNumbers(text, from, to)) {
-      gapsAmongNumbers++;
+    } else if (NumberText.isMissingNumber(text, from, to)) {
+      missingNumbers++;
     } else if (firstWord.isEmpty()) {
       firstWord = new String(text, from, to - from);
       firstWordLine = line;
@@ -67,7 +67,7 @@ final class ColumnSurvey {
   }
 
   boolean hasGaps() {
-    return gaps > 0 || (holdsNumbers() && gapsAmongNumbers > 0);
+    return gaps > 0 || (holdsNumbers() && missingNumbers > 0);
   }
 
   /** Cells that hold nothing, whatever the others hold. */
@@ -76,13 +76,13 @@ final class ColumnSurvey {
   }
 
   /** Cells that hold nothing where the others hold numbers. */
-  long gapsAmongNumbers() {
-    return gapsAmongNumbers;
+  long missingNumbers() {
+    return missingNumbers;
   }
 
   /** All cells that hold nothing. */
   long gaps() {
-    return holdsNumbers() ? gaps + gapsAmongNumbers : gaps;
+    return holdsNumbers() ? gaps + missingNumbers : gaps;
   }
 
   /** Whether all that it holds can be taken for numbers. */
@@ -92,7 +92,7 @@ final class ColumnSurvey {
 
   /** Whether it holds words and so many numbers that the words look like slips. */
   boolean holdsStrayWords() {
-    long words = rows - gaps - gapsAmongNumbers - truths - numeric;
+    long words = rows - gaps - missingNumbers - truths - numeric;
     // Few numbers that repeat may be categories, such as 0, 1, 2 and 3+.
     boolean differ = texts.isOverflown() || 2L * texts.size() > rows - gaps;
     return words > 0 && differ && (texts.isOverflown() ? 10 : 5) * words <= numeric;
@@ -113,7 +113,7 @@ final class ColumnSurvey {
   }
 
   /** The different cells that are no gaps, and how often each came. */
-  WordTable texts() {
+  CategoryIndex texts() {
     return texts;
   }
 

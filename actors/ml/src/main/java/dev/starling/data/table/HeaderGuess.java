@@ -57,13 +57,13 @@ final class HeaderGuess {
     int numeric = 0;
     for (SampleRow row : rows.subList(1, rows.size())) {
       String cell = row.cells().get(column);
-      if (!isGap(cell)) {
+      if (!isMissing(cell)) {
         filled++;
         numeric += isWord(cell) ? 0 : 1;
         words.add(cell);
       }
     }
-    if (filled == 0 || isGap(first)) {
+    if (filled == 0 || isMissing(first)) {
       return;
     }
     boolean holdsNumbers = 2 * numeric > filled;
@@ -92,13 +92,13 @@ final class HeaderGuess {
     return true;
   }
 
-  private static boolean isGap(String cell) {
-    return NumberText.isGapAmongNumbers(cell.toCharArray(), 0, cell.length());
+  private static boolean isMissing(String cell) {
+    return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
   }
 
   private boolean isWord(String cell) {
     char[] text = cell.toCharArray();
-    return !isGap(cell)
+    return !isMissing(cell)
         && Double.isNaN(numbers.of(text, 0, text.length))
         && Double.isNaN(NumberText.truth(text, 0, text.length));
   }

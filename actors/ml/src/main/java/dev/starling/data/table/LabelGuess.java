@@ -77,7 +77,7 @@ final class LabelGuess {
   /**
    * @param texts the cells of the target that are no gaps
    */
-  Labels of(WordTable texts) {
+  Labels of(CategoryIndex texts) {
     if (texts.size() == 0) {
       throw new DataException(
           file + ": " + column + " is empty; name another for the target with --target");
@@ -105,7 +105,7 @@ final class LabelGuess {
   }
 
   /** Whether labels are words: all of them, for a few words among many numbers are slips. */
-  private boolean isVerbal(WordTable texts, double[] values) {
+  private boolean isVerbal(CategoryIndex texts, double[] values) {
     long words = 0;
     long all = 0;
     int firstWord = -1;
@@ -114,7 +114,7 @@ final class LabelGuess {
       boolean isWord =
           isCode(texts.word(i), values[i])
               || (repeat && NumberText.hasUnit(texts.word(i)))
-              || (Double.isNaN(values[i]) && !isGap(texts.word(i)));
+              || (Double.isNaN(values[i]) && !isMissing(texts.word(i)));
       firstWord = isWord && firstWord < 0 ? i : firstWord;
       words += isWord ? texts.count(i) : 0;
       all += texts.count(i);
@@ -128,13 +128,13 @@ final class LabelGuess {
     return words > 0;
   }
 
-  private static long total(WordTable texts) {
+  private static long total(CategoryIndex texts) {
     return IntStream.range(0, texts.size()).mapToLong(texts::count).sum();
   }
 
   /** Whether the cell holds nothing where others hold numbers. */
-  private static boolean isGap(String cell) {
-    return NumberText.isGapAmongNumbers(cell.toCharArray(), 0, cell.length());
+  private static boolean isMissing(String cell) {
+    return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
   }
 
   /** Whether digits stand for a name, which would change as a number: 007, or a very long one. */
@@ -148,7 +148,7 @@ final class LabelGuess {
     return (some == 1 && all > 3) || 100 * some < STRAY_PERCENT * all;
   }
 
-  private boolean looksLikeClasses(WordTable texts, double[] values) {
+  private boolean looksLikeClasses(CategoryIndex texts, double[] values) {
     if (texts.isOverflown()) {
       return false;
     }
@@ -160,7 +160,7 @@ final class LabelGuess {
       all += texts.count(i);
       if (values[i] == Math.rint(values[i])) {
         whole.add(values[i]);
-      } else if (!isGap(texts.word(i))) {
+      } else if (!isMissing(texts.word(i))) {
         stray += texts.count(i);
         firstStray = firstStray < 0 ? i : firstStray;
       }
@@ -178,7 +178,7 @@ final class LabelGuess {
     return stray == 0;
   }
 
-  private void requireFew(WordTable texts) {
+  private void requireFew(CategoryIndex texts) {
     if (texts.isOverflown()) {
       throw new DataException(
           ("%s: %s has more than %,d different labels, the most that can be classes; name another"
@@ -187,12 +187,12 @@ final class LabelGuess {
     }
   }
 
-  private Labels declared(WordTable texts, double[] values) {
+  private Labels declared(CategoryIndex texts, double[] values) {
     int[] classOf = new int[values.length];
     for (int i = 0; i < values.length; i++) {
       boolean isClass =
           values[i] == Math.rint(values[i]) && values[i] >= 0 && values[i] < declaredClasses;
-      if (!isClass && !isGap(texts.word(i))) {
+      if (!isClass && !isMissing(texts.word(i))) {
         throw new DataException(
             "%s: row %d has the label %s; labels go from 0 to %d"
                 .formatted(file, texts.line(i), texts.word(i), declaredClasses - 1));
@@ -203,7 +203,7 @@ final class LabelGuess {
         file, column, Target.unnamed(declaredClasses).classes(), texts, classOf, numbers);
   }
 
-  private Labels words(WordTable texts) {
+  private Labels words(CategoryIndex texts) {
     for (int i = 0; i < texts.size(); i++) {
       requireRepeated(texts, i, texts.count(i), "");
     }
@@ -213,7 +213,7 @@ final class LabelGuess {
     return new Labels(file, column, classes, texts, classOf, numbers);
   }
 
-  private Labels wholeNumbers(WordTable texts, double[] values) {
+  private Labels wholeNumbers(CategoryIndex texts, double[] values) {
     TreeMap<Double, Long> counts = new TreeMap<>();
     for (int i = 0; i < values.length; i++) {
       if (!Double.isNaN(values[i])) {
@@ -237,7 +237,7 @@ final class LabelGuess {
   }
 
   /** Refuses a guessed class that has one sample: more likely a slip than a class. */
-  private void requireRepeated(WordTable texts, int index, long count, String otherwise) {
+  private void requireRepeated(CategoryIndex texts, int index, long count, String otherwise) {
     if (count == 1 && !classification) {
       throw new DataException(
           ("%s: row %d has the label '%s', which no other row has; correct it, or say --task"

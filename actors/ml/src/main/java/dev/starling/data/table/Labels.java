@@ -23,7 +23,7 @@ final class Labels {
   private final NumberText numbers;
 
   /** Every way in which a class is written, and which class that is. */
-  private final WordTable texts;
+  private final CategoryIndex texts;
 
   private final int[] classOf;
 
@@ -37,7 +37,7 @@ final class Labels {
       String file,
       String column,
       List<String> classes,
-      WordTable texts,
+      CategoryIndex texts,
       int[] classOf,
       NumberText numbers) {
     this.file = file;
@@ -49,14 +49,14 @@ final class Labels {
   }
 
   static Labels ofNumbers(String file, String column, NumberText numbers) {
-    return new Labels(file, column, List.of(), new WordTable(0), new int[0], numbers);
+    return new Labels(file, column, List.of(), new CategoryIndex(0), new int[0], numbers);
   }
 
   /** Of classes that are known, written as they are called. */
   static Labels known(String file, String column, List<String> classes, NumberText numbers) {
     int[] classOf = new int[classes.size()];
     Arrays.setAll(classOf, i -> i);
-    return new Labels(file, column, classes, WordTable.of(classes), classOf, numbers);
+    return new Labels(file, column, classes, CategoryIndex.of(classes), classOf, numbers);
   }
 
   List<String> classes() {
@@ -70,15 +70,13 @@ final class Labels {
    */
   double of(char[] text, int from, int to, long line) {
     if (classes.isEmpty()) {
-      return NumberText.isGapAmongNumbers(text, from, to)
-          ? Double.NaN
-          : number(text, from, to, line);
+      return NumberText.isMissingNumber(text, from, to) ? Double.NaN : number(text, from, to, line);
     }
     int index = texts.find(text, from, to);
     if (index >= 0) {
       return classOf[index] == NONE ? Double.NaN : classOf[index];
     }
-    if (NumberText.isGap(text, from, to)) {
+    if (NumberText.isMissing(text, from, to)) {
       return Double.NaN;
     }
     return otherwiseWritten(text, from, to, line);
@@ -88,7 +86,7 @@ final class Labels {
   long missing(ColumnSurvey cells) {
     long missing = cells.emptyCells();
     if (classes.isEmpty()) {
-      return missing + cells.gapsAmongNumbers();
+      return missing + cells.missingNumbers();
     }
     for (int i = 0; i < classOf.length; i++) {
       missing += classOf[i] == NONE ? cells.texts().count(i) : 0;

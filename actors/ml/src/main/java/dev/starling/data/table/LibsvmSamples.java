@@ -31,7 +31,7 @@ public final class LibsvmSamples implements SampleFile {
   }
 
   private final TextFile file;
-  private final WordTable labelTexts = new WordTable(LabelGuess.CLASSES_MAX);
+  private final CategoryIndex labelTexts = new CategoryIndex(LabelGuess.CLASSES_MAX);
   private Labels labels;
   private DataSchema schema;
   private int first = Integer.MAX_VALUE;

@@ -158,7 +158,7 @@ final class TableColumns {
     if (cells.hasGaps()) {
       words.add(FeatureColumn.GAP);
     }
-    coders.add(new ColumnCoder(column, name, WordTable.of(words), numbers()));
+    coders.add(new ColumnCoder(column, name, CategoryIndex.of(words), numbers()));
   }
 
   private void noteWords() {

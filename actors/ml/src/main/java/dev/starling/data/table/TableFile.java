@@ -63,7 +63,8 @@ public final class TableFile {
             options.missing() == TableOptions.Missing.DROP
                 ? TableSamples.UNCOUNTED
                 : survey.column(target).rows() - labels.missing(survey.column(target)));
-    noteGaps(survey, coders, options, survey.column(target).rows() - samples.size(), notes);
+    noteMissingValues(
+        survey, coders, options, survey.column(target).rows() - samples.size(), notes);
     return samples;
   }
 
@@ -76,7 +77,7 @@ public final class TableFile {
     }
   }
 
-  private static void noteGaps(
+  private static void noteMissingValues(
       TableSurvey survey,
       List<ColumnCoder> coders,
       TableOptions options,

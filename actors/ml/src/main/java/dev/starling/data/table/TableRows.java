@@ -18,7 +18,7 @@ public final class TableRows implements PredictionInput {
   private final List<ColumnCoder> coders;
 
   /** One for each of the {@link #coders}. */
-  private final List<UnknownWords> unknown;
+  private final List<UnknownCategories> unknown;
 
   private final NumberText numbers;
   private final RowScaler scaler;
@@ -31,7 +31,7 @@ public final class TableRows implements PredictionInput {
     this.file = file;
     this.format = format;
     coders = ColumnMatch.of(file.name(), format, options, schema).coders();
-    unknown = schema.columns().stream().map(UnknownWords::new).toList();
+    unknown = schema.columns().stream().map(UnknownCategories::new).toList();
     numbers = new NumberText(format.decimalComma());
     scaler = new RowScaler(file.name(), schema);
     features = new double[schema.features()];

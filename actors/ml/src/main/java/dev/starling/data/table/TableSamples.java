@@ -117,7 +117,7 @@ final class TableSamples implements SampleFile {
   }
 
   private boolean hasGap(Row row) {
-    Optional<ColumnCoder> gap = coders.stream().filter(coder -> coder.isGap(row)).findFirst();
+    Optional<ColumnCoder> gap = coders.stream().filter(coder -> coder.isMissing(row)).findFirst();
     if (gap.isPresent() && missing == TableOptions.Missing.REFUSE) {
       throw ShareableText.attach(
           new DataException(

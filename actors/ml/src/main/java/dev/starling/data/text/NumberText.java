@@ -41,13 +41,13 @@ public final class NumberText {
   }
 
   /** Whether these characters, without blanks around them, stand for nothing. */
-  public static boolean isGap(char[] text, int from, int to) {
+  public static boolean isMissing(char[] text, int from, int to) {
     return from == to || isAmong(GAPS, text, from, to);
   }
 
   /** Whether they stand for nothing where the rest of the column holds numbers. */
-  public static boolean isGapAmongNumbers(char[] text, int from, int to) {
-    return isGap(text, from, to) || isAmong(GAPS_AMONG_NUMBERS, text, from, to);
+  public static boolean isMissingNumber(char[] text, int from, int to) {
+    return isMissing(text, from, to) || isAmong(GAPS_AMONG_NUMBERS, text, from, to);
   }
 
   private static boolean isAmong(Set<String> words, char[] text, int from, int to) {

@@ -14,7 +14,7 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 record InputShape(int features, long[] image) {
   private static final long[] ROW = {};
 
-  static InputShape of(Layered layered, int features) {
+  static InputShape of(Dl4jNetwork layered, int features) {
     return new InputShape(
         features, layered.first().map(images -> image(images, features)).orElse(ROW));
   }

@@ -12,7 +12,7 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /** Whether a network can learn the data at hand; what cannot work is refused in one line. */
-record NetworkCheck(String name, Layered layered) {
+record NetworkCheck(String name, Dl4jNetwork layered) {
 
   /** Refuses what no data could be learnt with. */
   void requireTrainable() {

@@ -24,7 +24,7 @@ import org.nd4j.linalg.factory.Nd4j;
 final class NetworkModel implements LibraryModel {
   private final NetworkSpec spec;
   private final int classes;
-  private final Layered layered;
+  private final Dl4jNetwork layered;
   private final InputShape shape;
   private final INDArray parameters;
   private final INDArray gradients;

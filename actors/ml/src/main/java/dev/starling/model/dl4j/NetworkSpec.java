@@ -82,7 +82,7 @@ record NetworkSpec(
    *
    * @throws IllegalArgumentException when DL4J refuses it
    */
-  Layered make(long seed) {
+  Dl4jNetwork make(long seed) {
     try {
       return isGraph ? graph(seed) : list(seed);
     } catch (RuntimeException refusal) {
@@ -122,19 +122,19 @@ record NetworkSpec(
     return vertices;
   }
 
-  private Layered list(long seed) {
+  private Dl4jNetwork list(long seed) {
     MultiLayerConfiguration layers = layers();
     layers.getConf(0).setSeed(seed);
     MultiLayerNetwork network = new MultiLayerNetwork(layers);
     network.init();
-    return new LayeredList(network);
+    return new SequentialNetwork(network);
   }
 
-  private Layered graph(long seed) {
+  private Dl4jNetwork graph(long seed) {
     ComputationGraphConfiguration vertices = vertices();
     vertices.getDefaultConfiguration().setSeed(seed);
     ComputationGraph network = new ComputationGraph(vertices);
     network.init();
-    return new LayeredGraph(network);
+    return new GraphNetwork(network);
   }
 }

@@ -29,7 +29,7 @@ import org.nd4j.linalg.learning.regularization.WeightDecay;
 record ParameterBlock(int from, int to, IUpdater updater, List<WeightDecay> decays) {
 
   /** Lists the blocks of a network. Must be called before {@link PlainSteps#in}. */
-  static List<ParameterBlock> in(Layered layered) {
+  static List<ParameterBlock> in(Dl4jNetwork layered) {
     List<ParameterBlock> blocks = new ArrayList<>();
     int from = 0;
     for (Trainable part : layered.inOrder()) {

@@ -19,7 +19,7 @@ final class PlainSteps {
   private PlainSteps() {}
 
   /** Must be called before the network has an updater. */
-  static void in(Layered layered) {
+  static void in(Dl4jNetwork layered) {
     for (Layer layer : layered.layers()) {
       if (layer.conf().getLayer() instanceof BaseLayer trained) {
         trained.setIUpdater(new Sgd(1));

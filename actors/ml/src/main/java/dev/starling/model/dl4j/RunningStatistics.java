@@ -12,7 +12,7 @@ import org.deeplearning4j.nn.api.Trainable;
  */
 record RunningStatistics(int[] indices) {
 
-  static RunningStatistics of(Layered layered) {
+  static RunningStatistics of(Dl4jNetwork layered) {
     List<Integer> found = new ArrayList<>();
     int next = 0;
     for (Trainable part : layered.inOrder()) {

@@ -2,7 +2,7 @@ package dev.starling.learning.stage;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.model.Model;
 import dev.starling.model.Models;
 import dev.starling.model.NetworkStage;
@@ -13,14 +13,14 @@ import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All stages of one model, whose turns and parcels come in an order that a seed draws. */
+/** All stages of one model, whose turns and messages come in an order that a seed draws. */
 final class Pipeline implements AutoCloseable {
   static final int FEATURES = 6;
   static final int CLASSES = 3;
   static final int ROWS = 4;
   static final float STEP = 0.05f;
 
-  final StagePasses[] stages;
+  final MicroBatchScheduler[] stages;
   final ParameterVector[] thetas;
   final List<Double> losses = new ArrayList<>();
   private final RandomStream random;
@@ -29,7 +29,7 @@ final class Pipeline implements AutoCloseable {
 
   Pipeline(int count, Model model, long seed) {
     random = RandomStream.named(seed, "schedule", 0);
-    stages = new StagePasses[count];
+    stages = new MicroBatchScheduler[count];
     thetas = new ParameterVector[count];
     for (int i = 0; i < count; i++) {
       NetworkStage network = Models.stage(model, i, count, ROWS, null);
@@ -37,7 +37,7 @@ final class Pipeline implements AutoCloseable {
       network.initialise(thetas[i], RandomStream.named(seed, "init", 0));
       RandomStream data = RandomStream.named(seed, "data", 0);
       stages[i] =
-          new StagePasses(
+          new MicroBatchScheduler(
               new StagePlace(i, count),
               new SameBits(network),
               inputs -> fill(inputs, data),
@@ -89,16 +89,20 @@ final class Pipeline implements AutoCloseable {
   }
 
   private void send(int stage) {
-    Parcel parcel = new Parcel();
-    while (stages[stage].fill(parcel)) {
-      boolean isForward = parcel.parametersKind() == FrameKind.PASS;
-      float[] numbers = new float[parcel.endParameter()];
-      parcel.parameters().copyTo(0, numbers, 0, numbers.length);
+    PeerMessage peerMessage = new PeerMessage();
+    while (stages[stage].fill(peerMessage)) {
+      boolean isForward = peerMessage.parametersKind() == FrameKind.PASS;
+      float[] numbers = new float[peerMessage.endParameter()];
+      peerMessage.parameters().copyTo(0, numbers, 0, numbers.length);
       links
           .get(2 * stage + (isForward ? 0 : 1))
           .add(
               new Sent(
-                  stage, parcel.target(), parcel.parametersKind(), parcel.sequence(), numbers));
+                  stage,
+                  peerMessage.target(),
+                  peerMessage.parametersKind(),
+                  peerMessage.sequence(),
+                  numbers));
       stages[stage].onSent(false);
     }
   }
@@ -159,7 +163,7 @@ final class Pipeline implements AutoCloseable {
     }
 
     @Override
-    public double capacityTrim() {
+    public double capacityIntegral() {
       return 0;
     }
 

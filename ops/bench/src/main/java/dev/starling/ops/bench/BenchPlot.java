@@ -23,21 +23,25 @@ final class BenchPlot {
 
   private BenchPlot() {}
 
-  static String svg(Machine machine, List<ContestResult> results) {
+  static String svg(Machine machine, List<ComparisonResult> results) {
     StringBuilder body = new StringBuilder();
     int y = MARGIN + HEAD;
     text(body, MARGIN, MARGIN + 14, "starling bench · " + machine.processor(), "bold");
-    for (ContestResult result : results) {
+    for (ComparisonResult result : results) {
       text(
           body,
           MARGIN,
           y + 14,
-          result.benchmark() + ": " + result.contest().name() + ", " + result.contest().unit(),
+          result.benchmark()
+              + ": "
+              + result.comparison().name()
+              + ", "
+              + result.comparison().unit(),
           "bold");
       y += HEAD - GAP;
       double largest =
           result.lines().stream().mapToDouble(line -> line.figure().max()).max().orElse(1);
-      for (ContestResult.Line line : result.lines()) {
+      for (ComparisonResult.Line line : result.lines()) {
         bar(body, y, line, largest > 0 ? LENGTH / largest : 0);
         y += BAR + GAP;
       }
@@ -56,7 +60,7 @@ final class BenchPlot {
         + "</svg>\n";
   }
 
-  private static void bar(StringBuilder body, int y, ContestResult.Line line, double scale) {
+  private static void bar(StringBuilder body, int y, ComparisonResult.Line line, double scale) {
     int from = MARGIN + LABEL;
     Samples figure = line.figure();
     text(body, MARGIN, y + BAR - 3, line.contender(), "normal");

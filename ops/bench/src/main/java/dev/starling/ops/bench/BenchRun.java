@@ -40,13 +40,13 @@ public final class BenchRun {
     run(BenchCatalogue.named(names), Pace.of(rounds, seconds), folder, out);
   }
 
-  static List<ContestResult> run(
+  static List<ComparisonResult> run(
       List<Benchmark> benchmarks, Pace pace, Path folder, PrintStream out) throws IOException {
     Files.createDirectories(folder);
     Machine machine = Machine.here();
     StringBuilder table = new StringBuilder();
     StringBuilder csv = new StringBuilder(BenchTable.csvHead());
-    List<ContestResult> results = new ArrayList<>();
+    List<ComparisonResult> results = new ArrayList<>();
     String head =
         String.join("\n", machine.lines())
             + String.format(
@@ -55,13 +55,13 @@ public final class BenchRun {
     show(head, table, out);
     for (Benchmark benchmark : benchmarks) {
       show("\n" + benchmark.name() + ": " + benchmark.title() + "\n", table, out);
-      List<Contest> contests = benchmark.contests(pace);
-      for (int i = 0; i < contests.size(); i++) {
-        Contest contest = contests.get(i);
-        ContestResult result =
+      List<Comparison> comparisons = benchmark.comparisons(pace);
+      for (int i = 0; i < comparisons.size(); i++) {
+        Comparison comparison = comparisons.get(i);
+        ComparisonResult result =
             pace.small()
-                ? Interleaving.run(benchmark.name(), contest, pace)
-                : ContestJvm.measure(benchmark.name(), contest, i, pace);
+                ? Interleaving.run(benchmark.name(), comparison, pace)
+                : ComparisonJvm.measure(benchmark.name(), comparison, i, pace);
 
         results.add(result);
         csv.append(BenchTable.csv(result, pace.rounds()));

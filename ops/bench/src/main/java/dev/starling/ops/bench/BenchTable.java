@@ -11,12 +11,12 @@ final class BenchTable {
   private BenchTable() {}
 
   /** One contest: its name, a line for each contender, and what limits the first. */
-  static String text(ContestResult result) {
-    Contest contest = result.contest();
+  static String text(ComparisonResult result) {
+    Comparison comparison = result.comparison();
     StringBuilder text = new StringBuilder();
-    text.append(String.format("%s (%s)%n", contest.name(), contest.unit()));
+    text.append(String.format("%s (%s)%n", comparison.name(), comparison.unit()));
     boolean isFirst = true;
-    for (ContestResult.Line line : result.lines()) {
+    for (ComparisonResult.Line line : result.lines()) {
       text.append(
           String.format(
               Locale.ROOT,
@@ -31,26 +31,26 @@ final class BenchTable {
         text.append(String.format("    %s%n", line.note()));
       }
     }
-    return text.append(String.format("  limited by %s%n", contest.limit())).toString();
+    return text.append(String.format("  limited by %s%n", comparison.limit())).toString();
   }
 
   static String csvHead() {
     return CSV_HEAD;
   }
 
-  static String csv(ContestResult result, int rounds) {
+  static String csv(ComparisonResult result, int rounds) {
     StringBuilder csv = new StringBuilder();
-    for (ContestResult.Line line : result.lines()) {
+    for (ComparisonResult.Line line : result.lines()) {
       boolean first = csv.isEmpty();
-      Target target = result.contest().target();
+      Target target = result.comparison().target();
       boolean asked = first && !target.text().isEmpty();
       csv.append(result.benchmark())
           .append(',')
-          .append(quoted(result.contest().name()))
+          .append(quoted(result.comparison().name()))
           .append(',')
           .append(quoted(line.contender()))
           .append(',')
-          .append(quoted(result.contest().unit()))
+          .append(quoted(result.comparison().unit()))
           .append(numbers(line.figure()))
           .append(numbers(line.ratio()))
           .append(',')
@@ -64,15 +64,15 @@ final class BenchTable {
     return csv.toString();
   }
 
-  private static String verdict(ContestResult result) {
-    String target = result.contest().target().text();
+  private static String verdict(ComparisonResult result) {
+    String target = result.comparison().target().text();
     String answer = isKnown(result) ? result.isReached() ? "reached" : "missed" : "not measured";
     return target.isEmpty() ? "" : target + ": " + answer;
   }
 
   /** A target that is missed in one part is missed, whatever the others would say. */
-  private static boolean isKnown(ContestResult result) {
-    return !result.isReached() || result.contest().target().isMeasured(result);
+  private static boolean isKnown(ComparisonResult result) {
+    return !result.isReached() || result.comparison().target().isMeasured(result);
   }
 
   private static String numbers(Samples samples) {

@@ -12,5 +12,5 @@ interface Benchmark {
   String title();
 
   /** Its cases, not opened yet. */
-  List<Contest> contests(Pace pace);
+  List<Comparison> comparisons(Pace pace);
 }

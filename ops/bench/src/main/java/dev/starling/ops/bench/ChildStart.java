@@ -20,7 +20,7 @@ final class ChildStart implements Contender {
   private static final double NANOS = 1e9;
   private static final String HELP = "--help";
 
-  /** The keeper's word that every learner has as many updates as were asked for. */
+  /** The coordinator's word that every learner has as many updates as were asked for. */
   private static final String UPDATED = "clocks stop (UPDATES)";
 
   private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;

@@ -1,6 +1,6 @@
 package dev.starling.ops.bench;
 
-/** One of those that do the same work in a {@link Contest}. Used by one thread. */
+/** One of those that do the same work in a {@link Comparison}. Used by one thread. */
 interface Contender extends AutoCloseable {
 
   /** What the one that is measured is called. */

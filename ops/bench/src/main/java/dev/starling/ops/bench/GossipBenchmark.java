@@ -21,13 +21,13 @@ final class GossipBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     int side = pace.size(28, 5);
     int hidden = pace.size(100, 4);
     int parameters = (side * side + 1) * hidden + (hidden + 1) * CLASSES;
     var data = new GeneratedImages.Shape(pace.size(60_000, 200), TESTS, side);
     return List.of(
-        new Contest(
+        new Comparison(
             String.format("MLP of %,d parameters", parameters),
             "steps/s of both, each with a push mixed",
             () -> contenders(data, hidden, pace),

@@ -45,11 +45,11 @@ final class GrowthBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     int[] sizes = pace.small() ? FEW_LEARNERS : LEARNERS;
     int[] engines = pace.small() ? SMALL_ENGINES : ENGINES;
     return List.of(
-        contest(
+        comparison(
             FIXED,
             "pushes/s",
             sizes,
@@ -57,7 +57,7 @@ final class GrowthBenchmark implements Benchmark {
             (n, data) -> new Grown(n, data, 1, 1),
             List.of(),
             "models and versions that no longer lie in the cache"),
-        contest(
+        comparison(
             ALONE,
             "pushes/s",
             sizes,
@@ -65,7 +65,7 @@ final class GrowthBenchmark implements Benchmark {
             (n, data) -> new Grown(n, data, NEVER, 1),
             List.of(last(sizes), sizes[0]),
             "the same, and up to 1,024 learners a version for each"),
-        contest(
+        comparison(
             LAW,
             "updates/s",
             sizes,
@@ -73,7 +73,7 @@ final class GrowthBenchmark implements Benchmark {
             (n, data) -> new Grown(n, data, 1, harmonic(n)),
             List.of(),
             "pushes, H(n−1) for each update"),
-        contest(
+        comparison(
             "heap, with all that the run keeps",
             "learners/MB",
             sizes,
@@ -81,7 +81,7 @@ final class GrowthBenchmark implements Benchmark {
             (n, data) -> new HeapOfLearners(label(n), last(sizes), crowd(n, 1, 1), data),
             List.of(),
             "versions, one for each learner up to 1,024 and for 64 beyond"),
-        contest(
+        comparison(
             "version engine",
             "events/s",
             engines,
@@ -102,7 +102,7 @@ final class GrowthBenchmark implements Benchmark {
    *
    * @param bare among how many models a bare loop stands beside them
    */
-  private static Contest contest(
+  private static Comparison comparison(
       String name,
       String unit,
       int[] sizes,
@@ -111,7 +111,7 @@ final class GrowthBenchmark implements Benchmark {
       List<Integer> bare,
       String limit) {
     int most = last(sizes);
-    return new Contest(
+    return new Comparison(
         name + ", ratios of " + label(most),
         unit,
         () -> {
@@ -153,8 +153,8 @@ final class GrowthBenchmark implements Benchmark {
   }
 
   /** Whether it tells of learners with models, each a number per second. */
-  static boolean isOfLearners(Contest contest) {
-    return TIMED.stream().anyMatch(contest.name()::startsWith);
+  static boolean isOfLearners(Comparison comparison) {
+    return TIMED.stream().anyMatch(comparison.name()::startsWith);
   }
 
   /** H(n−1): what the law multiplies the update rate by. */

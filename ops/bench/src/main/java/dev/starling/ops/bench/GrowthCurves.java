@@ -30,12 +30,12 @@ final class GrowthCurves {
    *
    * @return its height; 0 when there is nothing to draw
    */
-  static int draw(StringBuilder body, int top, List<ContestResult> results) {
+  static int draw(StringBuilder body, int top, List<ComparisonResult> results) {
     SortedMap<String, SortedMap<Integer, Double>> curves = new TreeMap<>();
-    for (ContestResult result : results) {
+    for (ComparisonResult result : results) {
       SortedMap<Integer, Double> costs = costs(result);
-      if (GrowthBenchmark.isOfLearners(result.contest()) && costs.size() > 1) {
-        curves.put(result.contest().name().replaceFirst(", ratios of.*", ""), costs);
+      if (GrowthBenchmark.isOfLearners(result.comparison()) && costs.size() > 1) {
+        curves.put(result.comparison().name().replaceFirst(", ratios of.*", ""), costs);
       }
     }
     if (curves.isEmpty()) {
@@ -60,9 +60,9 @@ final class GrowthCurves {
   }
 
   /** By number of learners, over that of the fewest. */
-  private static SortedMap<Integer, Double> costs(ContestResult result) {
+  private static SortedMap<Integer, Double> costs(ComparisonResult result) {
     SortedMap<Integer, Double> costs = new TreeMap<>();
-    for (ContestResult.Line line : result.lines()) {
+    for (ComparisonResult.Line line : result.lines()) {
       OptionalInt learners = GrowthBenchmark.learners(line.contender());
       learners.ifPresent(n -> costs.put(n, 1 / line.figure().median()));
     }

@@ -14,15 +14,15 @@ final class Interleaving {
    * @param rounds its figure in each
    * @param note on the last
    */
-  record Figures(String contender, double[] rounds, String note) {}
+  record NumberFormats(String contender, double[] rounds, String note) {}
 
-  static ContestResult run(String benchmark, Contest contest, Pace pace) {
-    return result(benchmark, contest, measure(contest, pace));
+  static ComparisonResult run(String benchmark, Comparison comparison, Pace pace) {
+    return result(benchmark, comparison, measure(comparison, pace));
   }
 
   /** Opens the contenders, measures them, and closes them. */
-  static List<Figures> measure(Contest contest, Pace pace) {
-    List<Contender> contenders = contest.contenders().get();
+  static List<NumberFormats> measure(Comparison comparison, Pace pace) {
+    List<Contender> contenders = comparison.contenders().get();
     try {
       double[][] figures = new double[contenders.size()][pace.rounds()];
       for (int round = -pace.warmups(); round < pace.rounds(); round++) {
@@ -33,9 +33,9 @@ final class Interleaving {
           }
         }
       }
-      List<Figures> all = new ArrayList<>();
+      List<NumberFormats> all = new ArrayList<>();
       for (int i = 0; i < figures.length; i++) {
-        all.add(new Figures(contenders.get(i).name(), figures[i], contenders.get(i).note()));
+        all.add(new NumberFormats(contenders.get(i).name(), figures[i], contenders.get(i).note()));
       }
       return all;
     } finally {
@@ -43,18 +43,19 @@ final class Interleaving {
     }
   }
 
-  static ContestResult result(String benchmark, Contest contest, List<Figures> figures) {
+  static ComparisonResult result(
+      String benchmark, Comparison comparison, List<NumberFormats> figures) {
     double[] own = figures.get(0).rounds();
-    List<ContestResult.Line> lines = new ArrayList<>();
-    for (Figures each : figures) {
+    List<ComparisonResult.Line> lines = new ArrayList<>();
+    for (NumberFormats each : figures) {
       double[] ratios = new double[own.length];
       for (int round = 0; round < ratios.length; round++) {
         ratios[round] = own[round] / each.rounds()[round];
       }
       lines.add(
-          new ContestResult.Line(
+          new ComparisonResult.Line(
               each.contender(), Samples.of(each.rounds()), Samples.of(ratios), each.note()));
     }
-    return new ContestResult(benchmark, contest, lines);
+    return new ComparisonResult(benchmark, comparison, lines);
   }
 }

@@ -20,9 +20,9 @@ final class LeNetBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     return List.of(
-        new Contest(
+        new Comparison(
             "batch " + BATCH,
             "samples/s",
             () -> contenders(pace),

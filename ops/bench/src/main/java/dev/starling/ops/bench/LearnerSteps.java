@@ -3,7 +3,7 @@ package dev.starling.ops.bench;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerEffects;
-import dev.starling.learning.message.Parcel;
+import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.model.Batch;
@@ -82,7 +82,7 @@ final class LearnerSteps implements Contender {
     }
 
     @Override
-    public void send(Parcel message) {
+    public void send(PeerMessage message) {
       throw new IllegalStateException("a learner alone has nobody to send to");
     }
 

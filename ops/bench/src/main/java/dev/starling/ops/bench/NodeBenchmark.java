@@ -23,10 +23,10 @@ final class NodeBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     RunDescription run = describe(pace.size(100, 4));
     return List.of(
-        new Contest(
+        new Comparison(
             "SGD and gossip",
             "steps/s",
             () ->
@@ -35,13 +35,13 @@ final class NodeBenchmark implements Benchmark {
                     new BareTraining(run, HARMONIC)),
             new Target.ShareOf(BareTraining.NAME, 0.95),
             "the steps and mixes themselves; beside them clocks, frames, a mailbox per step"),
-        new Contest(
+        new Comparison(
             "heap allocated by the lanes",
             "bytes/update",
             () -> List.of(node(run, done -> (double) done.laneBytes() / done.updates())),
             new Target.None(),
             "the actors' mailbox, one message per mini-batch: frames allocate nothing"),
-        new Contest(
+        new Comparison(
             "heap allocated by all threads",
             "bytes/update",
             () -> List.of(node(run, done -> (double) done.allBytes() / done.updates())),

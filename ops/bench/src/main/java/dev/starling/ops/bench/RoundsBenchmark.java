@@ -21,22 +21,22 @@ final class RoundsBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
-    List<Contest> all = new ArrayList<>();
+  public List<Comparison> comparisons(Pace pace) {
+    List<Comparison> all = new ArrayList<>();
     for (int nodes : pace.small() ? List.of(2) : List.of(2, 4)) {
-      all.add(contest(pace, nodes, "dsgd", GlooGroup.Mixing.RING, "neighbours on a ring"));
-      all.add(contest(pace, nodes, "psgd", GlooGroup.Mixing.ALL, "the mean of all"));
+      all.add(comparison(pace, nodes, "dsgd", GlooGroup.Mixing.RING, "neighbours on a ring"));
+      all.add(comparison(pace, nodes, "psgd", GlooGroup.Mixing.ALL, "the mean of all"));
     }
     return all;
   }
 
-  private static Contest contest(
+  private static Comparison comparison(
       Pace pace, int nodes, String algorithm, GlooGroup.Mixing mixing, String with) {
     int side = pace.size(28, 5);
     int hidden = pace.size(100, 4);
     int parameters = (side * side + 1) * hidden + (hidden + 1) * CLASSES;
     var data = new GeneratedImages.Shape(pace.size(60_000, 200), TESTS, side);
-    return new Contest(
+    return new Comparison(
         String.format("%s, %d JVMs, %,d parameters", algorithm, nodes, parameters),
         "steps/s of all, each mixed with " + with,
         () -> {

@@ -27,18 +27,18 @@ final class SgdBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
-    List<Contest> contests = new ArrayList<>();
+  public List<Comparison> comparisons(Pace pace) {
+    List<Comparison> comparisons = new ArrayList<>();
     for (int hidden : HIDDEN) {
       for (int batch : BATCHES) {
-        contests.add(contest(hidden, batch, pace));
+        comparisons.add(comparison(hidden, batch, pace));
       }
     }
-    return contests;
+    return comparisons;
   }
 
-  private static Contest contest(int hidden, int batch, Pace pace) {
-    return new Contest(
+  private static Comparison comparison(int hidden, int batch, Pace pace) {
+    return new Comparison(
         (hidden == 0 ? "softmax" : "MLP, " + hidden + " hidden") + ", batch " + batch,
         "samples/s",
         () -> contenders(hidden, batch, pace),

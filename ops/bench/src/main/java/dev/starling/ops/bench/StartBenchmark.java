@@ -18,25 +18,25 @@ final class StartBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     if (pace.small()) {
-      return List.of(contest("a JVM", 1, ChildStart.bareJava(), "its start"));
+      return List.of(comparison("a JVM", 1, ChildStart.bareJava(), "its start"));
     }
     return List.of(
-        contest(
+        comparison(
             "--help",
             HELP_SECONDS,
             ChildStart.help(),
             "the steps of the start script; the build has written the text"),
-        contest(
+        comparison(
             "train, until each of 16 learners has made its first update",
             UPDATE_SECONDS,
             ChildStart.training(),
             "loading Akka and BLAS, and the steps by which a node joins its cluster"));
   }
 
-  private static Contest contest(String name, double target, ChildStart own, String limit) {
-    return new Contest(
+  private static Comparison comparison(String name, double target, ChildStart own, String limit) {
+    return new Comparison(
         name,
         "seconds",
         () -> List.of(own, ChildStart.bareJava()),

@@ -9,10 +9,10 @@ sealed interface Target {
   }
 
   /** As far as can be told: of a contender that is not there nothing can. */
-  boolean isReached(ContestResult result);
+  boolean isReached(ComparisonResult result);
 
   /** Whether all that it speaks of was measured. */
-  default boolean isMeasured(ContestResult result) {
+  default boolean isMeasured(ComparisonResult result) {
     return true;
   }
 
@@ -22,7 +22,7 @@ sealed interface Target {
   /** Nothing is asked for. */
   record None() implements Target {
     @Override
-    public boolean isReached(ContestResult result) {
+    public boolean isReached(ComparisonResult result) {
       return true;
     }
 
@@ -35,7 +35,7 @@ sealed interface Target {
   /** The median is at least {@code value}. */
   record AtLeast(double value) implements Target {
     @Override
-    public boolean isReached(ContestResult result) {
+    public boolean isReached(ComparisonResult result) {
       return result.own().median() >= value;
     }
 
@@ -53,7 +53,7 @@ sealed interface Target {
     }
 
     @Override
-    public boolean isReached(ContestResult result) {
+    public boolean isReached(ComparisonResult result) {
       return result.own().median() <= value;
     }
 
@@ -66,14 +66,14 @@ sealed interface Target {
   /** The median ratio to the contender called {@code other} is at least {@code share}. */
   record ShareOf(String other, double share) implements Target {
     @Override
-    public boolean isReached(ContestResult result) {
+    public boolean isReached(ComparisonResult result) {
       return result.lines().stream()
           .filter(line -> line.contender().equals(other))
           .allMatch(line -> line.ratio().median() >= share);
     }
 
     @Override
-    public boolean isMeasured(ContestResult result) {
+    public boolean isMeasured(ComparisonResult result) {
       return result.lines().stream().anyMatch(line -> line.contender().equals(other));
     }
 
@@ -86,12 +86,12 @@ sealed interface Target {
   /** Two targets, each of which counts. */
   record Both(Target first, Target second) implements Target {
     @Override
-    public boolean isReached(ContestResult result) {
+    public boolean isReached(ComparisonResult result) {
       return first.isReached(result) && second.isReached(result);
     }
 
     @Override
-    public boolean isMeasured(ContestResult result) {
+    public boolean isMeasured(ComparisonResult result) {
       return first.isMeasured(result) && second.isMeasured(result);
     }
 

@@ -19,11 +19,11 @@ final class TransferBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
-    List<Contest> contests = new ArrayList<>();
+  public List<Comparison> comparisons(Pace pace) {
+    List<Comparison> comparisons = new ArrayList<>();
     for (TransferCase each : TransferCase.all(pace)) {
-      contests.add(
-          new Contest(
+      comparisons.add(
+          new Comparison(
               each.name(),
               "bytes of model/s",
               () -> contenders(each, pace),
@@ -31,7 +31,7 @@ final class TransferBenchmark implements Benchmark {
                   new Target.ShareOf(BARE, 0.85), new Target.ShareOf(PeerPair.ARTERY, 20)),
               "the media driver, which lets a publication go on; then copy, check, scale and add"));
     }
-    return contests;
+    return comparisons;
   }
 
   private static final String BARE = "bare loop";

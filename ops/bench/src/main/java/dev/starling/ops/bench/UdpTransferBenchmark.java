@@ -21,19 +21,19 @@ final class UdpTransferBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     TransferCase which = TransferCase.all(pace).get(0);
-    List<Contest> contests = new ArrayList<>();
+    List<Comparison> comparisons = new ArrayList<>();
     for (int mtu : pace.small() ? new int[] {MTUS[0]} : MTUS) {
-      contests.add(
-          new Contest(
+      comparisons.add(
+          new Comparison(
               which.name() + ", MTU " + mtu,
               "bytes of model/s",
               () -> contenders(which, mtu),
               new Target.ShareOf(RAW, 0.7),
               "the media drivers and the system calls, one for each packet"));
     }
-    return contests;
+    return comparisons;
   }
 
   private static List<Contender> contenders(TransferCase which, int mtu) {

@@ -21,20 +21,20 @@ final class VersionEngineBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
+  public List<Comparison> comparisons(Pace pace) {
     return List.of(
-        contest(
+        comparison(
             pace.size(FEW, 100),
             20e6,
             "drawing clocks, sender and receiver: the rows lie in the cache"),
-        contest(
+        comparison(
             pace.size(MANY, 1_000),
             3.5e6,
             "far memory, from which each event needs two rows of 64 bytes"));
   }
 
-  private static Contest contest(int learners, double target, String limit) {
-    return new Contest(
+  private static Comparison comparison(int learners, double target, String limit) {
+    return new Comparison(
         String.format(Locale.ROOT, "n = %,d", learners),
         "events/s",
         () -> List.of(new VersionEngine(learners), new BareGossip(learners, ORIGINS)),

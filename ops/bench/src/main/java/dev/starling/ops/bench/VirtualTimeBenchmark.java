@@ -30,19 +30,19 @@ final class VirtualTimeBenchmark implements Benchmark {
   }
 
   @Override
-  public List<Contest> contests(Pace pace) {
-    List<Contest> contests = new ArrayList<>();
+  public List<Comparison> comparisons(Pace pace) {
+    List<Comparison> comparisons = new ArrayList<>();
     for (int learners : pace.small() ? FEW_LEARNERS : LEARNERS) {
       DataSet data = GeneratedData.of(pace.size(4_140, 20), FEATURES, 2);
-      contests.add(contest(learners, data, 1));
-      contests.add(contest(learners, data, NEVER));
+      comparisons.add(comparison(learners, data, 1));
+      comparisons.add(comparison(learners, data, NEVER));
     }
-    return contests;
+    return comparisons;
   }
 
-  private static Contest contest(int learners, DataSet data, double stepsPerPush) {
+  private static Comparison comparison(int learners, DataSet data, double stepsPerPush) {
     boolean learns = stepsPerPush > NEVER;
-    return new Contest(
+    return new Comparison(
         String.format(
             Locale.ROOT, "n = %,d, %s", learners, learns ? "an SGD step per push" : "pushes alone"),
         "pushes/s",

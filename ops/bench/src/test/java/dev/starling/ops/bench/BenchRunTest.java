@@ -38,7 +38,7 @@ class BenchRunTest {
   private void assertMeasuresEveryContender(String name) throws IOException {
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
 
-    List<ContestResult> results =
+    List<ComparisonResult> results =
         BenchRun.run(
             BenchCatalogue.named(List.of(name)),
             Pace.SMOKE,
@@ -47,7 +47,7 @@ class BenchRunTest {
 
     assertThat(results).isNotEmpty();
     assertThat(results)
-        .flatExtracting(ContestResult::lines)
+        .flatExtracting(ComparisonResult::lines)
         .allSatisfy(line -> assertThat(line.figure().median()).isNotNegative().isFinite());
     String table = Files.readString(folder.resolve("bench.txt"));
     assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo(table);
@@ -62,17 +62,19 @@ class BenchRunTest {
   // 4 and 16 learners: 1 + 1/2 + 1/3 and 1 + … + 1/15.
   @Test
   void shouldDrawWhatAnUpdateCostsOverTheNumberOfLearnersBesideTheLaw() throws IOException {
-    Contest contest =
-        new Contest("λ = r·H(n−1), ratios of n = 16", "updates/s", List::of, new Target.None(), "");
+    Comparison comparison =
+        new Comparison(
+            "λ = r·H(n−1), ratios of n = 16", "updates/s", List::of, new Target.None(), "");
     Samples one = Samples.of(1);
-    List<ContestResult.Line> lines =
+    List<ComparisonResult.Line> lines =
         List.of(
-            new ContestResult.Line("n = 16", Samples.of(100), one, ""),
-            new ContestResult.Line("n = 4", Samples.of(300), one, ""),
-            new ContestResult.Line("bare loop, n = 4", Samples.of(900), one, ""));
+            new ComparisonResult.Line("n = 16", Samples.of(100), one, ""),
+            new ComparisonResult.Line("n = 4", Samples.of(300), one, ""),
+            new ComparisonResult.Line("bare loop, n = 4", Samples.of(900), one, ""));
 
     StringBuilder body = new StringBuilder();
-    int height = GrowthCurves.draw(body, 0, List.of(new ContestResult("growth", contest, lines)));
+    int height =
+        GrowthCurves.draw(body, 0, List.of(new ComparisonResult("growth", comparison, lines)));
 
     // From the top of 40 to 260 lie 0 to 3 times the cost; the law's H(15) is 3.318 beside 1.833.
     assertThat(height).isEqualTo(296);

@@ -12,9 +12,9 @@ class InterleavingTest {
 
   @Test
   void shouldMeasureInTurnAndCloseAll() {
-    Contest contest = contest(new Target.None(), named("a", 1), named("b", 1));
+    Comparison comparison = comparison(new Target.None(), named("a", 1), named("b", 1));
 
-    Interleaving.run("test", contest, new Pace(2, 1, 1, true));
+    Interleaving.run("test", comparison, new Pace(2, 1, 1, true));
 
     assertThat(calls).containsExactly("a", "b", "a", "b", "a", "b", "close a", "close b");
   }
@@ -22,10 +22,10 @@ class InterleavingTest {
   @Test
   void shouldTakeTheRatioRoundByRound() {
     // A machine that gets twice as fast after each round: figures spread, their ratio does not.
-    Contest contest =
-        contest(new Target.ShareOf("b", 0.5), named("a", 1, 2, 4), named("b", 2, 4, 8));
+    Comparison comparison =
+        comparison(new Target.ShareOf("b", 0.5), named("a", 1, 2, 4), named("b", 2, 4, 8));
 
-    ContestResult result = Interleaving.run("test", contest, new Pace(3, 0, 1, true));
+    ComparisonResult result = Interleaving.run("test", comparison, new Pace(3, 0, 1, true));
 
     assertThat(result.own()).isEqualTo(new Samples(1, 2, 4));
     assertThat(result.lines().get(1).ratio()).isEqualTo(new Samples(0.5, 0.5, 0.5));
@@ -34,9 +34,11 @@ class InterleavingTest {
 
   @Test
   void shouldMissATargetThatTheMedianDoesNotReach() {
-    ContestResult result =
+    ComparisonResult result =
         Interleaving.run(
-            "test", contest(new Target.AtLeast(3), named("a", 1, 2, 9)), new Pace(3, 0, 1, true));
+            "test",
+            comparison(new Target.AtLeast(3), named("a", 1, 2, 9)),
+            new Pace(3, 0, 1, true));
 
     assertThat(result.isReached()).isFalse();
     assertThat(BenchTable.text(result)).contains("≥ 3: missed", "2 (1 to 9)");
@@ -45,8 +47,8 @@ class InterleavingTest {
   @Test
   void shouldCallNoTargetReachedWhoseContenderIsNotThere() {
     Target target = new Target.Both(new Target.AtLeast(1), new Target.ShareOf("absent", 3));
-    ContestResult result =
-        Interleaving.run("test", contest(target, named("a", 2)), new Pace(1, 0, 1, true));
+    ComparisonResult result =
+        Interleaving.run("test", comparison(target, named("a", 2)), new Pace(1, 0, 1, true));
 
     assertThat(BenchTable.text(result)).contains("≥ 3 × absent: not measured");
     assertThat(BenchTable.csv(result, 1).strip()).endsWith(",");
@@ -68,17 +70,17 @@ class InterleavingTest {
 
   @Test
   void shouldBringFiguresOverFromAnotherJvmAsTheyAre() {
-    Interleaving.Figures figures =
-        new Interleaving.Figures("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
+    Interleaving.NumberFormats figures =
+        new Interleaving.NumberFormats("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
 
-    Interleaving.Figures brought = ContestJvm.parse(ContestJvm.text(figures));
+    Interleaving.NumberFormats brought = ComparisonJvm.parse(ComparisonJvm.text(figures));
 
     assertThat(brought.rounds()).isEqualTo(figures.rounds());
     assertThat(brought).extracting("contender", "note").containsExactly("bare loop", "");
   }
 
-  private static Contest contest(Target target, Contender... contenders) {
-    return new Contest("case", "units/s", () -> List.of(contenders), target, "nothing");
+  private static Comparison comparison(Target target, Contender... contenders) {
+    return new Comparison("case", "units/s", () -> List.of(contenders), target, "nothing");
   }
 
   private Contender named(String name, double... figures) {

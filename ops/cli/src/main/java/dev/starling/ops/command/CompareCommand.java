@@ -8,9 +8,9 @@ import dev.starling.ops.report.ComparisonPage;
 import dev.starling.ops.report.Plot;
 import dev.starling.ops.report.Plots;
 import dev.starling.ops.report.XAxis;
-import dev.starling.ops.runs.KeptRun;
-import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
+import dev.starling.ops.runs.StoredRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.rundir.RunDirectory;
@@ -115,7 +115,7 @@ public final class CompareCommand implements Callable<Integer> {
               + typed.size()
               + (typed.size() < RUNS_MIN ? ": " + typed.get(0) : ""));
     }
-    folders = typed.stream().map(RunShelf::locate).toList();
+    folders = typed.stream().map(RunStore::locate).toList();
     List<RunDirectory> runs = folders.stream().map(RunDirectory::open).toList();
     List<RunSummary> summaries = runs.stream().map(RunDirectory::readSummary).toList();
     List<String> names = ComparedRuns.names(folders);
@@ -123,7 +123,7 @@ public final class CompareCommand implements Callable<Integer> {
         .result()
         .print(
             format == OutputFormat.JSON
-                ? RunsJson.whole(folders.stream().map(KeptRun::read).toList())
+                ? RunsJson.whole(folders.stream().map(StoredRun::read).toList())
                 : CompareTable.of(names, summaries));
     console.result().flush();
     List<MetricsSeries> series = new ArrayList<>();

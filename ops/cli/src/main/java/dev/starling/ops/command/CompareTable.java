@@ -2,7 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import java.util.List;
 import java.util.Set;
@@ -15,14 +15,15 @@ final class CompareTable {
       List.of(
           new Column(
               "time", summary -> summary.run().host().equals("virtual") ? "virtual" : "real"),
-          new Column("learners", summary -> Figures.count(summary.run().learners())),
-          new Column("seconds", summary -> Figures.fixed(summary.run().seconds(), 1)),
-          new Column("updates", summary -> Figures.count(summary.run().updatesPerLearner())),
+          new Column("learners", summary -> NumberFormats.count(summary.run().learners())),
+          new Column("seconds", summary -> NumberFormats.fixed(summary.run().seconds(), 1)),
+          new Column("updates", summary -> NumberFormats.count(summary.run().updatesPerLearner())),
           new Column("worst %", summary -> share(summary, accuracy -> accuracy.spread().min())),
           new Column("median %", summary -> share(summary, AccuracySummary::median)),
           new Column(
               "loss",
-              summary -> summary.loss() == null ? "" : Figures.compact(summary.loss().median())),
+              summary ->
+                  summary.loss() == null ? "" : NumberFormats.compact(summary.loss().median())),
           new Column(
               "consensus",
               summary -> summary.consensus() == null ? "" : number(summary.consensus().rms())),
@@ -31,18 +32,19 @@ final class CompareTable {
               summary ->
                   summary.staleness() == null || summary.staleness().mean() == null
                       ? ""
-                      : Figures.fixed(summary.staleness().mean(), 3)),
+                      : NumberFormats.fixed(summary.staleness().mean(), 3)),
           new Column(
               "law",
               summary ->
                   summary.staleness() == null || summary.staleness().law() == null
                       ? ""
-                      : Figures.fixed(summary.staleness().law(), 3)),
+                      : NumberFormats.fixed(summary.staleness().law(), 3)),
           new Column(
               "λ", summary -> summary.gossip() == null ? "" : number(summary.gossip().rate())),
           new Column(
               "moved",
-              summary -> summary.gossip() == null ? "" : Figures.bytes(summary.gossip().bytes())),
+              summary ->
+                  summary.gossip() == null ? "" : NumberFormats.bytes(summary.gossip().bytes())),
           new Column("end", summary -> summary.run().exit()));
 
   private CompareTable() {}
@@ -64,17 +66,17 @@ final class CompareTable {
   }
 
   private static String share(RunSummary summary, Function<AccuracySummary, Double> part) {
-    return summary.accuracy() == null ? "" : Figures.percent(part.apply(summary.accuracy()));
+    return summary.accuracy() == null ? "" : NumberFormats.percent(part.apply(summary.accuracy()));
   }
 
   private static String number(Double value) {
-    return value == null ? "" : Figures.compact(value);
+    return value == null ? "" : NumberFormats.compact(value);
   }
 
   private record Column(String name, Function<RunSummary, String> figure) {
     private String cell(RunSummary summary) {
       String text = figure.apply(summary);
-      return text.isEmpty() ? Figures.ABSENT : text;
+      return text.isEmpty() ? NumberFormats.ABSENT : text;
     }
   }
 }

@@ -11,10 +11,10 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ScoreText;
 import dev.starling.saved.SavedModel;
-import dev.starling.summary.Figures;
+import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.ModelScore;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.SummaryJson;
-import dev.starling.summary.Yardstick;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -118,7 +118,8 @@ public final class EvaluateCommand implements Callable<Integer> {
             ? null
             : DataSources.with(
                 data, Map.of("target", target, "header", header, "encoding", encoding));
-    JudgedModel judged = JudgedModel.find(new JudgedModel.Wanted(file, source, model, seed, part));
+    EvaluatedModel judged =
+        EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
     judged.doubt().ifPresent(line -> console.people().println("starling: " + line));
     judge(judged.model(), judged.samples());
     if (stepSize != null) {
@@ -131,7 +132,7 @@ public final class EvaluateCommand implements Callable<Integer> {
     Target told = saved.description().data().target();
     String kind = saved.description().model();
     ModelScore score =
-        new Yardstick(samples, told).judge(saved.description().spec(), saved.theta());
+        new EvaluationSet(samples, told).judge(saved.description().spec(), saved.theta());
     if (format == OutputFormat.JSON) {
       console.result().println(SummaryJson.write(score));
     } else {
@@ -152,16 +153,19 @@ public final class EvaluateCommand implements Callable<Integer> {
                             more than %s of them gain nothing, and more than %s diverge
                             learners that average their models have no such limit"""
                     .formatted(
-                        Figures.compact(curvature.largest()),
-                        Figures.compact(stepSize),
-                        Figures.count((long) Math.max(1, curvature.learnersWorthIt(stepSize))),
-                        Figures.count((long) curvature.mostLearners(stepSize)))
+                        NumberFormats.compact(curvature.largest()),
+                        NumberFormats.compact(stepSize),
+                        NumberFormats.count(
+                            (long) Math.max(1, curvature.learnersWorthIt(stepSize))),
+                        NumberFormats.count((long) curvature.mostLearners(stepSize)))
                 : "curvature   none can be measured at this model");
   }
 
   private void print(String kind, DataSet samples, ModelScore score) {
     String accuracy =
-        score.accuracy() == null ? "" : "accuracy " + Figures.percent(score.accuracy()) + " %, ";
+        score.accuracy() == null
+            ? ""
+            : "accuracy " + NumberFormats.percent(score.accuracy()) + " %, ";
     console
         .result()
         .println(
@@ -170,8 +174,8 @@ public final class EvaluateCommand implements Callable<Integer> {
                     file,
                     kind,
                     accuracy,
-                    Figures.compact(score.loss() == null ? Double.NaN : score.loss()),
-                    Figures.count(score.samples()),
+                    NumberFormats.compact(score.loss() == null ? Double.NaN : score.loss()),
+                    NumberFormats.count(score.samples()),
                     samples.name()));
   }
 }

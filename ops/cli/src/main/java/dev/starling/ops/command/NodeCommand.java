@@ -14,8 +14,8 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.JoinList;
 import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.nodes.LocalAddress;
+import dev.starling.ops.nodes.LongRunningNode;
 import dev.starling.ops.nodes.NearbyNodes;
-import dev.starling.ops.nodes.StandingNode;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TimelineOption;
 import dev.starling.ops.options.TlsOptions;
@@ -217,12 +217,12 @@ public final class NodeCommand implements Callable<Integer> {
 
   private int run(NodeSettings settings, Timeline lanes) throws InterruptedException {
     if (web.address().isEmpty()) {
-      return new StandingNode(settings, console, interruption, lanes, node -> {}).run().number();
+      return new LongRunningNode(settings, console, interruption, lanes, node -> {}).run().number();
     }
     try (ClusterPage page = ClusterPage.open(web.address().get(), settings.cluster())) {
       settings.tls().ifPresent(page::exportExpiryOf);
       console.result().println("starling: watch it at " + page.url());
-      return new StandingNode(
+      return new LongRunningNode(
               settings,
               console,
               interruption,

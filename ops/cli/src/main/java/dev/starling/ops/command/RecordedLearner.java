@@ -7,7 +7,7 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,8 +46,8 @@ final class RecordedLearner {
             "learner %d: %s inputs fed again, %s effects compared: %s"
                 .formatted(
                     result.learner(),
-                    Figures.count(result.inputs()),
-                    Figures.count(result.effects()),
+                    NumberFormats.count(result.inputs()),
+                    NumberFormats.count(result.effects()),
                     verdict(result)));
     return result.isEqual();
   }

@@ -4,10 +4,10 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
-import dev.starling.ops.runs.KeptRun;
-import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.runs.RunsJson;
 import dev.starling.ops.runs.RunsTable;
+import dev.starling.ops.runs.StoredRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.text.ProblemText;
@@ -17,7 +17,7 @@ import dev.starling.ops.web.RunBoard;
 import dev.starling.ops.web.RunFacts;
 import dev.starling.ops.web.WatchServer;
 import dev.starling.rundir.RunDirectory;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.net.InetSocketAddress;
@@ -64,7 +64,7 @@ public final class RunsCommand implements Callable<Integer> {
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
       description = "The folder that holds the directories of the runs. Default: runs")
-  private Path folder = RunShelf.DEFAULT;
+  private Path folder = RunStore.DEFAULT;
 
   @Option(
       names = "--format",
@@ -81,7 +81,7 @@ public final class RunsCommand implements Callable<Integer> {
   /** Lists them. */
   @Override
   public Integer call() {
-    List<KeptRun> runs = shelf().all();
+    List<StoredRun> runs = store().all();
     if (format == OutputFormat.JSON) {
       console.result().print(RunsJson.list(runs));
     } else if (runs.isEmpty()) {
@@ -106,7 +106,7 @@ public final class RunsCommand implements Callable<Integer> {
           String name,
       @Mixin WebOption web)
       throws InterruptedException {
-    RunDirectory run = RunDirectory.open(name == null ? newest() : shelf().find(name));
+    RunDirectory run = RunDirectory.open(name == null ? newest() : store().find(name));
     RunSummary summary = run.readSummary();
     if (format == OutputFormat.JSON) {
       console.result().print(SummaryJson.write(summary));
@@ -124,7 +124,7 @@ public final class RunsCommand implements Callable<Integer> {
 
   private void serve(InetSocketAddress address, RunDirectory run, RunSummary summary)
       throws InterruptedException {
-    RunBoard board = new RunBoard(RunFacts.of(KeptRun.read(run.root()).name(), summary.run()));
+    RunBoard board = new RunBoard(RunFacts.of(StoredRun.read(run.root()).name(), summary.run()));
     run.readMetrics().forEach(board::add);
     board.finish(run);
     board.enter("finished", false);
@@ -153,15 +153,16 @@ public final class RunsCommand implements Callable<Integer> {
               description =
                   "Also those that have not finished: see to it that no cluster trains them.")
           boolean force) {
-    List<KeptRun> runs = names.stream().distinct().map(this::removable).distinct().toList();
-    runs.stream().filter(KeptRun::isUnderWay).findFirst().ifPresent(this::refuseUnderWay);
+    List<StoredRun> runs = names.stream().distinct().map(this::removable).distinct().toList();
+    runs.stream().filter(StoredRun::isUnderWay).findFirst().ifPresent(this::refuseUnderWay);
     if (!force) {
       runs.stream().filter(run -> run.summary().isEmpty()).findFirst().ifPresent(this::refuse);
     }
-    for (KeptRun run : runs) {
+    for (StoredRun run : runs) {
       run.remove();
       if (format == OutputFormat.TEXT) {
-        String line = "removed %s (%s)".formatted(run.directory(), Figures.bytes(run.bytes()));
+        String line =
+            "removed %s (%s)".formatted(run.directory(), NumberFormats.bytes(run.bytes()));
         console.result().println(line);
       }
     }
@@ -171,16 +172,16 @@ public final class RunsCommand implements Callable<Integer> {
     return end();
   }
 
-  private KeptRun removable(String name) {
-    return KeptRun.read(shelf().findToRemove(name));
+  private StoredRun removable(String name) {
+    return StoredRun.read(store().findToRemove(name));
   }
 
-  private void refuseUnderWay(KeptRun run) {
+  private void refuseUnderWay(StoredRun run) {
     throw new IllegalArgumentException(
         run.directory() + " is in use: a process trains or follows this run; end that first");
   }
 
-  private void refuse(KeptRun run) {
+  private void refuse(StoredRun run) {
     throw new IllegalArgumentException(
         run.directory()
             + " has no results: a cluster may train it, or it can perhaps go on (starling train"
@@ -188,15 +189,15 @@ public final class RunsCommand implements Callable<Integer> {
   }
 
   private Path newest() {
-    return shelf().all().stream()
+    return store().all().stream()
         .filter(run -> run.summary().isPresent())
         .findFirst()
-        .map(KeptRun::directory)
+        .map(StoredRun::directory)
         .orElseThrow(() -> new IllegalArgumentException("there is no finished run in " + folder));
   }
 
-  private RunShelf shelf() {
-    return new RunShelf(folder);
+  private RunStore store() {
+    return new RunStore(folder);
   }
 
   private int end() {

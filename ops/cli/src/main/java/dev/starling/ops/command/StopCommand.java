@@ -55,7 +55,7 @@ public final class StopCommand implements Callable<Integer> {
   public Integer call() {
     try (ClusterClient client = cluster.connect()) {
       client.onWait(() -> console.people().println(ClusterOption.WAITING));
-      ClusterStatus status = client.awaitKeeper();
+      ClusterStatus status = client.awaitCoordinator();
       if (what.allNodes) {
         client.endRun("");
         client.stopNodes("");

@@ -2,7 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.ops.terminal.Console;
 import dev.starling.sim.sweep.SweepListener;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -35,11 +35,14 @@ final class SweepProgress implements SweepListener {
     }
     lastNs = now;
     double elapsed = (now - startNs) / NANOS;
-    StringBuilder line = new StringBuilder(Figures.clock(elapsed));
-    line.append("  ").append(Figures.count(done)).append(" of ").append(Figures.count(total));
+    StringBuilder line = new StringBuilder(NumberFormats.clock(elapsed));
+    line.append("  ")
+        .append(NumberFormats.count(done))
+        .append(" of ")
+        .append(NumberFormats.count(total));
     line.append(" runs");
     if (share > 0 && !ends) {
-      line.append(", ").append(Figures.clock(elapsed * (1 - share) / share)).append(" left");
+      line.append(", ").append(NumberFormats.clock(elapsed * (1 - share) / share)).append(" left");
     }
     if (console.isTerminal()) {
       console.people().print("\r\u001b[K" + line + (ends ? "\n" : ""));

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** What the system says of itself, in files and by small programs. Stateless. */
 final class SystemFiles {
-  private static final long PATIENCE_SECONDS = 2;
+  private static final long TIMEOUT_SECONDS = 2;
   private static final int MAX_FILE_BYTES = 1 << 14;
   private static final int MAX_ANSWER_BYTES = 4096;
 
@@ -46,7 +46,7 @@ final class SystemFiles {
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
               .start();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         return Optional.empty();
       }

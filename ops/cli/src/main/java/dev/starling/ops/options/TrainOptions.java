@@ -6,7 +6,7 @@ import dev.starling.ops.resume.DetachedRun;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
-import dev.starling.ops.runs.RunShelf;
+import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
@@ -119,7 +119,7 @@ public final class TrainOptions {
       throw namingTheOption(fault, given);
     }
     config.warnings().forEach(line -> console.people().println("starling: " + line));
-    Path directory = config.outputDirectory().orElse(RunShelf.DEFAULT.resolve(run.id()));
+    Path directory = config.outputDirectory().orElse(RunStore.DEFAULT.resolve(run.id()));
     return request(
         config, run.with(StoppedRun.inside(directory, run.checkpoints())), directory, null);
   }
@@ -147,7 +147,7 @@ public final class TrainOptions {
 
   private TrainRequest request(
       RunConfig config, RunDescription run, Path directory, EarlierRun begun) {
-    List<Path> earlier = compared.stream().map(RunShelf::locate).toList();
+    List<Path> earlier = compared.stream().map(RunStore::locate).toList();
     ComparedRuns runs = ComparedRuns.of(directory, run.steps().schedule(), earlier);
     return new TrainRequest(
         config,

@@ -2,7 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.text.KeyedFigures;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,6 +94,6 @@ public final class ComparisonPage {
   }
 
   private static List<String> dashes(int runs) {
-    return new ArrayList<>(Collections.nCopies(runs, Figures.ABSENT));
+    return new ArrayList<>(Collections.nCopies(runs, NumberFormats.ABSENT));
   }
 }

@@ -8,9 +8,9 @@ import dev.starling.ops.text.SummaryLines.Line;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.SplitTable;
 import dev.starling.rundir.StalenessDetail;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
@@ -76,7 +76,7 @@ public final class HtmlReport {
     data();
     split();
     learners();
-    attendance(summary);
+    membershipEvents(summary);
     summaryTable(summary);
     origin();
     return page.close("main").close("body").close("html").line().toString();
@@ -105,15 +105,15 @@ public final class HtmlReport {
       Double law = summary.staleness().law();
       tile(
           "staleness, mean",
-          Figures.fixed(summary.staleness().mean(), 2),
-          law == null ? "updates" : "updates; law " + Figures.fixed(law, 2),
+          NumberFormats.fixed(summary.staleness().mean(), 2),
+          law == null ? "updates" : "updates; law " + NumberFormats.fixed(law, 2),
           "");
     }
     if (summary.gossip() != null) {
       tile(
           "moved",
-          Figures.bytes(summary.gossip().bytes()),
-          Figures.count(summary.gossip().mixed()) + " pushes mixed",
+          NumberFormats.bytes(summary.gossip().bytes()),
+          NumberFormats.count(summary.gossip().mixed()) + " pushes mixed",
           "");
     }
     page.close("div").line();
@@ -135,10 +135,10 @@ public final class HtmlReport {
 
   private void scoreTiles(RunSummary summary) {
     boolean accuracy = summary.accuracy() != null;
-    Function<Double, String> words = accuracy ? Figures::share : Figures::precise;
-    BoundsSummary bounds = summary.bounds();
+    Function<Double, String> words = accuracy ? NumberFormats::share : NumberFormats::precise;
+    BaselineSummary bounds = summary.bounds();
     boolean shares = bounds != null && bounds.areAccuracies(summary.accuracy());
-    Function<Double, String> boundWords = shares ? Figures::share : Figures::precise;
+    Function<Double, String> boundWords = shares ? NumberFormats::share : NumberFormats::precise;
     String score = shares ? "test accuracy" : "test loss";
     if (bounds != null && bounds.centralised() != null) {
       tile("centralised SGD", boundWords.apply(bounds.centralised()), score, "centralised");
@@ -154,14 +154,14 @@ public final class HtmlReport {
     if (summary.classes() != null) {
       tile(
           "largest class",
-          Figures.share(summary.classes().largestShare()),
+          NumberFormats.share(summary.classes().largestShare()),
           "always answering " + TextCell.cut(summary.classes().largest(), NAME_COLUMNS_MAX),
           "");
     }
     if (summary.r2() != null) {
       tile(
           "R², worst learner",
-          Figures.fixed(summary.r2().min(), 3),
+          NumberFormats.fixed(summary.r2().min(), 3),
           "0 is what the mean gets",
           "gossip");
     }
@@ -177,12 +177,12 @@ public final class HtmlReport {
 
   private static String facts(RunIdentity run) {
     return Stream.of(
-            Figures.count(run.learners()) + (run.learners() == 1 ? " learner" : " learners"),
+            NumberFormats.count(run.learners()) + (run.learners() == 1 ? " learner" : " learners"),
             run.data(),
             run.split(),
             run.model(),
-            Figures.count(run.updatesPerLearner()) + " updates each",
-            Figures.fixed(run.seconds(), 1)
+            NumberFormats.count(run.updatesPerLearner()) + " updates each",
+            NumberFormats.fixed(run.seconds(), 1)
                 + " s"
                 + ("virtual".equals(run.host()) ? " of virtual time" : ""),
             "seed " + run.seed())
@@ -196,7 +196,7 @@ public final class HtmlReport {
       paragraph(
           "How model.npy tells the test part: the model of the learner in the middle. Its balanced"
               + " accuracy, the mean over the classes of the share told right, is "
-              + Figures.share(classes.balancedAccuracy())
+              + NumberFormats.share(classes.balancedAccuracy())
               + ".");
       LearnerTables.classes(page, classes.rows());
       page.close("section").line();
@@ -238,7 +238,8 @@ public final class HtmlReport {
     }
     Double seconds = run.worstSecondsTo(0.8);
     Spread spread = last.accuracy() == null ? last.loss() : last.accuracy();
-    Function<Double, String> words = last.accuracy() == null ? Figures::precise : Figures::share;
+    Function<Double, String> words =
+        last.accuracy() == null ? NumberFormats::precise : NumberFormats::share;
     return new Line(
         run.name(),
         "%s · %s · %s  smallest, median, largest on the validation part at %s s%s"
@@ -246,10 +247,10 @@ public final class HtmlReport {
                 words.apply(spread.min()),
                 words.apply(spread.median()),
                 words.apply(spread.max()),
-                Figures.fixed(last.seconds(), 1),
+                NumberFormats.fixed(last.seconds(), 1),
                 seconds == null
                     ? ""
-                    : "; worst learner at 80 % after " + Figures.fixed(seconds, 1) + " s"),
+                    : "; worst learner at 80 % after " + NumberFormats.fixed(seconds, 1) + " s"),
         false);
   }
 
@@ -324,8 +325,8 @@ public final class HtmlReport {
     }
   }
 
-  private void attendance(RunSummary summary) {
-    List<Line> lines = SummaryText.attendance(summary);
+  private void membershipEvents(RunSummary summary) {
+    List<Line> lines = SummaryText.membershipEvents(summary);
     if (!lines.isEmpty()) {
       section("Who came and went");
       table(lines);
@@ -342,7 +343,7 @@ public final class HtmlReport {
         "All figures of the run, unrounded, are in summary.json; the rows behind the curves are in"
             + " metrics.csv.");
     table(
-        Stream.of(SummaryText.quality(summary), SummaryText.course(summary))
+        Stream.of(SummaryText.quality(summary), SummaryText.lifecycle(summary))
             .flatMap(List::stream)
             .toList());
     page.close("section").line();

@@ -5,7 +5,7 @@ import dev.starling.measure.LinkTable;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.summary.ClassScore;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.ReturnedLearner;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +29,9 @@ final class LearnerTables {
       for (int label = 0; label < split.classes().size(); label++) {
         splitCell(page, split.samples(learner, label), split.largest());
       }
-      page.element("td", Figures.count(split.total(learner)), "class", "all").close("tr").line();
+      page.element("td", NumberFormats.count(split.total(learner)), "class", "all")
+          .close("tr")
+          .line();
     }
     page.closeTable();
   }
@@ -50,7 +52,7 @@ final class LearnerTables {
     String color = Palette.hex(Palette.heat(share));
     page.element(
         "td",
-        samples == 0 ? "·" : Figures.count(samples),
+        samples == 0 ? "·" : NumberFormats.count(samples),
         "style",
         "background:" + color + (share > 0.5 ? ";color:#fff" : ""));
   }
@@ -59,7 +61,8 @@ final class LearnerTables {
   static void learners(Markup page, List<LearnerRow> rows) {
     if (rows.size() > ROWS_MAX) {
       page.element(
-          "p", "The first %d of %s learners.".formatted(ROWS_MAX, Figures.count(rows.size())));
+          "p",
+          "The first %d of %s learners.".formatted(ROWS_MAX, NumberFormats.count(rows.size())));
     }
     int worst = worst(rows);
     page.openTable(
@@ -80,13 +83,13 @@ final class LearnerTables {
     page.open("tr", "class", isWorst ? "worst" : "plain");
     page.element("th", row.learner() + (isWorst ? " (worst)" : ""));
     Stream.of(
-            row.samples() == null ? Figures.ABSENT : Figures.count(row.samples()),
-            Figures.count(row.updates()),
-            Figures.share(row.validationAccuracy()),
-            Figures.share(row.testAccuracy()),
-            Figures.precise(row.testLoss()),
-            Figures.fixed(row.stalenessAsHolder(), 3),
-            row.state() == null ? Figures.ABSENT : row.state())
+            row.samples() == null ? NumberFormats.ABSENT : NumberFormats.count(row.samples()),
+            NumberFormats.count(row.updates()),
+            NumberFormats.share(row.validationAccuracy()),
+            NumberFormats.share(row.testAccuracy()),
+            NumberFormats.precise(row.testLoss()),
+            NumberFormats.fixed(row.stalenessAsHolder(), 3),
+            row.state() == null ? NumberFormats.ABSENT : row.state())
         .forEach(cell -> page.element("td", cell));
     page.close("tr").line();
   }
@@ -99,11 +102,11 @@ final class LearnerTables {
         "The %d stalest of %s links%s; links.csv holds %s."
             .formatted(
                 stalest.size(),
-                Figures.count(links.links()),
+                NumberFormats.count(links.links()),
                 links.isOfAllOrigins() ? "" : ", those of tracked origins",
                 links.rows().size() == links.links()
                     ? "all of them"
-                    : "the " + Figures.count(links.rows().size()) + " stalest"));
+                    : "the " + NumberFormats.count(links.rows().size()) + " stalest"));
     page.openTable(
         "learners",
         "origin → holder",
@@ -114,12 +117,12 @@ final class LearnerTables {
     for (LinkTable.Link link : stalest) {
       page.row(
           link.source() + " → " + link.target(),
-          Figures.fixed(link.staleness(), 2),
-          Figures.count(link.sent()),
-          Figures.count(link.mixed()),
+          NumberFormats.fixed(link.staleness(), 2),
+          NumberFormats.count(link.sent()),
+          NumberFormats.count(link.mixed()),
           Double.isNaN(link.lastHeardSeconds())
               ? "never directly"
-              : Figures.fixed(link.lastHeardSeconds(), 2));
+              : NumberFormats.fixed(link.lastHeardSeconds(), 2));
     }
     page.closeTable();
   }
@@ -137,15 +140,15 @@ final class LearnerTables {
       page.element(
           "p",
           "The %d told worst of %s classes."
-              .formatted(shown.size(), Figures.count(classes.size())));
+              .formatted(shown.size(), NumberFormats.count(classes.size())));
     }
     page.openTable("classes", "class", "test samples", "told right", "precision");
     for (ClassScore row : shown) {
       page.open("tr");
       name(page, row.name(), "name");
-      page.element("td", Figures.count(row.samples()));
-      page.element("td", Figures.share(row.recall()));
-      page.element("td", Figures.share(row.precision())).close("tr").line();
+      page.element("td", NumberFormats.count(row.samples()));
+      page.element("td", NumberFormats.share(row.recall()));
+      page.element("td", NumberFormats.share(row.precision())).close("tr").line();
     }
     page.closeTable();
   }
@@ -181,10 +184,10 @@ final class LearnerTables {
           each.incarnationBefore() + "." + each.updatesBefore(),
           each.incarnationAfter() + "." + each.updatesAfter(),
           each.giver() == null ? each.origin() : "pushes, the last of learner " + each.giver(),
-          Figures.share(each.accuracyBefore()),
-          Figures.fixed(each.accuracyAgeSeconds(), 1),
-          Figures.share(each.accuracyAfter()),
-          Figures.fixed(each.secondsToLive(), 1));
+          NumberFormats.share(each.accuracyBefore()),
+          NumberFormats.fixed(each.accuracyAgeSeconds(), 1),
+          NumberFormats.share(each.accuracyAfter()),
+          NumberFormats.fixed(each.secondsToLive(), 1));
     }
     page.closeTable();
   }

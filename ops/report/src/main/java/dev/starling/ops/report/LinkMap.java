@@ -2,7 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.measure.LinkTable;
 import dev.starling.rundir.StalenessDetail;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ final class LinkMap {
     Legend legend = new Legend();
     for (int quarter = 0; quarter <= QUARTERS; quarter++) {
       double share = (double) quarter / QUARTERS;
-      legend.area(Figures.fixed(largest * share, 2), Palette.heat(share));
+      legend.area(NumberFormats.fixed(largest * share, 2), Palette.heat(share));
     }
     legend.note("updates");
     return Optional.of(

@@ -6,10 +6,10 @@ import dev.starling.metrics.MetricsRow.Staleness;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.ops.results.ReportInput;
-import dev.starling.summary.BoundsSummary;
-import dev.starling.summary.Figures;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.InformationAge;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 import dev.starling.summary.Spread;
@@ -58,7 +58,7 @@ public final class Plots {
   /** Validation accuracy over learners between the two bounds. */
   public static Optional<Plot> accuracy(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
-    BoundsSummary bounds = input.summary().bounds();
+    BaselineSummary bounds = input.summary().bounds();
     Double centralised = percent(centralised(bounds));
     Double isolated = percent(isolated(bounds));
     CurveChart chart =
@@ -98,7 +98,7 @@ public final class Plots {
             .line("median learner", rows, loss(Spread::median), Palette.BLUE, Pen.BOLD)
             .line("worst learner", rows, loss(Spread::max), Palette.INK, Pen.THIN);
     if (input.summary().accuracy() == null) {
-      BoundsSummary bounds = input.summary().bounds();
+      BaselineSummary bounds = input.summary().bounds();
       chart
           .level("centralised SGD", centralised(bounds), Palette.GREEN, Pen.DASHED)
           .level("isolated, median", isolated(bounds), Palette.VERMILLION, Pen.DOTTED);
@@ -284,14 +284,14 @@ public final class Plots {
   }
 
   private static String value(Double value) {
-    return value == null ? "" : " " + Figures.fixed(value, 1);
+    return value == null ? "" : " " + NumberFormats.fixed(value, 1);
   }
 
-  private static Double centralised(BoundsSummary bounds) {
+  private static Double centralised(BaselineSummary bounds) {
     return bounds == null ? null : bounds.centralised();
   }
 
-  private static Double isolated(BoundsSummary bounds) {
+  private static Double isolated(BaselineSummary bounds) {
     return bounds == null || bounds.isolated() == null ? null : bounds.isolated().median();
   }
 

@@ -2,8 +2,8 @@ package dev.starling.ops.report;
 
 import dev.starling.ops.report.CurveChart.Pen;
 import dev.starling.rundir.StalenessDetail;
-import dev.starling.summary.Figures;
 import dev.starling.summary.InformationAge;
+import dev.starling.summary.NumberFormats;
 import java.awt.Color;
 import java.util.Optional;
 import org.knowm.xchart.XYChart;
@@ -64,15 +64,17 @@ final class ShareChart {
             legend,
             "age-shares",
             "How long ago the newest update was made that a holder knows of an origin, "
-                + Figures.precise(age.mean())
+                + NumberFormats.precise(age.mean())
                 + " ms in the mean: "
-                + Figures.precise(age.atOrigin())
+                + NumberFormats.precise(age.atOrigin())
                 + " ms at the origin itself, and "
-                + Figures.precise(age.travelled())
+                + NumberFormats.precise(age.travelled())
                 + " ms on its way"
                 + (age.law() == null
                     ? "."
-                    : ", where the law H(n−1)/λ says " + Figures.precise(age.law()) + " ms.")));
+                    : ", where the law H(n−1)/λ says "
+                        + NumberFormats.precise(age.law())
+                        + " ms.")));
   }
 
   private static XYChart chart(String xTitle, double xMin, double xMax, double highest) {

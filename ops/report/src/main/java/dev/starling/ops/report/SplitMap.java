@@ -2,7 +2,7 @@ package dev.starling.ops.report;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.rundir.SplitTable;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class SplitMap {
     Legend legend = new Legend();
     for (int quarter = 0; quarter <= 4; quarter++) {
       legend.area(
-          Figures.count(Math.round(split.largest() * (quarter / 4.0))),
+          NumberFormats.count(Math.round(split.largest() * (quarter / 4.0))),
           Palette.heat(quarter / 4.0));
     }
     legend.note("samples");
@@ -52,7 +52,7 @@ final class SplitMap {
                 + split.spec()
                 + (shown < split.learners()
                     ? "; the first %d of %s learners"
-                        .formatted(shown, Figures.count(split.learners()))
+                        .formatted(shown, NumberFormats.count(split.learners()))
                     : "")
                 + ".",
             (graphics, width, height) -> {

@@ -1,10 +1,10 @@
 package dev.starling.ops.report;
 
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
-import dev.starling.summary.Figures;
 import dev.starling.summary.GossipSummary;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 
@@ -50,8 +50,8 @@ record Verdict(Outcome outcome, String headline, String detail) {
           Outcome.FAILED,
           "It diverged: %s of %s ended without a usable model"
               .formatted(
-                  Figures.count(diverged),
-                  Figures.count(summary.run().learners())
+                  NumberFormats.count(diverged),
+                  NumberFormats.count(summary.run().learners())
                       + (summary.run().learners() == 1 ? " learner" : " learners")),
           verdict.detail);
     }
@@ -74,15 +74,16 @@ record Verdict(Outcome outcome, String headline, String detail) {
     Clamp clamp = gossip.clamp();
     return "Link or lane held the gossip back for %s of the learners' time: %s pushes per second%s."
         .formatted(
-            Figures.share(clamp.share()),
-            Figures.precise(clamp.carriedRate()),
+            NumberFormats.share(clamp.share()),
+            NumberFormats.precise(clamp.carriedRate()),
             clamp.predictedStaleness() == null
                 ? ""
-                : ", which gives a staleness of " + Figures.precise(clamp.predictedStaleness()));
+                : ", which gives a staleness of "
+                    + NumberFormats.precise(clamp.predictedStaleness()));
   }
 
   private static Verdict ofScores(RunSummary summary) {
-    BoundsSummary bounds = summary.bounds();
+    BaselineSummary bounds = summary.bounds();
     boolean compared = bounds != null && bounds.centralised() != null && bounds.isolated() != null;
     if (summary.accuracy() != null) {
       return compared ? ofAccuracy(summary.accuracy(), bounds) : alone(summary.accuracy());
@@ -94,7 +95,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
         Outcome.UNKNOWN, "No score", "No learner ended with a finite loss, or none was evaluated.");
   }
 
-  private static Verdict ofAccuracy(AccuracySummary accuracy, BoundsSummary bounds) {
+  private static Verdict ofAccuracy(AccuracySummary accuracy, BaselineSummary bounds) {
     double gap = bounds.centralised() - accuracy.min();
     Outcome outcome = outcome(gap <= ACCURACY_MARGIN, accuracy.min() > bounds.isolated().median());
     return new Verdict(
@@ -103,14 +104,14 @@ record Verdict(Outcome outcome, String headline, String detail) {
         ("The worst learner has %s of the test samples right, %s points %s centralised SGD (%s)."
                 + " Training alone, the median learner has %s.")
             .formatted(
-                Figures.share(accuracy.min()),
-                Figures.percent(Math.abs(gap)),
+                NumberFormats.share(accuracy.min()),
+                NumberFormats.percent(Math.abs(gap)),
                 gap < 0 ? "above" : "below",
-                Figures.share(bounds.centralised()),
-                Figures.share(bounds.isolated().median())));
+                NumberFormats.share(bounds.centralised()),
+                NumberFormats.share(bounds.isolated().median())));
   }
 
-  private static Verdict ofLoss(Spread loss, BoundsSummary bounds) {
+  private static Verdict ofLoss(Spread loss, BaselineSummary bounds) {
     boolean close = loss.max() <= (1 + LOSS_MARGIN) * bounds.centralised();
     Outcome outcome = outcome(close, loss.max() < bounds.isolated().median());
     return new Verdict(
@@ -119,24 +120,25 @@ record Verdict(Outcome outcome, String headline, String detail) {
         ("The worst learner's test loss is %s; centralised SGD's is %s."
                 + " Training alone, the median learner's is %s.")
             .formatted(
-                Figures.precise(loss.max()),
-                Figures.precise(bounds.centralised()),
-                Figures.precise(bounds.isolated().median())));
+                NumberFormats.precise(loss.max()),
+                NumberFormats.precise(bounds.centralised()),
+                NumberFormats.precise(bounds.isolated().median())));
   }
 
   private static Verdict alone(AccuracySummary accuracy) {
     return new Verdict(
         Outcome.UNKNOWN,
-        "Worst learner: " + Figures.share(accuracy.min()),
+        "Worst learner: " + NumberFormats.share(accuracy.min()),
         ("The median learner has %s of the test samples right. " + NO_BOUNDS)
-            .formatted(Figures.share(accuracy.median())));
+            .formatted(NumberFormats.share(accuracy.median())));
   }
 
   private static Verdict alone(Spread loss) {
     return new Verdict(
         Outcome.UNKNOWN,
-        "Worst learner: test loss " + Figures.precise(loss.max()),
-        ("The median learner's is %s. " + NO_BOUNDS).formatted(Figures.precise(loss.median())));
+        "Worst learner: test loss " + NumberFormats.precise(loss.max()),
+        ("The median learner's is %s. " + NO_BOUNDS)
+            .formatted(NumberFormats.precise(loss.median())));
   }
 
   private static Outcome outcome(boolean close, boolean betterThanAlone) {

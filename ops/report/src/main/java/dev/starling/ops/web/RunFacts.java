@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.SplitTable;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunIdentity;
 import java.util.List;
 import java.util.Objects;
@@ -83,7 +83,7 @@ public record RunFacts(
     }
     int classes = table.classes().size();
     long had = IntStream.range(0, classes).filter(k -> table.samples(learner, k) > 0).count();
-    String samples = "it has %s samples".formatted(Figures.count(table.total(learner)));
+    String samples = "it has %s samples".formatted(NumberFormats.count(table.total(learner)));
     return classes < 2 ? samples : samples + " of %d of %d classes".formatted(had, classes);
   }
 

@@ -8,7 +8,7 @@ import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.RunDisplay;
-import dev.starling.ops.training.RunWatch;
+import dev.starling.ops.training.RunObserver;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.SplitTable;
@@ -52,7 +52,7 @@ public final class RunPage implements RunDisplay {
   }
 
   @Override
-  public RunWatch showing(Consumer<MetricsRow> rows) {
+  public RunObserver showing(Consumer<MetricsRow> rows) {
     return server.isEmpty() ? rows::accept : new Shown(rows);
   }
 
@@ -101,7 +101,7 @@ public final class RunPage implements RunDisplay {
     server.ifPresent(WatchServer::close);
   }
 
-  private final class Shown implements RunWatch {
+  private final class Shown implements RunObserver {
     private final Consumer<MetricsRow> rows;
     private boolean hasBegun;
 

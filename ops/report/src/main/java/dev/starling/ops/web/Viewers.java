@@ -8,7 +8,7 @@ import org.agrona.concurrent.NanoClock;
 /** The browsers that show a page. Used by any thread. */
 final class Viewers {
   /** One that takes nothing for so long sleeps, or its machine does. */
-  static final int PATIENCE_SECONDS = 10;
+  static final int TIMEOUT_SECONDS = 10;
 
   private final NanoClock clock;
   private final Set<Viewer> all = ConcurrentHashMap.newKeySet();
@@ -52,7 +52,7 @@ final class Viewers {
     }
 
     private boolean isAwake(long nowNs) {
-      return !isSending || nowNs - sinceNs < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+      return !isSending || nowNs - sinceNs < TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.starling.ops.web;
 
 import dev.starling.measure.WorstModel;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.util.Arrays;
 
 /**
@@ -35,14 +35,14 @@ final class WorstModelReason {
       return "%s; slow: it has made %s updates, and the learner in the middle %s"
           .formatted(
               behind,
-              Figures.count(worst.updates()),
-              Figures.count(Math.round(worst.medianUpdates())));
+              NumberFormats.count(worst.updates()),
+              NumberFormats.count(Math.round(worst.medianUpdates())));
     }
     double own = worst.learner() < staleness.length ? staleness[worst.learner()] : Double.NaN;
     double mean = Arrays.stream(staleness).filter(Double::isFinite).average().orElse(Double.NaN);
     if (own > STALE * mean) {
       return "%s; stale: it lacks %s updates of each other learner, where %s are usual"
-          .formatted(behind, Figures.compact(own), Figures.compact(mean));
+          .formatted(behind, NumberFormats.compact(own), NumberFormats.compact(mean));
     }
     return behind + "; " + data(facts, worst.learner());
   }
@@ -50,14 +50,15 @@ final class WorstModelReason {
   private static String within(WorstModel worst) {
     return worst.isOfClasses()
         ? "the last one is within %s points of the others, and %s samples tell no less"
-            .formatted(Figures.percent(worst.chance()), Figures.count(worst.samples()))
-        : "the highest loss is within %s of the others".formatted(Figures.share(worst.chance()));
+            .formatted(NumberFormats.percent(worst.chance()), NumberFormats.count(worst.samples()))
+        : "the highest loss is within %s of the others"
+            .formatted(NumberFormats.share(worst.chance()));
   }
 
   private static String behind(WorstModel worst) {
     return worst.isOfClasses()
-        ? Figures.percent(worst.behind()) + " points behind the others"
-        : "its loss is %s above the others'".formatted(Figures.share(worst.behind()));
+        ? NumberFormats.percent(worst.behind()) + " points behind the others"
+        : "its loss is %s above the others'".formatted(NumberFormats.share(worst.behind()));
   }
 
   private static String data(RunFacts facts, int learner) {

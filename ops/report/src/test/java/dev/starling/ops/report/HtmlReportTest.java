@@ -18,7 +18,7 @@ import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
-import dev.starling.summary.UnlistedAttendance;
+import dev.starling.summary.UnlistedEvents;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -174,7 +174,7 @@ class HtmlReportTest {
             .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
             .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.79)), 0, 0))
             .outages(List.of(new OutageSummary("c", 2, 3.4)))
-            .unlisted(new UnlistedAttendance(2, 1, 0))
+            .unlisted(new UnlistedEvents(2, 1, 0))
             .build();
     ReportInput input =
         new ReportInput(

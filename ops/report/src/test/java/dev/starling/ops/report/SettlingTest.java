@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.config.RunConfig;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.metrics.SettlingJudge;
+import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SampleSummary;
@@ -61,9 +61,10 @@ class SettlingTest {
   @Test
   void shouldHaveNothingToSayWithoutChangesOrATarget() {
     assertThat(of("", seconds -> 1)).isNull();
-    assertThat(SettlingJudge.judge(rows(s -> 1), describe(CHANGE, "gossip.capacity=fixed")))
+    assertThat(SettlingAnalysis.judge(rows(s -> 1), describe(CHANGE, "gossip.capacity=fixed")))
         .isNull();
-    assertThat(SettlingJudge.judge(rows(s -> 1), describe(CHANGE, "run.topology=ring"))).isNull();
+    assertThat(SettlingAnalysis.judge(rows(s -> 1), describe(CHANGE, "run.topology=ring")))
+        .isNull();
   }
 
   @Test
@@ -80,7 +81,7 @@ class SettlingTest {
   }
 
   private static Settling of(String events, DoubleUnaryOperator staleness) {
-    return SettlingJudge.judge(rows(staleness), describe(events, "measuring.window=2s"));
+    return SettlingAnalysis.judge(rows(staleness), describe(events, "measuring.window=2s"));
   }
 
   private static RunDescription describe(String events, String more) {

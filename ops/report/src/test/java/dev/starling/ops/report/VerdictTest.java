@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.report.Verdict.Outcome;
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.GossipSummary;
@@ -18,8 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
-  private static final BoundsSummary BOUNDS =
-      BoundsSummary.of(true, 0.857, new Spread(0.18, 0.34, 0.52));
+  private static final BaselineSummary BOUNDS =
+      BaselineSummary.of(true, 0.857, new Spread(0.18, 0.34, 0.52));
 
   @Test
   void shouldBePleasedWithinTwoPointsOfCentralised() {
@@ -39,7 +39,7 @@ class VerdictTest {
 
   @Test
   void shouldSayWhenTrainingAloneIsAsGood() {
-    BoundsSummary iid = BoundsSummary.of(true, 0.857, new Spread(0.84, 0.85, 0.86));
+    BaselineSummary iid = BaselineSummary.of(true, 0.857, new Spread(0.84, 0.85, 0.86));
 
     assertThat(ofWorst(0.845, iid).outcome()).isEqualTo(Outcome.NOT_NEEDED);
   }
@@ -67,7 +67,7 @@ class VerdictTest {
 
   @Test
   void shouldJudgeRegressionByItsLoss() {
-    BoundsSummary bounds = BoundsSummary.of(false, 1.0, new Spread(2, 3, 4));
+    BaselineSummary bounds = BaselineSummary.of(false, 1.0, new Spread(2, 3, 4));
 
     assertThat(ofLoss(1.04, bounds).outcome()).isEqualTo(Outcome.WORKED);
     assertThat(ofLoss(1.5, bounds).outcome()).isEqualTo(Outcome.HELPED);
@@ -77,7 +77,7 @@ class VerdictTest {
   @Test
   void shouldSayThatLearnersDivergedAndThatARunWasInterrupted() {
     RunIdentity run = SampleSummary.whole().run();
-    BoundsSummary bounds = BoundsSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1));
+    BaselineSummary bounds = BaselineSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1));
     RunSummary diverged =
         RunSummary.builder(run)
             .bounds(bounds)
@@ -100,7 +100,7 @@ class VerdictTest {
     assertThat(Verdict.of(useless).headline()).isEqualTo("It did not work");
   }
 
-  private static Verdict ofWorst(double worst, BoundsSummary bounds) {
+  private static Verdict ofWorst(double worst, BaselineSummary bounds) {
     return Verdict.of(
         RunSummary.builder(SampleSummary.whole().run())
             .accuracy(new AccuracySummary(worst, 0.9, 0.9, null))
@@ -108,7 +108,7 @@ class VerdictTest {
             .build());
   }
 
-  private static Verdict ofLoss(double worst, BoundsSummary bounds) {
+  private static Verdict ofLoss(double worst, BaselineSummary bounds) {
     return Verdict.of(
         RunSummary.builder(SampleSummary.whole().run())
             .loss(new Spread(0.5, 1, worst))

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 final class Browser implements AutoCloseable {
   private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
-  private static final int PATIENCE_MILLIS = 40_000;
+  private static final int TIMEOUT_MILLIS = 40_000;
 
   /** Without those for the background it would look for hosts outside. */
   private static final List<String> FLAGS =
@@ -53,7 +53,7 @@ final class Browser implements AutoCloseable {
     String sessions = "http://127.0.0.1:" + port + "/session";
     ObjectNode asked = JSON.createObjectNode();
     ObjectNode wanted = asked.putObject("capabilities").putObject("alwaysMatch");
-    wanted.putObject("timeouts").put("script", PATIENCE_MILLIS);
+    wanted.putObject("timeouts").put("script", TIMEOUT_MILLIS);
     ObjectNode options = wanted.putObject("goog:chromeOptions").put("binary", chromium.toString());
     arguments(profile).forEach(options.putArray("args")::add);
     session = sessions + "/" + send("POST", sessions, asked).get("sessionId").asText();
@@ -174,7 +174,7 @@ final class Browser implements AutoCloseable {
       send("DELETE", session, JSON.createObjectNode());
     } finally {
       driver.destroy();
-      driver.waitFor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      driver.waitFor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 }

@@ -18,7 +18,7 @@ class ViewersTest {
 
       viewer.beginToSend();
       assertThat(viewers.isAnyAwake()).isTrue();
-      nowNs.addAndGet(TimeUnit.SECONDS.toNanos(Viewers.PATIENCE_SECONDS));
+      nowNs.addAndGet(TimeUnit.SECONDS.toNanos(Viewers.TIMEOUT_SECONDS));
       assertThat(viewers.isAnyAwake()).isFalse();
       assertThat(viewers.count()).isEqualTo(1);
 

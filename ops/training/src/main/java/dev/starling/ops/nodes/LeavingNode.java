@@ -4,7 +4,7 @@ import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -49,11 +49,11 @@ public final class LeavingNode {
     return "node " + node.name() + " has left" + learners(await(this::isSettled, MAX_MOVING_NS));
   }
 
-  private ClusterStatus await(Predicate<ClusterStatus> isSo, long patienceNs) {
+  private ClusterStatus await(Predicate<ClusterStatus> isSo, long timeoutNs) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(CHECK_MS);
     long beganNs = clock.nanoTime();
     ClusterStatus now = others.status();
-    while (!isSo.test(now) && clock.nanoTime() - beganNs < patienceNs) {
+    while (!isSo.test(now) && clock.nanoTime() - beganNs < timeoutNs) {
       idle.idle();
       now = others.status();
     }
@@ -65,7 +65,7 @@ public final class LeavingNode {
   }
 
   private boolean isSettled(ClusterStatus now) {
-    return now.isOfKeeper()
+    return now.isOfCoordinator()
         && (now.runId().isEmpty()
             || lastDeparture(now).filter(gone -> gone.live() == gone.learners()).isPresent());
   }
@@ -83,7 +83,7 @@ public final class LeavingNode {
   }
 
   private static String learners(NodeDeparture gone) {
-    String all = Figures.learners(gone.learners());
+    String all = NumberFormats.learners(gone.learners());
     if (gone.live() == gone.learners()) {
       return gone.learners() == 0
           ? "; the learners that it had were handed over before"

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
@@ -29,7 +29,7 @@ public final class StatusJson {
     }
     ArrayNode departures = root.putArray("departures");
     status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
-    if (!status.isOfKeeper()) {
+    if (!status.isOfCoordinator()) {
       root.put("seenBy", status.seenBy());
     }
     return root + "\n";
@@ -42,8 +42,8 @@ public final class StatusJson {
     for (NodeReport report : node.report()) {
       json.put("lanes", report.lanes())
           .put("learners", report.learners())
-          .put("updates", report.totals().get(Tally.UPDATES))
-          .put("pushesMixed", report.totals().get(Tally.PUSHES_MIXED))
+          .put("updates", report.totals().get(LaneCounter.UPDATES))
+          .put("pushesMixed", report.totals().get(LaneCounter.PUSHES_MIXED))
           .put("framesDropped", PushTotals.of(report.totals()).droppedFrames());
     }
   }

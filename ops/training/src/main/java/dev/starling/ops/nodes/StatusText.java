@@ -1,7 +1,7 @@
 package dev.starling.ops.nodes;
 
 import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
@@ -9,8 +9,8 @@ import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.ops.results.PushTotals;
 import dev.starling.ops.text.Symptoms;
-import dev.starling.summary.Figures;
 import dev.starling.summary.LaggingLearner;
+import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public final class StatusText {
             "dropped"));
     status.nodes().forEach(node -> text.append(row(node)));
     text.append(System.lineSeparator());
-    if (!status.isOfKeeper()) {
+    if (!status.isOfCoordinator()) {
       return text.append("the keeper of runs does not answer; so node ")
           .append(status.seenBy())
           .append(" sees the cluster. A run, if one is under way, goes on")
@@ -47,7 +47,7 @@ public final class StatusText {
       return text.append("no run is under way").append(System.lineSeparator()).toString();
     }
     text.append("run         ").append(status.runId()).append(": ");
-    text.append(Figures.learners(status.learners())).append(", ");
+    text.append(NumberFormats.learners(status.learners())).append(", ");
     text.append(status.phase().toLowerCase(Locale.ROOT)).append(System.lineSeparator());
     status
         .progress()
@@ -76,10 +76,10 @@ public final class StatusText {
         node.name(),
         state,
         report.lanes(),
-        Figures.count(report.learners()),
-        Figures.compact(report.totals().get(Tally.UPDATES) / seconds),
-        Figures.compact(report.totals().get(Tally.PUSHES_MIXED) / seconds),
-        Figures.count(PushTotals.of(report.totals()).droppedFrames()));
+        NumberFormats.count(report.learners()),
+        NumberFormats.compact(report.totals().get(LaneCounter.UPDATES) / seconds),
+        NumberFormats.compact(report.totals().get(LaneCounter.PUSHES_MIXED) / seconds),
+        NumberFormats.count(PushTotals.of(report.totals()).droppedFrames()));
   }
 
   /** Its state in a word or two. */
@@ -88,7 +88,7 @@ public final class StatusText {
       return "unreachable";
     }
     if (!node.answers()) {
-      return "silent " + Figures.fixed(node.silentSeconds(), 0) + " s";
+      return "silent " + NumberFormats.fixed(node.silentSeconds(), 0) + " s";
     }
     return node.state().isEmpty() ? "ready" : node.state().toLowerCase(Locale.ROOT);
   }
@@ -103,25 +103,25 @@ public final class StatusText {
     List<String> lines = new ArrayList<>();
     lines.add(
         "            %s, %s, %,d updates by the slowest"
-            .formatted(Figures.clock(now.elapsedSeconds()), live(status), now.updatesMin()));
+            .formatted(NumberFormats.clock(now.elapsedSeconds()), live(status), now.updatesMin()));
     lines.add(
         "accuracy    worst %s %%  median %s %%  best %s %%"
             .formatted(
-                Figures.percent(now.accuracyMin()),
-                Figures.percent(now.accuracyMedian()),
-                Figures.percent(now.accuracyMax())));
+                NumberFormats.percent(now.accuracyMin()),
+                NumberFormats.percent(now.accuracyMedian()),
+                NumberFormats.percent(now.accuracyMax())));
     lines.add(
         "gossip      λ %s per second and learner (the law asks %s), r %s"
             .formatted(
-                Figures.compact(now.gossipRate()),
-                Figures.compact(now.gossipRateRequired()),
-                Figures.compact(now.updateRate())));
+                NumberFormats.compact(now.gossipRate()),
+                NumberFormats.compact(now.gossipRateRequired()),
+                NumberFormats.compact(now.updateRate())));
     lines.add(
         "staleness   %s updates (the law says %s, target %s)"
             .formatted(
-                Figures.compact(now.stalenessRecent()),
-                Figures.compact(now.stalenessLaw()),
-                Figures.compact(status.stalenessTarget())));
+                NumberFormats.compact(now.stalenessRecent()),
+                NumberFormats.compact(now.stalenessLaw()),
+                NumberFormats.compact(status.stalenessTarget())));
     if (now.slowest().isKnown()) {
       lines.add("slowest     " + last(now.slowest()));
     }
@@ -131,7 +131,8 @@ public final class StatusText {
     PushTotals.of(now.totals())
         .dropped()
         .forEach(
-            (reason, count) -> lines.add("dropped     " + reason + " " + Figures.count(count)));
+            (reason, count) ->
+                lines.add("dropped     " + reason + " " + NumberFormats.count(count)));
     return lines;
   }
 

@@ -1,10 +1,10 @@
 package dev.starling.ops.results;
 
-import dev.starling.baseline.Bounds;
-import dev.starling.cluster.churn.Attendance;
+import dev.starling.baseline.Baselines;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LearnerScore;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.RunProgress;
@@ -17,7 +17,7 @@ import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.rundir.StalenessDetail;
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.CheckpointSummary;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.ConsensusSummary;
@@ -40,10 +40,10 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What came of a run on a cluster: puts what the keeper measured under the documented keys of the
- * summary. Rates and staleness are those of the measured window. For a run too short to have one
- * they are those of the whole run, and the summary says so. Learners in quarantine have no score.
- * Does no input or output; used by one thread.
+ * What came of a run on a cluster: puts what the coordinator measured under the documented keys of
+ * the summary. Rates and staleness are those of the measured window. For a run too short to have
+ * one they are those of the whole run, and the summary says so. Learners in quarantine have no
+ * score. Does no input or output; used by one thread.
  */
 public final class ClusterOutcome implements Outcome {
   private static final double NS_PER_MS = 1e6;
@@ -63,8 +63,8 @@ public final class ClusterOutcome implements Outcome {
     measured =
         new MeasuredRun(
             run,
-            hasWindow() ? result.window().updateRate() : overall(Tally.UPDATES),
-            hasWindow() ? result.window().gossipRate() : overall(Tally.PUSHES_MIXED),
+            hasWindow() ? result.window().updateRate() : overall(LaneCounter.UPDATES),
+            hasWindow() ? result.window().gossipRate() : overall(LaneCounter.PUSHES_MIXED),
             last.staleness().burnInOver() ? result.window().updatesPerLearner() : 0,
             last.updatesMin(),
             last.updatesMax());
@@ -86,7 +86,7 @@ public final class ClusterOutcome implements Outcome {
   }
 
   @Override
-  public RunSummary summary(String version, Double worstSecondsTo80, Bounds bounds) {
+  public RunSummary summary(String version, Double worstSecondsTo80, Baselines bounds) {
     return RunSummary.builder(
             measured.identity(
                 version, "cluster", last.nodes(), result.seconds(), exit(result.end())))
@@ -95,7 +95,7 @@ public final class ClusterOutcome implements Outcome {
         .loss(spread(result.test(), LearnerScore::loss))
         .consensus(run.isStaged() ? null : new ConsensusSummary(result.consensusRms()))
         .stages(StagesSummary.of(run.stages(), passDelays()))
-        .bounds(BoundsSummary.of(bounds))
+        .bounds(BaselineSummary.of(bounds))
         .updates(updates())
         .gossip(RunLaw.of(run).gossips() ? gossip() : null)
         .staleness(
@@ -111,15 +111,15 @@ public final class ClusterOutcome implements Outcome {
                     .filter(LearnerScore::quarantined)
                     .map(score -> new DivergenceSummary.Diverged(score.learner(), home(score)))
                     .toList(),
-                total(Tally.QUARANTINES)))
+                total(LaneCounter.QUARANTINES)))
         .memory(memory())
         .lanes(lanes())
         .checkpoints(checkpoints())
-        .departures(AttendanceSummary.departures(result.attendance()))
-        .arrivals(AttendanceSummary.arrivals(result.attendance()))
-        .returns(AttendanceSummary.returns(result.attendance()))
-        .outages(AttendanceSummary.outages(result.attendance()))
-        .unlisted(AttendanceSummary.unlisted(result.attendance()))
+        .departures(MembershipSummary.departures(result.membershipEvents()))
+        .arrivals(MembershipSummary.arrivals(result.membershipEvents()))
+        .returns(MembershipSummary.returns(result.membershipEvents()))
+        .outages(MembershipSummary.outages(result.membershipEvents()))
+        .unlisted(MembershipSummary.unlisted(result.membershipEvents()))
         .build();
   }
 
@@ -189,9 +189,9 @@ public final class ClusterOutcome implements Outcome {
 
   /** Whether a learner may live as another than it began. */
   private boolean haveMoved() {
-    Attendance attendance = result.attendance();
-    return !attendance.returns().isEmpty()
-        || attendance.missingCount() > 0
+    MembershipEvents membershipEvents = result.membershipEvents();
+    return !membershipEvents.returns().isEmpty()
+        || membershipEvents.missingCount() > 0
         || run.checkpoints().isResumed()
         || run.churn().changesLearners();
   }
@@ -201,7 +201,7 @@ public final class ClusterOutcome implements Outcome {
       case UPDATES -> "updates";
       case SECONDS -> "seconds";
       case ACCURACY -> "until";
-      case PATIENCE -> "patience";
+      case TIMEOUT -> "patience";
       case STOPPED -> "interrupted";
       case DIVERGED -> "failed";
     };
@@ -213,14 +213,14 @@ public final class ClusterOutcome implements Outcome {
   }
 
   private CheckpointSummary checkpoints() {
-    double taken = total(Tally.CHECKPOINTS);
+    double taken = total(LaneCounter.CHECKPOINTS);
     return run.checkpoints().isOn()
         ? new CheckpointSummary(
-            total(Tally.CHECKPOINTS),
-            total(Tally.CHECKPOINT_BYTES) / taken,
-            total(Tally.CHECKPOINT_NS) / NS_PER_MICRO / taken,
-            total(Tally.CHECKPOINTS_SKIPPED),
-            total(Tally.CHECKPOINTS_FAILED))
+            total(LaneCounter.CHECKPOINTS),
+            total(LaneCounter.CHECKPOINT_BYTES) / taken,
+            total(LaneCounter.CHECKPOINT_NS) / NS_PER_MICRO / taken,
+            total(LaneCounter.CHECKPOINTS_SKIPPED),
+            total(LaneCounter.CHECKPOINTS_FAILED))
         : null;
   }
 
@@ -228,17 +228,17 @@ public final class ClusterOutcome implements Outcome {
     return hasWindow()
         ? new LaneShares(
             last.lanes(),
-            laneShare(Tally.STEP_NS),
-            laneShare(Tally.POLL_NS),
-            laneShare(Tally.SEND_NS),
-            laneShare(Tally.EVALUATION_NS),
-            laneShare(Tally.IDLE_NS) + laneShare(Tally.HELD_BACK_NS))
+            laneShare(LaneCounter.STEP_NS),
+            laneShare(LaneCounter.POLL_NS),
+            laneShare(LaneCounter.SEND_NS),
+            laneShare(LaneCounter.EVALUATION_NS),
+            laneShare(LaneCounter.IDLE_NS) + laneShare(LaneCounter.HELD_BACK_NS))
         : null;
   }
 
-  private double laneShare(Tally timeNs) {
-    Totals totals = result.window().totals();
-    return totals.get(timeNs) / (double) totals.get(Tally.LANE_NS);
+  private double laneShare(LaneCounter timeNs) {
+    CounterTotals totals = result.window().totals();
+    return totals.get(timeNs) / (double) totals.get(LaneCounter.LANE_NS);
   }
 
   /**
@@ -247,7 +247,7 @@ public final class ClusterOutcome implements Outcome {
    */
   private long updatesMade() {
     long ofLearners = result.validation().stream().mapToLong(LearnerScore::updates).sum();
-    return Math.max(total(Tally.UPDATES), ofLearners);
+    return Math.max(total(LaneCounter.UPDATES), ofLearners);
   }
 
   private UpdateSummary updates() {
@@ -277,7 +277,8 @@ public final class ClusterOutcome implements Outcome {
         lateness(last.tickLateness()),
         Clamp.everHeld(hasWindow() ? result.window().carried() : last.carried()),
         Packing.of(
-            last.totals().get(Tally.PUSHES_PACKED), last.totals().get(Tally.UPDATES_SLOWED)));
+            last.totals().get(LaneCounter.PUSHES_PACKED),
+            last.totals().get(LaneCounter.UPDATES_SLOWED)));
   }
 
   private static LatenessMillis lateness(Lateness late) {
@@ -303,11 +304,11 @@ public final class ClusterOutcome implements Outcome {
     return result.window().seconds() > 0;
   }
 
-  private double overall(Tally tally) {
+  private double overall(LaneCounter tally) {
     return total(tally) / (result.seconds() * run.learners());
   }
 
-  private long total(Tally tally) {
+  private long total(LaneCounter tally) {
     return last.totals().get(tally);
   }
 }

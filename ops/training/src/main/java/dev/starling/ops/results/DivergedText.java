@@ -2,7 +2,7 @@ package dev.starling.ops.results;
 
 import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.DivergenceSummary.Diverged;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +16,8 @@ final class DivergedText {
 
   static String of(DivergenceSummary divergence, int learners) {
     String count =
-        "%s of %s".formatted(Figures.count(divergence.learners()), Figures.count(learners));
+        "%s of %s"
+            .formatted(NumberFormats.count(divergence.learners()), NumberFormats.count(learners));
     if (divergence.which() == null || learners == 1) {
       return count;
     }
@@ -32,7 +33,7 @@ final class DivergedText {
     byNode.forEach((node, ids) -> groups.add(String.join(", ", ids) + node));
     int unnamed = divergence.learners() - Math.min(NAMED_MAX, divergence.which().size());
     if (unnamed > 0) {
-      groups.add("and " + Figures.count(unnamed) + " more");
+      groups.add("and " + NumberFormats.count(unnamed) + " more");
     }
     return count + " (" + String.join("; ", groups) + ")";
   }

@@ -1,7 +1,7 @@
 package dev.starling.ops.results;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 
 /**
  * What the seed has decided in a run in real time, as hashes over all learners. Two runs of one
@@ -26,14 +26,14 @@ record DrawHashes(
    * @param haveMoved whether a learner lives as another than it began, which changes its draws but
    *     not its partition
    */
-  static DrawHashes of(Totals totals, int present, int learners, boolean haveMoved) {
+  static DrawHashes of(CounterTotals totals, int present, int learners, boolean haveMoved) {
     String absent = present == learners ? "" : "not all learners were there at the end";
     String gap = haveMoved ? "learners moved or came back, which changes what they draw" : absent;
-    boolean isComplete = totals.get(Tally.DRAWS_COMPLETE) == learners;
+    boolean isComplete = totals.get(LaneCounter.DRAWS_COMPLETE) == learners;
     return new DrawHashes(
-        totals.get(Tally.DRAWS_PARTITIONS),
-        totals.get(Tally.DRAWS_BATCHES),
-        totals.get(Tally.DRAWS_PEERS),
+        totals.get(LaneCounter.DRAWS_PARTITIONS),
+        totals.get(LaneCounter.DRAWS_BATCHES),
+        totals.get(LaneCounter.DRAWS_PEERS),
         absent,
         isComplete ? "" : gap.isEmpty() ? "not every learner drew as many as are compared" : gap);
   }

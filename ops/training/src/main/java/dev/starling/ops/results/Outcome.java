@@ -1,6 +1,6 @@
 package dev.starling.ops.results;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
@@ -31,7 +31,7 @@ public interface Outcome {
    * @param worstSecondsTo80 null when the worst learner never was there
    * @param bounds null when there are none
    */
-  RunSummary summary(String version, Double worstSecondsTo80, Bounds bounds);
+  RunSummary summary(String version, Double worstSecondsTo80, Baselines bounds);
 
   /** What the report shows of staleness beside its means; null for a learner alone. */
   StalenessDetail stalenessDetail();

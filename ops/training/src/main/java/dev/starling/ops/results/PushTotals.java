@@ -1,7 +1,7 @@
 package dev.starling.ops.results;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,27 +27,27 @@ public record PushTotals(
     dropped = Map.copyOf(dropped);
   }
 
-  public static PushTotals of(Totals totals) {
-    long sent = totals.get(Tally.PUSHES_SENT);
-    long mixed = totals.get(Tally.PUSHES_MIXED);
-    long partial = totals.get(Tally.PUSHES_PARTIAL);
+  public static PushTotals of(CounterTotals totals) {
+    long sent = totals.get(LaneCounter.PUSHES_SENT);
+    long mixed = totals.get(LaneCounter.PUSHES_MIXED);
+    long partial = totals.get(LaneCounter.PUSHES_PARTIAL);
     return new PushTotals(
         sent,
         mixed,
         partial,
         Math.max(0, sent - mixed - partial),
-        totals.get(Tally.PUSHES_BUSY),
+        totals.get(LaneCounter.PUSHES_BUSY),
         dropped(totals),
-        totals.get(Tally.BYTES_SENT));
+        totals.get(LaneCounter.BYTES_SENT));
   }
 
   public long droppedFrames() {
     return dropped.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private static Map<String, Long> dropped(Totals totals) {
+  private static Map<String, Long> dropped(CounterTotals totals) {
     Map<String, Long> byReason = new TreeMap<>();
-    for (Tally tally : Tally.values()) {
+    for (LaneCounter tally : LaneCounter.values()) {
       if (tally.name().startsWith(DROPPED) && totals.get(tally) > 0) {
         byReason.put(reason(tally), totals.get(tally));
       }
@@ -55,7 +55,7 @@ public record PushTotals(
     return byReason;
   }
 
-  private static String reason(Tally tally) {
+  private static String reason(LaneCounter tally) {
     return tally.name().substring(DROPPED.length()).toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

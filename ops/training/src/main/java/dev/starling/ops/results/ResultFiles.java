@@ -1,8 +1,8 @@
 package dev.starling.ops.results;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.metrics.MetricsSeries;
-import dev.starling.metrics.SettlingJudge;
+import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.terminal.Console;
@@ -31,7 +31,7 @@ public final class ResultFiles {
   private final MetricsSeries metrics;
   private final Outcome outcome;
   private final ModelFiles model;
-  private final RunJudge judge;
+  private final RunEvaluator judge;
 
   /** Null for a learner alone. */
   private final StalenessDetail detail;
@@ -45,7 +45,7 @@ public final class ResultFiles {
       Split split,
       MetricsSeries metrics,
       ModelFiles model,
-      RunJudge judge) {
+      RunEvaluator judge) {
     this.request = request;
     this.directory = directory;
     this.split = split;
@@ -73,10 +73,10 @@ public final class ResultFiles {
    *
    * @param bounds null as long as they are not known
    */
-  public void writeSummary(Bounds bounds) {
+  public void writeSummary(Baselines bounds) {
     RunSummary measured =
         outcome.summary(Versions.starling(), metrics.worstSecondsTo(GOOD), bounds).toBuilder()
-            .settling(SettlingJudge.judge(metrics.rows(), request.run()))
+            .settling(SettlingAnalysis.judge(metrics.rows(), request.run()))
             .resumed(request.resumed().orElse(null))
             .build();
     summary = judge.judge(measured, outcome, metrics.rows());

@@ -1,6 +1,6 @@
 package dev.starling.ops.results;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.LearnerState;
@@ -53,7 +53,7 @@ public record SimulatedOutcome(VirtualOutcome outcome, Partitions partitions) im
   }
 
   @Override
-  public RunSummary summary(String version, Double worstSecondsTo80, Bounds bounds) {
+  public RunSummary summary(String version, Double worstSecondsTo80, Baselines bounds) {
     return outcome.summary(version, worstSecondsTo80, bounds);
   }
 

@@ -1,6 +1,6 @@
 package dev.starling.ops.results;
 
-import dev.starling.data.DataPrint;
+import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSplit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public final class TrainedData {
     if (!Files.isRegularFile(versions)) {
       return Optional.empty();
     }
-    String print = inOneLine(DataPrint.of(now, true));
+    String print = inOneLine(DataFingerprint.of(now, true));
     try (Stream<String> lines = Files.lines(versions)) {
       return lines
           .filter(line -> line.startsWith(KEY))

@@ -16,18 +16,18 @@ public final class RunsJson {
   private RunsJson() {}
 
   /** An array with what a list tells of each. */
-  public static String list(List<KeptRun> runs) {
+  public static String list(List<StoredRun> runs) {
     return array(runs, false);
   }
 
   /** An array with all keys of their summaries. */
-  public static String whole(List<KeptRun> runs) {
+  public static String whole(List<StoredRun> runs) {
     return array(runs, true);
   }
 
-  private static String array(List<KeptRun> runs, boolean whole) {
+  private static String array(List<StoredRun> runs, boolean whole) {
     ArrayNode array = JsonNodeFactory.instance.arrayNode();
-    for (KeptRun run : runs) {
+    for (StoredRun run : runs) {
       ObjectNode node = array.addObject();
       node.put("name", run.name());
       node.put("directory", run.directory().toString());

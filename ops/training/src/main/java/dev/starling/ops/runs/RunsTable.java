@@ -1,7 +1,7 @@
 package dev.starling.ops.runs;
 
 import dev.starling.ops.terminal.AlignedTable;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
 import java.nio.file.Path;
@@ -20,31 +20,37 @@ public final class RunsTable {
   private RunsTable() {}
 
   /** Lines, each with its end. */
-  public static String of(List<KeptRun> runs) {
+  public static String of(List<StoredRun> runs) {
     AlignedTable table = new AlignedTable(WORDS);
     table.add(List.of("run", "begun", "data", "algorithm", "learners", "result", "size"));
-    for (KeptRun run : runs) {
+    for (StoredRun run : runs) {
       table.add(
           run.summary()
               .map(summary -> row(run, summary))
               .orElseGet(
-                  () -> row(run, Figures.ABSENT, Figures.ABSENT, Figures.ABSENT, "unfinished")));
+                  () ->
+                      row(
+                          run,
+                          NumberFormats.ABSENT,
+                          NumberFormats.ABSENT,
+                          NumberFormats.ABSENT,
+                          "unfinished")));
     }
     return table.text();
   }
 
-  private static List<String> row(KeptRun run, RunSummary summary) {
+  private static List<String> row(StoredRun run, RunSummary summary) {
     RunIdentity ran = summary.run();
     return row(
         run,
-        ran.data() == null ? Figures.ABSENT : data(ran.data()),
-        ran.algorithm() == null ? Figures.ABSENT : ran.algorithm(),
-        Figures.count(ran.learners()),
+        ran.data() == null ? NumberFormats.ABSENT : data(ran.data()),
+        ran.algorithm() == null ? NumberFormats.ABSENT : ran.algorithm(),
+        NumberFormats.count(ran.learners()),
         result(summary));
   }
 
   private static List<String> row(
-      KeptRun run, String data, String algorithm, String learners, String result) {
+      StoredRun run, String data, String algorithm, String learners, String result) {
     return List.of(
         run.name(),
         MINUTE.format(run.begun()),
@@ -52,20 +58,20 @@ public final class RunsTable {
         algorithm,
         learners,
         result,
-        Figures.bytes(run.bytes()));
+        NumberFormats.bytes(run.bytes()));
   }
 
   /** Of the learner in the middle: its accuracy, or R², or what is left, its loss. */
   private static String result(RunSummary summary) {
     if (summary.accuracy() != null) {
-      return Figures.share(summary.accuracy().median());
+      return NumberFormats.share(summary.accuracy().median());
     }
     if (summary.r2() != null) {
-      return "R² " + Figures.precise(summary.r2().median());
+      return "R² " + NumberFormats.precise(summary.r2().median());
     }
     return summary.loss() == null
-        ? Figures.ABSENT
-        : "loss " + Figures.compact(summary.loss().median());
+        ? NumberFormats.ABSENT
+        : "loss " + NumberFormats.compact(summary.loss().median());
   }
 
   /** Of a file its name alone. */

@@ -3,8 +3,8 @@ package dev.starling.ops.text;
 import static dev.starling.ops.text.SummaryLines.figure;
 import static dev.starling.ops.text.SummaryLines.late;
 
-import dev.starling.summary.Figures;
 import dev.starling.summary.GossipSummary;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.UpdateSummary;
 
 /** What a summary tells of the gossip process. Used by one thread. */
@@ -30,27 +30,27 @@ final class GossipText {
       lines.detail(
           "",
           "λ/r %s, by the law %s",
-          Figures.fixed(gossip.rate() / updates.rate(), 2),
-          Figures.fixed(gossip.required() / updates.rate(), 2));
+          NumberFormats.fixed(gossip.rate() / updates.rate(), 2),
+          NumberFormats.fixed(gossip.required() / updates.rate(), 2));
     }
     lines.detail(
         "",
         "%s pushes mixed, %s partial, %s lost, %s busy; %s moved",
-        Figures.count(gossip.mixed()),
-        Figures.count(gossip.partial()),
-        Figures.count(gossip.lost()),
-        Figures.count(gossip.busy()),
-        Figures.bytes(gossip.bytes()));
+        NumberFormats.count(gossip.mixed()),
+        NumberFormats.count(gossip.partial()),
+        NumberFormats.count(gossip.lost()),
+        NumberFormats.count(gossip.busy()),
+        NumberFormats.bytes(gossip.bytes()));
     if (gossip.isHeldBack()) {
       lines.add(
           "",
           "held back by link or lane for %s %% of the time: λ %s%s",
-          Figures.percent(gossip.clamp().share()),
+          NumberFormats.percent(gossip.clamp().share()),
           figure(gossip.clamp().carriedRate()),
           gossip.clamp().predictedStaleness() == null
               ? ""
               : ", which predicts a staleness of "
-                  + Figures.fixed(gossip.clamp().predictedStaleness(), 2));
+                  + NumberFormats.fixed(gossip.clamp().predictedStaleness(), 2));
       if (gossip.required() != null && updates != null) {
         // The law is linear in r: what was carried is enough for so many updates.
         double keepable = updates.rate() * gossip.rate() / gossip.required();
@@ -83,14 +83,14 @@ final class GossipText {
     lines.add(
         "packing",
         "%s of %s models left compressed; one took %s in the mean",
-        Figures.count(gossip.packing().pushes()),
-        Figures.count(gossip.sent()),
-        Figures.bytes(gossip.bytes() / Math.max(1, gossip.sent())));
+        NumberFormats.count(gossip.packing().pushes()),
+        NumberFormats.count(gossip.sent()),
+        NumberFormats.bytes(gossip.bytes() / Math.max(1, gossip.sent())));
     if (gossip.packing().updatesSlowed() > 0) {
       lines.add(
           "",
           "%s updates waited, since links were too slow even for the smallest pushes",
-          Figures.count(gossip.packing().updatesSlowed()));
+          NumberFormats.count(gossip.packing().updatesSlowed()));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.ops.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.util.LinkedHashMap;
@@ -29,8 +29,8 @@ public final class KeyedFigures {
 
   private static String text(JsonNode value) {
     if (value.isIntegralNumber()) {
-      return Figures.count(value.longValue());
+      return NumberFormats.count(value.longValue());
     }
-    return value.isNumber() ? Figures.precise(value.doubleValue()) : value.asText();
+    return value.isNumber() ? NumberFormats.precise(value.doubleValue()) : value.asText();
   }
 }

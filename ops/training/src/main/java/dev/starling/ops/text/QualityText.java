@@ -1,8 +1,8 @@
 package dev.starling.ops.text;
 
-import dev.starling.summary.BoundsSummary;
-import dev.starling.summary.Figures;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.FitSummary;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import java.nio.file.Path;
@@ -42,9 +42,9 @@ final class QualityText {
     return "%s on samples that it has trained on, %s on others: more data, fewer --updates or a smaller --model may help"
         .formatted(
             isOfClasses
-                ? "the model has " + Figures.share(fit.training()) + " right"
-                : "R² of the model is " + Figures.fixed(fit.training(), 3),
-            isOfClasses ? Figures.share(fit.test()) : Figures.fixed(fit.test(), 3));
+                ? "the model has " + NumberFormats.share(fit.training()) + " right"
+                : "R² of the model is " + NumberFormats.fixed(fit.training(), 3),
+            isOfClasses ? NumberFormats.share(fit.test()) : NumberFormats.fixed(fit.test(), 3));
   }
 
   private void accuracy(RunSummary summary) {
@@ -62,7 +62,7 @@ final class QualityText {
     lines.detail(
         "",
         "worst learner at 80 %% on the validation part: %s",
-        seconds == null ? "never" : "after " + Figures.fixed(seconds, 1) + " s");
+        seconds == null ? "never" : "after " + NumberFormats.fixed(seconds, 1) + " s");
   }
 
   private void numbers(RunSummary summary) {
@@ -80,9 +80,9 @@ final class QualityText {
       lines.add(
           "R²",
           "worst %s  median %s  best %s  %s",
-          Figures.fixed(summary.r2().min(), 3),
-          Figures.fixed(summary.r2().median(), 3),
-          Figures.fixed(summary.r2().max(), 3),
+          NumberFormats.fixed(summary.r2().min(), 3),
+          NumberFormats.fixed(summary.r2().median(), 3),
+          NumberFormats.fixed(summary.r2().max(), 3),
           ScoreText.R2_MEANING);
     }
   }
@@ -91,14 +91,14 @@ final class QualityText {
     lines.add("loss", "%s", loss == null ? "none is finite" : compacts(loss));
   }
 
-  private void bounds(BoundsSummary bounds, boolean accuracy) {
+  private void bounds(BaselineSummary bounds, boolean accuracy) {
     if (bounds.centralised() != null) {
       lines.add(
           "centralised",
           "%s  one model, trained on all data in one place",
           accuracy
-              ? Figures.percent(bounds.centralised()) + " %"
-              : "loss " + Figures.compact(bounds.centralised()));
+              ? NumberFormats.percent(bounds.centralised()) + " %"
+              : "loss " + NumberFormats.compact(bounds.centralised()));
     }
     if (bounds.isolated() != null) {
       lines.add(
@@ -111,16 +111,16 @@ final class QualityText {
   private static String compacts(Spread spread) {
     return "min %s  median %s  max %s"
         .formatted(
-            Figures.compact(spread.min()),
-            Figures.compact(spread.median()),
-            Figures.compact(spread.max()));
+            NumberFormats.compact(spread.min()),
+            NumberFormats.compact(spread.median()),
+            NumberFormats.compact(spread.max()));
   }
 
   private static String shares(Spread spread) {
     return "worst %s %%  median %s %%  best %s %%"
         .formatted(
-            Figures.percent(spread.min()),
-            Figures.percent(spread.median()),
-            Figures.percent(spread.max()));
+            NumberFormats.percent(spread.min()),
+            NumberFormats.percent(spread.median()),
+            NumberFormats.percent(spread.max()));
   }
 }

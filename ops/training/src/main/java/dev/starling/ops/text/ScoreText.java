@@ -4,8 +4,8 @@ import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
-import dev.starling.summary.Figures;
 import dev.starling.summary.ModelScore;
+import dev.starling.summary.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 
@@ -29,10 +29,11 @@ public final class ScoreText {
   public static String of(ModelScore score, Target target) {
     SummaryLines lines = new SummaryLines();
     if (score.accuracy() != null) {
-      lines.add("accuracy", "%s %%", Figures.percent(score.accuracy()));
+      lines.add("accuracy", "%s %%", NumberFormats.percent(score.accuracy()));
     }
     addDetails(score, target, lines);
-    lines.add("loss", "%s", score.loss() == null ? "not finite" : Figures.compact(score.loss()));
+    lines.add(
+        "loss", "%s", score.loss() == null ? "not finite" : NumberFormats.compact(score.loss()));
     return lines.text(true);
   }
 
@@ -49,10 +50,10 @@ public final class ScoreText {
       addClasses(score.classes(), lines);
     }
     if (score.rmse() != null) {
-      lines.add("rmse", "%s%s", Figures.compact(score.rmse()), unit(target.name()));
+      lines.add("rmse", "%s%s", NumberFormats.compact(score.rmse()), unit(target.name()));
     }
     if (score.r2() != null) {
-      lines.add("R²", "%s  %s", Figures.fixed(score.r2(), 3), R2_MEANING);
+      lines.add("R²", "%s  %s", NumberFormats.fixed(score.r2(), 3), R2_MEANING);
     }
   }
 
@@ -64,7 +65,7 @@ public final class ScoreText {
   /** What an accuracy has to beat. */
   static String largest(ClassesSummary classes) {
     return "always answering %s, the largest class, would have %s %%"
-        .formatted(name(classes.largest()), Figures.percent(classes.largestShare()));
+        .formatted(name(classes.largest()), NumberFormats.percent(classes.largestShare()));
   }
 
   /** A row for each class, or for those that are told worst; nothing where no model was judged. */
@@ -76,7 +77,7 @@ public final class ScoreText {
       lines.add(
           "balanced",
           "%s %%  of this model: mean over the classes of the share told right",
-          Figures.percent(classes.balancedAccuracy()));
+          NumberFormats.percent(classes.balancedAccuracy()));
     }
     List<ClassScore> rows = shown(classes.rows());
     int columns =
@@ -89,13 +90,16 @@ public final class ScoreText {
           "",
           "%s  %7s  %10s  %9s",
           TextCell.left(row.name(), columns),
-          Figures.count(row.samples()),
-          Figures.share(row.recall()),
-          Figures.share(row.precision()));
+          NumberFormats.count(row.samples()),
+          NumberFormats.share(row.recall()),
+          NumberFormats.share(row.precision()));
     }
     if (rows.size() < classes.rows().size()) {
       lines.add(
-          "", "the %d told worst of %s classes", rows.size(), Figures.count(classes.rows().size()));
+          "",
+          "the %d told worst of %s classes",
+          rows.size(),
+          NumberFormats.count(classes.rows().size()));
     }
   }
 

@@ -2,9 +2,9 @@ package dev.starling.ops.text;
 
 import static dev.starling.ops.text.SummaryLines.figure;
 
-import dev.starling.summary.Figures;
 import dev.starling.summary.InformationAge;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 
@@ -35,8 +35,8 @@ final class StalenessText {
     lines.add(
         "staleness",
         "%s%s updates%s%s",
-        Figures.fixed(staleness.mean(), 3),
-        staleness.se() == null ? "" : " ± " + Figures.fixed(staleness.se(), 3),
+        NumberFormats.fixed(staleness.mean(), 3),
+        staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
         law(staleness),
         staleness.tooShort() == null ? "" : "; too short a run to say much");
     lines.detail(
@@ -51,8 +51,8 @@ final class StalenessText {
       lines.detail(
           "",
           "%s of the pairs have never heard of each other's updates: coverage %s %%",
-          Figures.count(staleness.neverHeard()),
-          Figures.percent(staleness.coverage()));
+          NumberFormats.count(staleness.neverHeard()),
+          NumberFormats.percent(staleness.coverage()));
     }
     if (staleness.age() != null) {
       age(staleness.age());
@@ -61,7 +61,7 @@ final class StalenessText {
       lines.last(
           "stalest",
           staleness.stalest(),
-          Figures.fixed(staleness.stalest().staleness(), 2) + " updates");
+          NumberFormats.fixed(staleness.stalest().staleness(), 2) + " updates");
     }
   }
 
@@ -83,9 +83,9 @@ final class StalenessText {
                     Boolean.TRUE.equals(staleness.lawIsBound())
                         ? "the law allows at most"
                         : "the law says",
-                    Figures.fixed(staleness.law(), 3));
+                    NumberFormats.fixed(staleness.law(), 3));
     String target =
-        staleness.target() == null ? "" : "target " + Figures.compact(staleness.target());
+        staleness.target() == null ? "" : "target " + NumberFormats.compact(staleness.target());
     String both = law.isEmpty() || target.isEmpty() ? law + target : law + ", " + target;
     return both.isEmpty() ? "" : " (" + both + ")";
   }
@@ -95,18 +95,18 @@ final class StalenessText {
         "settling",
         "within ±%.0f %% of the target, by means over %s s",
         100 * settling.band(),
-        Figures.compact(settling.windowSeconds()));
+        NumberFormats.compact(settling.windowSeconds()));
     for (Settling.Change change : settling.changes()) {
       lines.add(
           "",
           "%s s, %s: %s; %s %% over and %s %% under the target at most",
-          Figures.fixed(change.atSeconds(), 1),
+          NumberFormats.fixed(change.atSeconds(), 1),
           change.event(),
           change.settlingSeconds() == null
               ? "not again"
-              : "after " + Figures.fixed(change.settlingSeconds(), 1) + " s",
-          Figures.percent(change.overshoot()),
-          Figures.percent(change.undershoot()));
+              : "after " + NumberFormats.fixed(change.settlingSeconds(), 1) + " s",
+          NumberFormats.percent(change.overshoot()),
+          NumberFormats.percent(change.undershoot()));
     }
   }
 }

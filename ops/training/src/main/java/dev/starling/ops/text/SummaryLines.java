@@ -1,8 +1,8 @@
 package dev.starling.ops.text;
 
-import dev.starling.summary.Figures;
 import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.LatenessMillis;
+import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,12 +66,14 @@ public final class SummaryLines {
   }
 
   static String figure(Double value) {
-    return value == null ? UNKNOWN : Figures.compact(value);
+    return value == null ? UNKNOWN : NumberFormats.compact(value);
   }
 
   static String late(LatenessMillis late) {
     return "p50 %s, p99 %s, max %s ms late"
         .formatted(
-            Figures.compact(late.p50()), Figures.compact(late.p99()), Figures.compact(late.max()));
+            NumberFormats.compact(late.p50()),
+            NumberFormats.compact(late.p99()),
+            NumberFormats.compact(late.max()));
   }
 }

@@ -8,10 +8,10 @@ import dev.starling.summary.CheckpointSummary;
 import dev.starling.summary.ChurnSummary;
 import dev.starling.summary.ConsensusSummary;
 import dev.starling.summary.DivergenceSummary;
-import dev.starling.summary.Figures;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.LaneShares;
 import dev.starling.summary.MemorySummary;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.ResumeSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
@@ -45,9 +45,9 @@ public final class SummaryText {
     if (summary.classes() != null) {
       ScoreText.addClasses(summary.classes(), lines);
     }
-    lines.addAll(course(summary));
+    lines.addAll(lifecycle(summary));
     lines.addAll(staleness(summary));
-    lines.addAll(attendance(summary));
+    lines.addAll(membershipEvents(summary));
     return lines.text(isWhole);
   }
 
@@ -73,14 +73,14 @@ public final class SummaryText {
   }
 
   /** Who came, went and was cut off; empty where nobody was. */
-  public static List<Line> attendance(RunSummary summary) {
+  public static List<Line> membershipEvents(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
-    AttendanceText.add(summary, lines);
+    MembershipText.add(summary, lines);
     return lines.all();
   }
 
-  /** How the run went, but for {@link #staleness} and {@link #attendance}. */
-  public static List<Line> course(RunSummary summary) {
+  /** How the run went, but for {@link #staleness} and {@link #membershipEvents}. */
+  public static List<Line> lifecycle(RunSummary summary) {
     SummaryText table = new SummaryText();
     table.run(summary.run());
     if (summary.consensus() != null) {
@@ -121,14 +121,14 @@ public final class SummaryText {
         "run",
         "%s: %s%s",
         run.id(),
-        Stream.of(Figures.learners(run.learners()), run.data(), run.model(), run.split())
+        Stream.of(NumberFormats.learners(run.learners()), run.data(), run.model(), run.split())
             .filter(Objects::nonNull)
             .collect(Collectors.joining(", ")),
         algorithm(run));
     add(
         "",
         "clocks ran for %s s on %d %s, end: %s",
-        Figures.fixed(run.seconds(), 1),
+        NumberFormats.fixed(run.seconds(), 1),
         run.nodes(),
         run.nodes() == 1 ? "node" : "nodes",
         run.exit());
@@ -150,8 +150,8 @@ public final class SummaryText {
     add(
         "updates",
         "%s by the slowest learner, %s in all, %s per second and learner%s",
-        Figures.count(summary.run().updatesPerLearner()),
-        Figures.count(updates.total()),
+        NumberFormats.count(summary.run().updatesPerLearner()),
+        NumberFormats.count(updates.total()),
         figure(updates.rate()),
         updates.configuredRate() == null
             ? ""
@@ -165,8 +165,8 @@ public final class SummaryText {
           updates.slowest(),
           "%s updates while the median learner made %s"
               .formatted(
-                  Figures.count(updates.slowest().updates()),
-                  Figures.fixed(updates.slowest().medianUpdates(), 0)));
+                  NumberFormats.count(updates.slowest().updates()),
+                  NumberFormats.fixed(updates.slowest().medianUpdates(), 0)));
     }
   }
 
@@ -178,7 +178,7 @@ public final class SummaryText {
         stages.copies(),
         stages.copies() == 1 ? "copy" : "copies",
         stages.delay().stream()
-            .map(delay -> Figures.fixed(delay, 2))
+            .map(delay -> NumberFormats.fixed(delay, 2))
             .collect(Collectors.joining(", ")),
         stages.expected().stream().map(String::valueOf).collect(Collectors.joining(", ")));
   }
@@ -189,9 +189,9 @@ public final class SummaryText {
         "per learner %s%s outside the heap, %s of transport logs",
         memory.heapBytesPerLearner() == null
             ? ""
-            : Figures.bytes(Math.round(memory.heapBytesPerLearner())) + " of heap, ",
-        Figures.bytes(Math.round(memory.offHeapBytesPerLearner())),
-        Figures.bytes(Math.round(memory.logBytesPerLearner())));
+            : NumberFormats.bytes(Math.round(memory.heapBytesPerLearner())) + " of heap, ",
+        NumberFormats.bytes(Math.round(memory.offHeapBytesPerLearner())),
+        NumberFormats.bytes(Math.round(memory.logBytesPerLearner())));
   }
 
   private void lanes(LaneShares lanes) {
@@ -199,45 +199,45 @@ public final class SummaryText {
         "lanes",
         "%d: steps %s %%, receiving %s %%, sending %s %%, evaluation %s %%, idle %s %%",
         lanes.count(),
-        Figures.percent(lanes.step()),
-        Figures.percent(lanes.poll()),
-        Figures.percent(lanes.send()),
-        Figures.percent(lanes.evaluation()),
-        Figures.percent(lanes.idle()));
+        NumberFormats.percent(lanes.step()),
+        NumberFormats.percent(lanes.poll()),
+        NumberFormats.percent(lanes.send()),
+        NumberFormats.percent(lanes.evaluation()),
+        NumberFormats.percent(lanes.idle()));
   }
 
   private void divergence(DivergenceSummary divergence, int learners) {
     add(
         "diverged",
         "%s of %s at the end, %s in all",
-        Figures.learners(divergence.learners()),
-        Figures.count(learners),
-        divergence.times() == 1 ? "once" : Figures.count(divergence.times()) + " times");
+        NumberFormats.learners(divergence.learners()),
+        NumberFormats.count(learners),
+        divergence.times() == 1 ? "once" : NumberFormats.count(divergence.times()) + " times");
   }
 
   private void checkpoints(CheckpointSummary checkpoints) {
     add(
         "checkpoints",
         "%s taken; the disk was too slow for %s, and refused %s",
-        Figures.count(checkpoints.saved()),
-        Figures.count(checkpoints.skipped()),
-        Figures.count(checkpoints.failed()));
+        NumberFormats.count(checkpoints.saved()),
+        NumberFormats.count(checkpoints.skipped()),
+        NumberFormats.count(checkpoints.failed()));
     lines.detail(
         "",
         "%s bytes and %s µs of lane time each",
-        checkpoints.bytes() == null ? "–" : Figures.count(Math.round(checkpoints.bytes())),
-        Figures.fixed(checkpoints.laneMicros(), 0));
+        checkpoints.bytes() == null ? "–" : NumberFormats.count(Math.round(checkpoints.bytes())),
+        NumberFormats.fixed(checkpoints.laneMicros(), 0));
   }
 
   private void resumed(ResumeSummary resumed) {
     add(
         "resumed",
         "%s, last at %s s: %s from checkpoints, %s from a push; %s updates lost",
-        resumed.times() == 1 ? "once" : Figures.count(resumed.times()) + " times",
-        Figures.fixed(resumed.atSeconds(), 1),
-        Figures.learners(resumed.fromCheckpoint()),
-        Figures.count(resumed.fromPush()),
-        Figures.count(resumed.updatesLost()));
+        resumed.times() == 1 ? "once" : NumberFormats.count(resumed.times()) + " times",
+        NumberFormats.fixed(resumed.atSeconds(), 1),
+        NumberFormats.learners(resumed.fromCheckpoint()),
+        NumberFormats.count(resumed.fromPush()),
+        NumberFormats.count(resumed.updatesLost()));
   }
 
   private void churn(ChurnSummary churn) {
@@ -245,11 +245,11 @@ public final class SummaryText {
         "churn",
         "%s went; came back: %s from a checkpoint, %s from a push, %s with nothing; %s updates"
             + " lost",
-        Figures.count(churn.departures()),
-        Figures.count(churn.fromCheckpoint()),
-        Figures.count(churn.fromPush()),
-        Figures.count(churn.anew()),
-        Figures.count(churn.updatesLost()));
+        NumberFormats.count(churn.departures()),
+        NumberFormats.count(churn.fromCheckpoint()),
+        NumberFormats.count(churn.fromPush()),
+        NumberFormats.count(churn.anew()),
+        NumberFormats.count(churn.updatesLost()));
   }
 
   private void add(String name, String format, Object... values) {

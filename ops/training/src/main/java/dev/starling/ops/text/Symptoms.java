@@ -1,7 +1,7 @@
 package dev.starling.ops.text;
 
-import dev.starling.summary.Figures;
 import dev.starling.summary.LaggingLearner;
+import dev.starling.summary.NumberFormats;
 import java.util.Map;
 
 /** What people are told of a learner that is last. Stateless. */
@@ -32,7 +32,7 @@ public final class Symptoms {
         ? "no more than chance: somebody is always last"
         : PLAIN_WORDS
             .getOrDefault(last.symptom(), last.symptom() + " %s")
-            .formatted(Figures.percent(last.share()) + " %");
+            .formatted(NumberFormats.percent(last.share()) + " %");
   }
 
   /**
@@ -47,6 +47,6 @@ public final class Symptoms {
             ? "nothing about it stands out"
             : WORDS
                 .getOrDefault(symptom, symptom + " %s")
-                .formatted(Figures.percent(last.share()) + " %"));
+                .formatted(NumberFormats.percent(last.share()) + " %"));
   }
 }

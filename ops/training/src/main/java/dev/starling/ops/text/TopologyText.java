@@ -2,7 +2,7 @@ package dev.starling.ops.text;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.topology.GraphFacts;
 import dev.starling.topology.GraphFacts.Span;
 import java.util.Locale;
@@ -31,7 +31,7 @@ public final class TopologyText {
   /** Lines, each with its end. */
   public static String of(String name, int learners, GraphFacts facts) {
     SummaryLines lines = new SummaryLines();
-    lines.add("graph", "%s, %s", name, Figures.learners(learners));
+    lines.add("graph", "%s, %s", name, NumberFormats.learners(learners));
     boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
     lines.add(
         "neighbours",
@@ -58,8 +58,8 @@ public final class TopologyText {
 
   private static String span(Span span) {
     return span.least() == span.most()
-        ? Figures.count(span.least())
-        : Figures.count(span.least()) + " to " + Figures.count(span.most());
+        ? NumberFormats.count(span.least())
+        : NumberFormats.count(span.least()) + " to " + NumberFormats.count(span.most());
   }
 
   private static String rounds(int period) {
@@ -90,14 +90,14 @@ public final class TopologyText {
         facts.rho() > NEARLY_ALL
             ? "nearly all"
             : (facts.period() == 0 ? "on average " : "at most ")
-                + Figures.percent(facts.rho())
+                + NumberFormats.percent(facts.rho())
                 + " %";
     return "%s is left after %s (spectral gap %s); a millionth after about %s"
         .formatted(
             left,
             rounds == 1 ? "a round" : rounds + " rounds",
-            Figures.compact(1 - facts.rho()),
-            Figures.count((long) (turns * rounds)));
+            NumberFormats.compact(1 - facts.rho()),
+            NumberFormats.count((long) (turns * rounds)));
   }
 
   /** One object; what is not known, or never, has no key. */

@@ -37,7 +37,7 @@ public final class ClusterTrainer implements Trainer {
 
   @Override
   public void train(
-      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
     NodeSettings settings = nodeSettings();
     // The recordings are closed after the node: the lanes write to them until that is gone.

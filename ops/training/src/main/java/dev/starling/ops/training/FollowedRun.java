@@ -52,7 +52,7 @@ final class FollowedRun implements AutoCloseable {
       RunAssembly assembly,
       ClusterAccess place,
       RunDirectory directory,
-      RunWatch rows,
+      RunObserver rows,
       Consumer<Outcome> finished)
       throws InterruptedException {
     place.submit(assembly.description(), this::onEvent);
@@ -69,7 +69,7 @@ final class FollowedRun implements AutoCloseable {
       RunAssembly assembly,
       ClusterAccess place,
       RunDirectory directory,
-      RunWatch rows,
+      RunObserver rows,
       Consumer<Outcome> finished)
       throws InterruptedException {
     interruption.answerWith(() -> place.endRun(run.id()));
@@ -81,7 +81,7 @@ final class FollowedRun implements AutoCloseable {
               rows.accept(MetricsRows.of(progress, run, ProcessMemory.now()));
               view.show(progress);
               if (interruption.isRequested()) {
-                // The first request may have come before the keeper knew the run.
+                // The first request may have come before the coordinator knew the run.
                 place.endRun(run.id());
               }
             },

@@ -32,7 +32,7 @@ public final class FollowingTrainer implements Trainer {
   /**
    * Becomes the one who hears of the run.
    *
-   * @return what its keeper says first, as {@link ClusterClient#follow}
+   * @return what its coordinator says first, as {@link ClusterClient#follow}
    */
   public RunEvent takeUp() {
     return cluster.follow(
@@ -41,11 +41,11 @@ public final class FollowingTrainer implements Trainer {
 
   @Override
   public void train(
-      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
     try (followed;
         cluster) {
-      followed.follow(assembly, new StandingCluster(cluster), directory, rows, finished);
+      followed.follow(assembly, new RemoteCluster(cluster), directory, rows, finished);
     }
   }
 

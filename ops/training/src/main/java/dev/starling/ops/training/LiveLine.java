@@ -1,13 +1,13 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.measure.Tally;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.RunProgress;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.Symptom;
 import dev.starling.ops.results.PushTotals;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,50 +80,52 @@ final class LiveLine implements ProgressLine {
       }
       parts.add(staleness(now));
       parts.add(gossipRate(now));
-      parts.add(Figures.megabytes(bytesPerSecond) + " MB/s");
-      parts.add(Figures.count(PushTotals.of(now.totals()).droppedFrames()) + " dropped");
+      parts.add(NumberFormats.megabytes(bytesPerSecond) + " MB/s");
+      parts.add(NumberFormats.count(PushTotals.of(now.totals()).droppedFrames()) + " dropped");
       lastLearners(now, parts);
     }
     return parts;
   }
 
   private String time(RunProgress now) {
-    String elapsed = Figures.clock(now.elapsedSeconds());
+    String elapsed = NumberFormats.clock(now.elapsedSeconds());
     double left = timeLeft.seconds(now);
-    return Double.isFinite(left) ? elapsed + " (" + Figures.clock(left) + " left)" : elapsed;
+    return Double.isFinite(left) ? elapsed + " (" + NumberFormats.clock(left) + " left)" : elapsed;
   }
 
   private String updates(RunProgress now) {
-    String made = Figures.count(now.updatesMin());
+    String made = NumberFormats.count(now.updatesMin());
     return limits.updates() > 0
-        ? made + "/" + Figures.count(limits.updates()) + " updates"
+        ? made + "/" + NumberFormats.count(limits.updates()) + " updates"
         : made + " updates";
   }
 
   private static String score(RunProgress now) {
     return Double.isNaN(now.accuracyMedian())
         ? "loss "
-            + Figures.compact(now.lossMin())
+            + NumberFormats.compact(now.lossMin())
             + "/"
-            + Figures.compact(now.lossMedian())
+            + NumberFormats.compact(now.lossMedian())
             + "/"
-            + Figures.compact(now.lossMax())
+            + NumberFormats.compact(now.lossMax())
         : "acc "
-            + Figures.percent(now.accuracyMin())
+            + NumberFormats.percent(now.accuracyMin())
             + "/"
-            + Figures.percent(now.accuracyMedian())
+            + NumberFormats.percent(now.accuracyMedian())
             + "/"
-            + Figures.percent(now.accuracyMax())
+            + NumberFormats.percent(now.accuracyMax())
             + "%";
   }
 
   private static String staleness(RunProgress now) {
     String law =
-        Double.isNaN(now.stalenessLaw()) ? "" : " law " + Figures.fixed(now.stalenessLaw(), 2);
+        Double.isNaN(now.stalenessLaw())
+            ? ""
+            : " law " + NumberFormats.fixed(now.stalenessLaw(), 2);
     return "S "
-        + Figures.fixed(now.staleness().exact().latestMean(), 2)
+        + NumberFormats.fixed(now.staleness().exact().latestMean(), 2)
         + " p99 "
-        + Figures.fixed(now.staleness().exact().latestP99(), 0)
+        + NumberFormats.fixed(now.staleness().exact().latestP99(), 0)
         + law;
   }
 
@@ -136,7 +138,7 @@ final class LiveLine implements ProgressLine {
           STALEST
               + stalest.learner()
               + ": "
-              + Figures.fixed(stalest.staleness(), 1)
+              + NumberFormats.fixed(stalest.staleness(), 1)
               + cause(stalest));
     }
     if (slowest.isKnown() && slowest.symptom() != Symptom.NONE) {
@@ -153,12 +155,13 @@ final class LiveLine implements ProgressLine {
   private static String gossipRate(RunProgress now) {
     double asked =
         Double.isNaN(now.gossipRateRequired()) ? now.gossipRateAsked() : now.gossipRateRequired();
-    String rate = "λ " + Figures.compact(now.gossipRate()) + " of " + Figures.compact(asked);
+    String rate =
+        "λ " + NumberFormats.compact(now.gossipRate()) + " of " + NumberFormats.compact(asked);
     return now.carried().clamped() == 0 ? rate : rate + clamped(now.carried());
   }
 
   /** The rate that is carried, and what staleness it will give. */
-  private static String clamped(CarriedGossip carried) {
+  private static String clamped(AchievedGossip carried) {
     String share =
         carried.clamped() == carried.learners()
             ? ""
@@ -167,13 +170,13 @@ final class LiveLine implements ProgressLine {
     return ", clamped%s to %s%s"
         .formatted(
             share,
-            Figures.compact(carried.rate()),
-            Double.isNaN(predicted) ? "" : ": S≈" + Figures.fixed(predicted, 2));
+            NumberFormats.compact(carried.rate()),
+            Double.isNaN(predicted) ? "" : ": S≈" + NumberFormats.fixed(predicted, 2));
   }
 
   private void noteBytes(RunProgress now) {
     double seconds = now.elapsedSeconds() - lastSeconds;
-    long bytes = now.totals().get(Tally.BYTES_SENT);
+    long bytes = now.totals().get(LaneCounter.BYTES_SENT);
     if (seconds > 0) {
       bytesPerSecond = (bytes - lastBytes) / seconds;
       lastSeconds = now.elapsedSeconds();

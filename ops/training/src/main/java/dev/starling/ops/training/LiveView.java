@@ -4,7 +4,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 
 /**
  * Shows how a run stands while it runs: one line that is written over on a terminal, else a plain
@@ -78,7 +78,7 @@ final class LiveView {
     double at = Double.isNaN(event.atSeconds()) ? elapsedSeconds : event.atSeconds();
     // Of what stood there before, the rest of this line shall not remain.
     String clear = drawn ? CLEAR_LINE : "";
-    console.people().println(clear + Figures.clock(at) + "  " + event.text());
+    console.people().println(clear + NumberFormats.clock(at) + "  " + event.text());
     drawn = false;
   }
 

@@ -1,10 +1,10 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunProgress;
-import dev.starling.measure.CarriedGossip;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +37,17 @@ final class PlainLine implements ProgressLine {
       parts.add(loss(now.lossMedian(), now.lossMax(), learners));
     }
     if (now.quarantined() > 0) {
-      parts.add(Figures.learners(now.quarantined()) + " diverged");
+      parts.add(NumberFormats.learners(now.quarantined()) + " diverged");
     }
     if (now.learners() != learners) {
-      parts.add(Figures.count(now.learners()) + " of " + Figures.learners(learners) + " there");
+      parts.add(
+          NumberFormats.count(now.learners())
+              + " of "
+              + NumberFormats.learners(learners)
+              + " there");
     }
     heldBack(now.carried()).ifPresent(parts::add);
-    parts.add(Figures.count(now.updatesMin()) + " updates each");
+    parts.add(NumberFormats.count(now.updatesMin()) + " updates each");
     while (parts.size() > 1 && String.join(GAP, parts).length() > width) {
       parts.remove(parts.size() - 1);
     }
@@ -53,7 +57,7 @@ final class PlainLine implements ProgressLine {
 
   /** The same of a run whose progress is told as a share. */
   static String of(MetricsRow row, int learners) {
-    String updates = Figures.count(row.updates().min()) + " updates each";
+    String updates = NumberFormats.count(row.updates().min()) + " updates each";
     Spread accuracy = row.accuracy();
     Spread loss = row.loss();
     if (accuracy != null) {
@@ -63,12 +67,13 @@ final class PlainLine implements ProgressLine {
   }
 
   /** That links or threads carry fewer models than wanted, and what will come of it. */
-  private static Optional<String> heldBack(CarriedGossip carried) {
+  private static Optional<String> heldBack(AchievedGossip carried) {
     double lag = carried.predictedStaleness();
     boolean isWorthTelling =
         carried.clamped() > 0 && HICCUP * carried.clamped() >= carried.learners();
     return isWorthTelling && Double.isFinite(lag)
-        ? Optional.of("models are held back, and will lag by " + Figures.fixed(lag, 1) + " updates")
+        ? Optional.of(
+            "models are held back, and will lag by " + NumberFormats.fixed(lag, 1) + " updates")
         : Optional.empty();
   }
 
@@ -76,17 +81,17 @@ final class PlainLine implements ProgressLine {
     double elapsed = now.elapsedSeconds();
     double left = timeLeft.seconds(now);
     return Double.isFinite(left)
-        ? "%3.0f %%  %s left".formatted(100 * elapsed / (elapsed + left), Figures.clock(left))
-        : "after " + Figures.clock(elapsed);
+        ? "%3.0f %%  %s left".formatted(100 * elapsed / (elapsed + left), NumberFormats.clock(left))
+        : "after " + NumberFormats.clock(elapsed);
   }
 
   private static String accuracy(double median, double worst, int learners) {
-    String own = "accuracy " + Figures.percent(median) + " %";
-    return learners == 1 ? own : own + " (worst learner " + Figures.percent(worst) + " %)";
+    String own = "accuracy " + NumberFormats.percent(median) + " %";
+    return learners == 1 ? own : own + " (worst learner " + NumberFormats.percent(worst) + " %)";
   }
 
   private static String loss(double median, double worst, int learners) {
-    String own = "loss " + Figures.compact(median);
-    return learners == 1 ? own : own + " (worst learner " + Figures.compact(worst) + ")";
+    String own = "loss " + NumberFormats.compact(median);
+    return learners == 1 ? own : own + " (worst learner " + NumberFormats.compact(worst) + ")";
   }
 }

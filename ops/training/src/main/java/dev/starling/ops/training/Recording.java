@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Records the inputs of one learner of a real run, or of none. A learner that takes a second seat,
+ * Records the inputs of one learner of a real run, or of none. A learner that takes a second slot,
  * as one that comes back does, is recorded in its first alone. Opened and closed by the main
  * thread, while no lane runs; in between used by the learner's lane.
  */

@@ -33,11 +33,11 @@ public final class RemoteTrainer implements Trainer {
 
   @Override
   public void train(
-      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         ClusterClient client = cluster.get()) {
-      followed.train(assembly, new StandingCluster(client), directory, rows, finished);
+      followed.train(assembly, new RemoteCluster(client), directory, rows, finished);
     }
   }
 

@@ -18,7 +18,7 @@ public interface RunDisplay extends AutoCloseable {
   default void showPartitions(SplitTable table) {}
 
   /** Returns an observer of the run that shows each row and then passes it to {@code rows}. */
-  default RunWatch showing(Consumer<MetricsRow> rows) {
+  default RunObserver showing(Consumer<MetricsRow> rows) {
     return rows::accept;
   }
 

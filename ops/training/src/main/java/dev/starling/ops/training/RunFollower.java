@@ -19,27 +19,27 @@ import java.util.function.DoubleConsumer;
  */
 final class RunFollower {
   /** Silence after which a run is given up, once its clocks have started. */
-  static final long PATIENCE_SECONDS = 60;
+  static final long TIMEOUT_SECONDS = 60;
 
-  /** Longer than the keeper of the run waits for data and learners, whose word says more. */
-  private static final long START_PATIENCE_SECONDS = 130;
+  /** Longer than the coordinator of the run waits for data and learners, whose word says more. */
+  private static final long START_TIMEOUT_SECONDS = 130;
 
   private static final double EVALUATIONS_MISSED = 4;
 
   private final BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
   private final AtomicReference<Throwable> fault = new AtomicReference<>();
-  private final long startPatienceSeconds;
-  private final long patienceSeconds;
+  private final long startTimeoutSeconds;
+  private final long timeoutSeconds;
 
-  private RunFollower(long startPatienceSeconds, long patienceSeconds) {
-    this.startPatienceSeconds = startPatienceSeconds;
-    this.patienceSeconds = patienceSeconds;
+  private RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
+    this.startTimeoutSeconds = startTimeoutSeconds;
+    this.timeoutSeconds = timeoutSeconds;
   }
 
   /** Of a run that is heard of, when all is well, every {@code evaluationSeconds}. */
   static RunFollower patient(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
-    return new RunFollower(START_PATIENCE_SECONDS, Math.max(PATIENCE_SECONDS, missed));
+    return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
   }
 
   /** One that does not wait at all. */
@@ -63,17 +63,17 @@ final class RunFollower {
    * Returns when the run has ended.
    *
    * @param progress hears how the run stands, on this thread
-   * @param attendance hears who comes and goes, on this thread
+   * @param membershipEvents hears who comes and goes, on this thread
    * @param scoring hears which share of the learners' last scores is taken, on this thread
    * @throws RunFailedException when there is no result, with one line that says why; as {@link
    *     LostContactException} when the run may go on
    */
   RunResult follow(
       Consumer<RunProgress> progress,
-      Consumer<RunEvent.Attended> attendance,
+      Consumer<RunEvent.Attended> membershipEvents,
       DoubleConsumer scoring)
       throws InterruptedException {
-    long waitSeconds = startPatienceSeconds;
+    long waitSeconds = startTimeoutSeconds;
     boolean hasBegun = false;
     while (true) {
       RunEvent event = events.poll(waitSeconds, TimeUnit.SECONDS);
@@ -81,12 +81,12 @@ final class RunFollower {
         LostContactException silent = LostContactException.ofSilent(waitSeconds, fault.get());
         throw hasBegun ? silent : failed(silent.getMessage());
       } else if (event instanceof RunEvent.Begun) {
-        waitSeconds = patienceSeconds;
+        waitSeconds = timeoutSeconds;
         hasBegun = true;
       } else if (event instanceof RunEvent.Progressed step) {
         progress.accept(step.progress());
       } else if (event instanceof RunEvent.Attended attended) {
-        attendance.accept(attended);
+        membershipEvents.accept(attended);
       } else if (event instanceof RunEvent.Scoring end) {
         scoring.accept(end.share());
       } else if (event instanceof RunEvent.Finished end) {

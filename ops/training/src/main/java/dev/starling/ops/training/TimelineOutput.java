@@ -1,7 +1,7 @@
 package dev.starling.ops.training;
 
 import dev.starling.ops.terminal.Console;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.TraceFile;
 import dev.starling.timeline.TraceQueue;
@@ -73,7 +73,8 @@ public final class TimelineOutput implements AutoCloseable {
             ? ""
             : ", which has %s of %s spans"
                 .formatted(
-                    Figures.count(file.spans()), Figures.count(file.leftOut() + file.spans()));
+                    NumberFormats.count(file.spans()),
+                    NumberFormats.count(file.leftOut() + file.spans()));
     console
         .people()
         .println("starling: https://ui.perfetto.dev opens the timeline " + path + missing);

@@ -21,7 +21,7 @@ public interface Trainer {
    * @throws RunFailedException when there is no result
    */
   void train(
-      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished)
+      RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException;
 
   /** Whether the run goes on when the process that follows it ends. */

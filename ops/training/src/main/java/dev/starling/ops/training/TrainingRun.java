@@ -1,6 +1,6 @@
 package dev.starling.ops.training;
 
-import dev.starling.baseline.Bounds;
+import dev.starling.baseline.Baselines;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -12,7 +12,7 @@ import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.results.ResultFiles;
-import dev.starling.ops.results.RunJudge;
+import dev.starling.ops.results.RunEvaluator;
 import dev.starling.ops.results.Split;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.ResumeNote;
@@ -22,7 +22,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
 import dev.starling.saved.ModelDescription;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class TrainingRun {
   private final PrintStream text;
   private final Interruption interruption;
   private final List<MetricsRow> rows = new ArrayList<>();
-  private RunJudge judge;
+  private RunEvaluator judge;
   private ResultFiles results;
   private Outcome outcome;
   private ModelFiles model;
@@ -81,7 +81,7 @@ public final class TrainingRun {
     }
     RunAssembly assembly = RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
-    judge = new RunJudge(run, assembly.data());
+    judge = new RunEvaluator(run, assembly.data());
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
       stayOpen(page);
@@ -133,7 +133,8 @@ public final class TrainingRun {
     boolean isStopped = interruption.isRequested();
     page.enter("judging the model");
     judge.look(directory, outcome);
-    Bounds bounds = new BoundsStep(request, console, page).run(assembly, outcome, interruption);
+    Baselines bounds =
+        new BaselineStep(request, console, page).run(assembly, outcome, interruption);
     interruption.note();
     page.enter("writing the report");
     results.writeSummary(bounds);
@@ -233,10 +234,10 @@ public final class TrainingRun {
       say(
           "%s train on what their nodes have (%s); %s of %s judges: %d validation, %d test"
               .formatted(
-                  Figures.learners(run.learners()),
+                  NumberFormats.learners(run.learners()),
                   run.data().split(),
                   run.data().source(),
-                  Figures.features(assembly.data().test().features()),
+                  NumberFormats.features(assembly.data().test().features()),
                   assembly.data().validation().size(),
                   assembly.data().test().size()));
     } else {
@@ -244,10 +245,10 @@ public final class TrainingRun {
           "%s: %s %s %d samples of %s (%s); %d validation, %d test"
               .formatted(
                   run.data().source(),
-                  Figures.learners(run.learners()),
+                  NumberFormats.learners(run.learners()),
                   run.learners() == 1 ? "has" : "share",
                   assembly.data().train().size(),
-                  Figures.features(assembly.data().train().features()),
+                  NumberFormats.features(assembly.data().train().features()),
                   run.data().split(),
                   assembly.data().validation().size(),
                   assembly.data().test().size()));
@@ -267,7 +268,7 @@ public final class TrainingRun {
         ? table
         : String.join("\n", lines.subList(0, TABLE_LINES))
             + "\n… and "
-            + Figures.count(lines.size() - TABLE_LINES)
+            + NumberFormats.count(lines.size() - TABLE_LINES)
             + " more in split.txt";
   }
 

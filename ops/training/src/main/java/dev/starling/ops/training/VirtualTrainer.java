@@ -17,7 +17,7 @@ import dev.starling.sim.VirtualOptions;
 import dev.starling.sim.VirtualOutcome;
 import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
-import dev.starling.summary.Figures;
+import dev.starling.summary.NumberFormats;
 import java.util.function.Consumer;
 
 /** Trains in virtual time, on the thread that asks for it. Used by one thread. */
@@ -37,7 +37,7 @@ public final class VirtualTrainer implements Trainer {
 
   @Override
   public void train(
-      RunAssembly assembly, RunDirectory directory, RunWatch rows, Consumer<Outcome> finished) {
+      RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished) {
     LearnerModels models = new LearnerModels(directory, request.run().stages());
     // The run asks at each of its rows whether it is to end.
     interruption.note();
@@ -50,7 +50,7 @@ public final class VirtualTrainer implements Trainer {
               options,
               new VirtualRunListener() {
                 @Override
-                public void onSeated(VirtualCluster cluster) {
+                public void onPlaced(VirtualCluster cluster) {
                   if (request.timeline().isPresent()) {
                     LearnerTimeline.follow(cluster, timeline.timeline());
                   }
@@ -91,21 +91,21 @@ public final class VirtualTrainer implements Trainer {
   public static String line(MetricsRow row) {
     StringBuilder line =
         new StringBuilder()
-            .append(Figures.fixed(row.seconds(), 1))
+            .append(NumberFormats.fixed(row.seconds(), 1))
             .append(" s  ")
-            .append(Figures.count(row.updates().min()))
+            .append(NumberFormats.count(row.updates().min()))
             .append(" updates");
     if (row.accuracy() != null) {
-      line.append("  acc ").append(Figures.percent(row.accuracy().min()));
-      line.append('/').append(Figures.percent(row.accuracy().median()));
-      line.append('/').append(Figures.percent(row.accuracy().max())).append('%');
+      line.append("  acc ").append(NumberFormats.percent(row.accuracy().min()));
+      line.append('/').append(NumberFormats.percent(row.accuracy().median()));
+      line.append('/').append(NumberFormats.percent(row.accuracy().max())).append('%');
     } else if (row.loss() != null) {
-      line.append("  loss ").append(Figures.compact(row.loss().min()));
-      line.append('/').append(Figures.compact(row.loss().median()));
-      line.append('/').append(Figures.compact(row.loss().max()));
+      line.append("  loss ").append(NumberFormats.compact(row.loss().min()));
+      line.append('/').append(NumberFormats.compact(row.loss().median()));
+      line.append('/').append(NumberFormats.compact(row.loss().max()));
     }
     if (row.staleness() != null && row.staleness().mean() != null) {
-      line.append("  S ").append(Figures.fixed(row.staleness().mean(), 2));
+      line.append("  S ").append(NumberFormats.fixed(row.staleness().mean(), 2));
     }
     return line.toString();
   }

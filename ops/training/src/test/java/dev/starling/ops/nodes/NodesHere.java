@@ -67,8 +67,8 @@ public record NodesHere(String cluster, Path folder) {
   }
 
   /**
-   * Waits until the keeper of runs knows the nodes of these names, and no other: a node that has
-   * joined is listed there a moment later.
+   * Waits until the coordinator of runs knows the nodes of these names, and no other: a node that
+   * has joined is listed there a moment later.
    */
   public void await(ClusterNode any, String... names) {
     await(addressOf(any), names);
@@ -78,11 +78,11 @@ public record NodesHere(String cluster, Path folder) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_MS);
     long deadlineNs = SystemNanoClock.INSTANCE.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_SECONDS);
     try (ClusterClient client = connect(any)) {
-      ClusterStatus status = client.awaitKeeper();
+      ClusterStatus status = client.awaitCoordinator();
       while (!status.nodes().stream().map(NodeStatus::name).toList().equals(List.of(names))) {
         assertThat(SystemNanoClock.INSTANCE.nanoTime()).as("%s", status).isLessThan(deadlineNs);
         idle.idle();
-        status = client.awaitKeeper();
+        status = client.awaitCoordinator();
       }
     }
   }

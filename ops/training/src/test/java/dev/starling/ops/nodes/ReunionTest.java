@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that start and restart as their machines do, and end in one cluster. */
 class ReunionTest {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final NodesHere nodes;
   private final List<Running> all = new ArrayList<>();
@@ -71,8 +71,8 @@ class ReunionTest {
           }
         };
     Interruption interruption = new Interruption(() -> {});
-    StandingNode node =
-        new StandingNode(
+    LongRunningNode node =
+        new LongRunningNode(
             nodes.settings(name, at.port(), joins), new Console(lines, lines, 0), interruption);
     CompletableFuture<ExitCode> ended =
         CompletableFuture.supplyAsync(
@@ -105,13 +105,13 @@ class ReunionTest {
   private record Running(
       Interruption interruption, CompletableFuture<Void> there, CompletableFuture<ExitCode> ended) {
     void awaitThere() throws Exception {
-      there.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      there.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Lets it leave. */
     void end() throws Exception {
       interruption.request();
-      ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
 }

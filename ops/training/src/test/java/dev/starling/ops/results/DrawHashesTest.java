@@ -2,8 +2,8 @@ package dev.starling.ops.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import org.junit.jupiter.api.Test;
 
 class DrawHashesTest {
@@ -40,11 +40,11 @@ class DrawHashesTest {
             "no batch-hash and peer-hash: not all learners were there at the end");
   }
 
-  private static Totals totals(int complete) {
-    return Totals.none()
-        .add(Tally.DRAWS_COMPLETE, complete)
-        .add(Tally.DRAWS_PARTITIONS, 0xaa)
-        .add(Tally.DRAWS_BATCHES, 0xbb)
-        .add(Tally.DRAWS_PEERS, 0xcc);
+  private static CounterTotals totals(int complete) {
+    return CounterTotals.none()
+        .add(LaneCounter.DRAWS_COMPLETE, complete)
+        .add(LaneCounter.DRAWS_PARTITIONS, 0xaa)
+        .add(LaneCounter.DRAWS_BATCHES, 0xbb)
+        .add(LaneCounter.DRAWS_PEERS, 0xcc);
   }
 }

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.ArrivalSummary;
-import dev.starling.summary.BoundsSummary;
+import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ConsensusSummary;
 import dev.starling.summary.DivergenceSummary;
-import dev.starling.summary.Figures;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.LaneShares;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.NumberFormats;
 import dev.starling.summary.OutageSummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
@@ -21,7 +21,7 @@ import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
-import dev.starling.summary.UnlistedAttendance;
+import dev.starling.summary.UnlistedEvents;
 import dev.starling.summary.UpdateSummary;
 import java.nio.file.Path;
 import java.util.List;
@@ -151,7 +151,7 @@ class SummaryTextTest {
                     .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
                     .returns(ReturnsSummary.of(List.of(worse, better), 0, 1))
                     .outages(List.of(new OutageSummary("c", 1, 1.23)))
-                    .unlisted(new UnlistedAttendance(2, 1, 0))
+                    .unlisted(new UnlistedEvents(2, 1, 0))
                     .build()))
         .endsWith(
             """
@@ -186,7 +186,7 @@ class SummaryTextTest {
     RunSummary run = summary(true);
     RunSummary diverged =
         RunSummary.builder(run.run())
-            .bounds(BoundsSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1)))
+            .bounds(BaselineSummary.of(true, 0.11, new Spread(0.1, 0.1, 0.1)))
             .divergence(new DivergenceSummary(16, 40, null))
             .build();
     assertThat(text(diverged))
@@ -224,7 +224,7 @@ class SummaryTextTest {
                 + " staleness of 2.11")
         .contains(
             "so much gossip keeps the staleness target of learners that make "
-                + Figures.compact(run.updates().rate() / 4))
+                + NumberFormats.compact(run.updates().rate() / 4))
         .contains(
             "lanes       2: steps 40.0 %, receiving 25.0 %, sending 20.0 %, evaluation 5.0 %,"
                 + " idle 10.0 %");
@@ -259,7 +259,7 @@ class SummaryTextTest {
         .accuracy(new AccuracySummary(0.845, 0.852, 0.860, 6.4))
         .loss(new Spread(0.412, 0.433, 0.461))
         .consensus(new ConsensusSummary(0.0021))
-        .bounds(BoundsSummary.of(true, 0.857, new Spread(0.176, 0.341, 0.521)))
+        .bounds(BaselineSummary.of(true, 0.857, new Spread(0.176, 0.341, 0.521)))
         .updates(new UpdateSummary(32_048, 83.4, null, null, null, null))
         .gossip(
             new GossipSummary(

@@ -2,15 +2,15 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.config.RunConfig;
+import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeSummary;
-import dev.starling.measure.CarriedGossip;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
@@ -44,13 +44,13 @@ public class LiveLineTest {
 
   @Test
   void shouldTellAtOnceWhatALimitedLinkWillGive() {
-    CarriedGossip all = new CarriedGossip(16, 16, 16 * 138.0, 16, 16 * 2.104);
+    AchievedGossip all = new AchievedGossip(16, 16, 16 * 138.0, 16, 16 * 2.104);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, all), WIDE))
         .contains("λ 276 of 277, clamped to 138: S≈2.10  ");
-    CarriedGossip some = new CarriedGossip(16, 3, 16 * 250.0, 16, 16 * 1.204);
+    AchievedGossip some = new AchievedGossip(16, 3, 16 * 250.0, 16, 16 * 1.204);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, some), WIDE))
         .contains("λ 276 of 277, clamped 3/16 to 250: S≈1.20  ");
-    CarriedGossip lawless = new CarriedGossip(16, 16, 16 * 138.0, 0, 0);
+    AchievedGossip lawless = new AchievedGossip(16, 16, 16 * 138.0, 0, 0);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, lawless), WIDE))
         .contains("λ 276 of 277, clamped to 138  ");
   }
@@ -103,15 +103,15 @@ public class LiveLineTest {
    * @param offset is added to accuracies; NaN for a run without them
    */
   public static RunProgress progress(double seconds, long updates, double offset) {
-    return progress(seconds, updates, offset, CarriedGossip.NONE);
+    return progress(seconds, updates, offset, AchievedGossip.NONE);
   }
 
   private static RunProgress progress(
-      double seconds, long updates, double offset, CarriedGossip carried) {
-    Totals totals = Totals.none();
-    totals.add(Tally.BYTES_SENT, (long) (412e6 * seconds));
-    totals.add(Tally.DROPPED_ABSENT, 2);
-    totals.add(Tally.DROPPED_FOREIGN, 1);
+      double seconds, long updates, double offset, AchievedGossip carried) {
+    CounterTotals totals = CounterTotals.none();
+    totals.add(LaneCounter.BYTES_SENT, (long) (412e6 * seconds));
+    totals.add(LaneCounter.DROPPED_ABSENT, 2);
+    totals.add(LaneCounter.DROPPED_FOREIGN, 1);
     return new RunProgress(
         seconds,
         1,

@@ -3,8 +3,8 @@ package dev.starling.ops.bench.child;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.EmbeddedDriver;
-import dev.starling.cluster.measure.Tally;
-import dev.starling.cluster.measure.Totals;
+import dev.starling.cluster.measure.CounterTotals;
+import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
@@ -111,18 +111,18 @@ public final class NodeChild {
     return shares(await(RunEvent.Finished.class).result().progress().totals());
   }
 
-  private static String shares(Totals totals) {
-    double whole = totals.get(Tally.LANE_NS) / PERCENT;
+  private static String shares(CounterTotals totals) {
+    double whole = totals.get(LaneCounter.LANE_NS) / PERCENT;
     return String.format(
         Locale.ROOT,
         "lanes: mixing %.0f %%, sending %.0f %%, steps %.0f %%, chores %.0f %%, held back %.0f %%,"
             + " idle %.0f %% of their time",
-        totals.get(Tally.POLL_NS) / whole,
-        totals.get(Tally.SEND_NS) / whole,
-        totals.get(Tally.STEP_NS) / whole,
-        totals.get(Tally.CHORES_NS) / whole,
-        totals.get(Tally.HELD_BACK_NS) / whole,
-        totals.get(Tally.IDLE_NS) / whole);
+        totals.get(LaneCounter.POLL_NS) / whole,
+        totals.get(LaneCounter.SEND_NS) / whole,
+        totals.get(LaneCounter.STEP_NS) / whole,
+        totals.get(LaneCounter.CHORES_NS) / whole,
+        totals.get(LaneCounter.HELD_BACK_NS) / whole,
+        totals.get(LaneCounter.IDLE_NS) / whole);
   }
 
   private <E extends RunEvent> E await(Class<E> wanted) throws InterruptedException {

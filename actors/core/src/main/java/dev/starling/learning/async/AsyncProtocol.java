@@ -1,0 +1,302 @@
+package dev.starling.learning.async;
+
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.algorithm.async.Contents;
+import dev.starling.algorithm.async.CumulativeSums;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.MessageOutbox;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.Wake;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.mixing.RoundTimeout;
+import dev.starling.learning.mixing.UpdateDrivenProtocol;
+import dev.starling.learning.mixing.WholeModel;
+import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.params.Kernels;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import dev.starling.version.Version;
+
+/**
+ * Learners that send after each update, and wait for nobody: what a {@link AsyncAlgorithm} says
+ * goes out in messages, and comes in whole or not at all. A lost message is not sent again, for a
+ * newer one follows. Who has made all its updates goes on sending as often as the others make
+ * theirs, or the slowest would end alone. A learner that has lost its model asks any other for the
+ * whole of it. Used by one thread.
+ */
+public final class AsyncProtocol implements UpdateDrivenProtocol {
+  private static final double SHORTEST_REST_NS = 1e6;
+  private static final double LONGEST_REST_NS = 1e9;
+
+  private final AsyncAlgorithm algorithm;
+  private final LivePeers peers;
+  private final MixedModel model;
+  private final LearnerCounters counters;
+  private final FrameValidator check;
+  private final RoundTimeout patience;
+  private final IncomingMessages arriving;
+  private final WholeModel whole;
+  private final AsyncSender post;
+  private final BufferedMetadata kept;
+
+  private boolean hasModel;
+  private boolean isResting;
+
+  /** How often the learner has sent without an update. */
+  private long rests;
+
+  public AsyncProtocol(
+      LearnerSettings settings,
+      AsyncAlgorithm algorithm,
+      LivePeers peers,
+      MixedModel model,
+      int incarnation) {
+    this.algorithm = algorithm;
+    this.peers = peers;
+    this.model = model;
+    counters = model.counters();
+    kept = new BufferedMetadata(algorithm, model);
+    check = new FrameValidator(model.versions(), model.parameters());
+    patience = new RoundTimeout(settings.gossip().exchangeTimeoutNs());
+    arriving = new IncomingMessages(settings.slotCount(), algorithm, model);
+    Contents contents = new Contents(model.parameters());
+    whole = new WholeModel(model, contents.vector());
+    MessageOutbox outbox = new MessageOutbox(counters.exchanges(), outboxLimit());
+    post = new AsyncSender(model, algorithm, peers, whole, outbox, contents, incarnation);
+  }
+
+  @Override
+  public boolean isBroken() {
+    return post.isBroken();
+  }
+
+  @Override
+  public boolean isBusy() {
+    return false;
+  }
+
+  @Override
+  public boolean isSending() {
+    return post.isSending();
+  }
+
+  @Override
+  public long sequence() {
+    return post.sequence();
+  }
+
+  @Override
+  public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
+    hasModel = true;
+    whole.forget();
+    isResting = isFinished;
+    restUntilNext(nowNs, effects);
+  }
+
+  @Override
+  public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
+    isResting = isLast;
+    share(effects);
+    restUntilNext(nowNs, effects);
+  }
+
+  @Override
+  public void onModelLost(long nowNs, LearnerEffects effects) {
+    hasModel = false;
+    patience.hear(nowNs);
+    askForWhole(nowNs, effects);
+  }
+
+  /** Ticks come only while a model is waited for, and after the last update. */
+  @Override
+  public void onTick(long nowNs, LearnerEffects effects) {
+    if (hasModel && isResting) {
+      rests++;
+      share(effects);
+      restUntilNext(nowNs, effects);
+    } else if (!hasModel && patience.endsWait(nowNs)) {
+      askForWhole(nowNs, effects);
+    } else if (!hasModel) {
+      effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+    }
+  }
+
+  @Override
+  public void begin(int peer, long nowNs, LearnerEffects effects) {
+    throw new IllegalStateException("these learners send after their updates");
+  }
+
+  @Override
+  public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
+    if (!check.isWellFormed(frame) || frame.pushSequence() < 0) {
+      counters.framesMalformed++;
+      return Mixed.NOTHING;
+    }
+    if (check.isOutlived(frame)) {
+      counters.framesOutlived++;
+      return Mixed.NOTHING;
+    }
+    if (frame.pushSequence() != AsyncSender.WHOLE_MODEL) {
+      return hasModel ? takeFrame(frame, effects) : Mixed.NOTHING;
+    }
+    if (frame.kind() == FrameKind.REQUEST && hasModel) {
+      post.give(frame.source());
+      post.sendNext(effects);
+      return Mixed.NOTHING;
+    }
+    boolean isOfModel =
+        frame.kind() == FrameKind.MODEL_VERSIONS || frame.kind() == FrameKind.MODEL_PARAMETERS;
+    if (hasModel || !isOfModel || !whole.isFrom(frame.source())) {
+      return Mixed.NOTHING;
+    }
+    patience.hear(nowNs);
+    return whole.take(frame, effects) ? Mixed.REPLACEMENT : Mixed.NOTHING;
+  }
+
+  @Override
+  public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
+    post.onSent(outcome);
+    post.sendNext(effects);
+  }
+
+  @Override
+  public void onPeersChanged(LivePeers changed, long nowNs, LearnerEffects effects) {
+    kept.settle(effects);
+    for (int learner = 0; learner < model.versions().origins().learners(); learner++) {
+      if (!changed.contains(learner)) {
+        algorithm.forget(learner);
+      }
+    }
+    kept.settle(effects);
+  }
+
+  @Override
+  public void abandonAll() {
+    arriving.abandonAll();
+    post.clear();
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    out.putLong(post.sequence());
+    out.putLong(rests);
+    kept.save(out);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    if (post.restore(in.getLong())) {
+      algorithm.onReturned();
+    }
+    rests = in.getLong();
+    kept.restore(in);
+  }
+
+  @Override
+  public void close() {
+    arriving.close();
+    post.close();
+  }
+
+  AsyncSender post() {
+    return post;
+  }
+
+  /** For a message of each kind and a whole model to everybody. */
+  private int outboxLimit() {
+    long most = (1L + algorithm.kinds()) * model.versions().origins().learners();
+    return (int) Math.max(MessageOutbox.CAPACITY, Math.min(most, 1 << 20));
+  }
+
+  private void share(LearnerEffects effects) {
+    algorithm.onUpdate(model.theta(), Version.count(model.versions().own()) + rests, post);
+    model.check().forget();
+    kept.settle(effects);
+    post.sendNext(effects);
+  }
+
+  private void restUntilNext(long nowNs, LearnerEffects effects) {
+    if (isResting) {
+      double gapNs = 1e9 / model.updatesPerSecond(nowNs);
+      effects.wakeAt(
+          Wake.GOSSIP, nowNs + (long) Math.max(SHORTEST_REST_NS, Math.min(gapNs, LONGEST_REST_NS)));
+    }
+  }
+
+  private Mixed takeFrame(FrameView frame, LearnerEffects effects) {
+    IncomingMessage peerMessage = arriving.of(frame);
+    if (peerMessage == null || !isTakenInto(peerMessage, frame)) {
+      counters.framesOutOfOrder++;
+      return Mixed.NOTHING;
+    }
+    if (!peerMessage.isWhole()) {
+      return Mixed.NOTHING;
+    }
+    long version = peerMessage.news().sourceVersion();
+    peerMessage.contents().setVersion(version, Version.incarnation(version));
+    if (!isOpened(peerMessage)) {
+      arriving.finish(peerMessage);
+      post.sendNext(effects);
+      return Mixed.NOTHING;
+    }
+    // What was mixed as the update began is told of before a newer model takes its place.
+    kept.settle(effects);
+    algorithm.receive(model.theta(), peerMessage.source(), peerMessage.contents(), post);
+    kept.onTaken(peerMessage, effects);
+    model.check().forget();
+    arriving.finish(peerMessage);
+    post.sendNext(effects);
+    return Mixed.MODEL;
+  }
+
+  private boolean isTakenInto(IncomingMessage peerMessage, FrameView frame) {
+    return switch (frame.kind()) {
+      case NUMBER -> peerMessage.takeNumber(frame);
+      case MODEL_VERSIONS -> !check.claimsOurFuture(frame) && peerMessage.takeVersions(frame);
+      case PACKED_MODEL -> {
+        counters.framesMixed++;
+        yield algorithm.isPacked(peerMessage.contents().kind())
+            && peerMessage.takeParameters(frame);
+      }
+      case MODEL_PARAMETERS -> {
+        counters.framesMixed++;
+        // A sum may be larger than any model: there, what is new in it is looked at.
+        boolean isSane =
+            algorithm.sumsOf(peerMessage.contents().kind()) == null
+                ? model.guard().isSane(frame.parameters())
+                : Kernels.isSane(frame.parameters(), Float.MAX_VALUE);
+        yield isSane
+            && !algorithm.isPacked(peerMessage.contents().kind())
+            && peerMessage.takeParameters(frame);
+      }
+      default -> false;
+    };
+  }
+
+  /** Whether there is something in it to be taken; of a sum only that is left. */
+  private boolean isOpened(IncomingMessage peerMessage) {
+    if (algorithm.isPacked(peerMessage.contents().kind())) {
+      return algorithm.unpack(peerMessage.source(), model.theta(), peerMessage.contents(), post)
+          && model.guard().isSane(peerMessage.contents().vector());
+    }
+    CumulativeSums sums = algorithm.sumsOf(peerMessage.contents().kind());
+    return sums == null
+        || (sums.open(peerMessage.source(), peerMessage.contents())
+            && model.guard().isSane(peerMessage.contents().vector()));
+  }
+
+  private void askForWhole(long nowNs, LearnerEffects effects) {
+    int giver = peers.draw();
+    if (giver >= 0 && !post.isSending()) {
+      whole.expectFrom(giver);
+      post.ask(giver);
+      post.sendNext(effects);
+    }
+    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+  }
+}

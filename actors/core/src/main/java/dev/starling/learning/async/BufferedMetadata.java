@@ -1,0 +1,72 @@
+package dev.starling.learning.async;
+
+import dev.starling.algorithm.async.AsyncAlgorithm;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.SourceMetadata;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * What came with models that an algorithm keeps for later, by source: the learner knows of it once
+ * its own model contains them. Used by one thread.
+ */
+final class BufferedMetadata {
+  /** Of the source's trim of the gossip rate, which is 0 unless learners push. */
+  private static final double INTEGRAL_WEIGHT = 0.5;
+
+  private final AsyncAlgorithm algorithm;
+  private final MixedModel model;
+  private final Int2ObjectHashMap<SourceMetadata> kept = new Int2ObjectHashMap<>();
+
+  BufferedMetadata(AsyncAlgorithm algorithm, MixedModel model) {
+    this.algorithm = algorithm;
+    this.model = model;
+  }
+
+  /** {@code peerMessage} was taken, in place of what was kept of its source. */
+  void onTaken(IncomingMessage peerMessage, LearnerEffects effects) {
+    forgetDropped();
+    if (algorithm.keepsForLater()) {
+      kept.put(peerMessage.source(), peerMessage.handOverMetadata());
+      learnOfMixed(effects);
+    } else {
+      model.learn(peerMessage.news(), INTEGRAL_WEIGHT, false, effects);
+    }
+  }
+
+  /** Learns of what the algorithm has mixed since, and forgets what it has dropped. */
+  void settle(LearnerEffects effects) {
+    forgetDropped();
+    learnOfMixed(effects);
+  }
+
+  void save(StateWriter out) {
+    out.putInt(kept.size());
+    kept.values().forEach(news -> news.save(out));
+  }
+
+  void restore(StateReader in) {
+    for (int left = in.getInt(); left > 0; left--) {
+      SourceMetadata news = new SourceMetadata();
+      news.restore(in);
+      kept.put(news.source(), news);
+    }
+  }
+
+  private void learnOfMixed(LearnerEffects effects) {
+    for (int source = algorithm.nextMixed(); source >= 0; source = algorithm.nextMixed()) {
+      SourceMetadata news = kept.remove(source);
+      if (news != null) {
+        model.learn(news, 0, false, effects);
+      }
+    }
+  }
+
+  private void forgetDropped() {
+    for (int source = algorithm.nextDropped(); source >= 0; source = algorithm.nextDropped()) {
+      kept.remove(source);
+    }
+  }
+}

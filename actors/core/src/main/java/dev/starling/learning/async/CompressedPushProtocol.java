@@ -1,0 +1,174 @@
+package dev.starling.learning.async;
+
+import dev.starling.algorithm.async.CompressedPush;
+import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.LinkBudget;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.Offer;
+import dev.starling.learning.mixing.GossipProcess;
+import dev.starling.learning.mixing.GossipProtocol;
+import dev.starling.learning.mixing.LivePeers;
+import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import java.util.Arrays;
+
+/**
+ * Push gossip in fewer bytes. Pushes are due by the gossip clock and its law, and travel as the
+ * messages of a {@link AsyncProtocol}, since a packed model is of use only when it is whole. A few
+ * may wait for the link: they are written as they leave, so waiting does not make them old. What
+ * its link carries a restarted learner finds out anew. Used by one thread.
+ */
+public final class CompressedPushProtocol implements GossipProtocol {
+  /** Further ticks count as busy. */
+  private static final int MOST_WAITING = 6;
+
+  private final AsyncProtocol messages;
+  private final AsyncSender post;
+  private final MixedModel model;
+  private final CompressedPush algorithm;
+  private final int[] kinds;
+  private final LinkBudget budget;
+  private final boolean slowsUpdates;
+  private boolean isAsking;
+  private long leavingSinceNs;
+
+  public CompressedPushProtocol(
+      LearnerSettings settings,
+      CompressedPush algorithm,
+      LivePeers peers,
+      MixedModel model,
+      int incarnation) {
+    this.model = model;
+    this.algorithm = algorithm;
+    algorithm.beginWith(model.theta());
+    messages = new AsyncProtocol(settings, algorithm, peers, model, incarnation);
+    post = messages.post();
+    kinds = algorithm.choices();
+    budget = new LinkBudget(Arrays.stream(kinds).map(algorithm::endOf).toArray());
+    // A rate that is given does not fall with that of the updates.
+    slowsUpdates = algorithm.isAdaptive() && settings.capacity() instanceof CapacitySettings.Law;
+  }
+
+  @Override
+  public boolean keepsOwnTime() {
+    return isAsking;
+  }
+
+  @Override
+  public boolean isBroken() {
+    return messages.isBroken();
+  }
+
+  /** Where the budget makes room, the clock is not to be clamped to what larger pushes allowed. */
+  @Override
+  public boolean isBusy() {
+    return !slowsUpdates && isJammed();
+  }
+
+  @Override
+  public boolean isSending() {
+    return isJammed();
+  }
+
+  @Override
+  public long sequence() {
+    return messages.sequence();
+  }
+
+  @Override
+  public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
+    isAsking = false;
+    // The gossip clock goes on after the last update.
+    messages.onStart(false, nowNs, effects);
+  }
+
+  @Override
+  public void onModelLost(long nowNs, LearnerEffects effects) {
+    isAsking = true;
+    messages.onModelLost(nowNs, effects);
+  }
+
+  @Override
+  public void onTick(long nowNs, LearnerEffects effects) {
+    messages.onTick(nowNs, effects);
+  }
+
+  @Override
+  public void begin(int peer, long nowNs, LearnerEffects effects) {
+    if (isJammed()) {
+      model.counters().pushesBusy++;
+      return;
+    }
+    if (!post.isSending()) {
+      leavingSinceNs = nowNs;
+    }
+    int waiting = post.waiting();
+    post.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
+    // One to that peer may wait already.
+    model.counters().pushesBusy += post.waiting() == waiting ? 1 : 0;
+    post.sendNext(effects);
+  }
+
+  @Override
+  public long nextUpdateNs(long nowNs) {
+    GossipProcess gossip = model.gossip();
+    if (!slowsUpdates || gossip.updateRate() <= 0) {
+      return nowNs;
+    }
+    return budget.onUpdate(gossip.gossipRate() / gossip.updateRate(), nowNs);
+  }
+
+  @Override
+  public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
+    return messages.onFrame(frame, replacing, nowNs, effects);
+  }
+
+  @Override
+  public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
+    if (post.leaving().isPush() && outcome != Offer.SENT) {
+      algorithm.onUnsent(post.leaving().target());
+    } else if (post.leaving().isPush()) {
+      int before = budget.choice();
+      model.gossip().onSent(nowNs - leavingSinceNs);
+      budget.onSent(
+          post.wordsLeaving(), nowNs - leavingSinceNs, model.gossip().gossipRate(), isJammed());
+      if (budget.choice() > before) {
+        post.discard();
+      }
+    }
+    leavingSinceNs = nowNs;
+    messages.onSent(outcome, nowNs, effects);
+  }
+
+  @Override
+  public void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects) {
+    messages.onPeersChanged(peers, nowNs, effects);
+  }
+
+  @Override
+  public void abandonAll() {
+    messages.abandonAll();
+  }
+
+  @Override
+  public void save(StateWriter out) {
+    messages.save(out);
+  }
+
+  @Override
+  public void restore(StateReader in) {
+    messages.restore(in);
+  }
+
+  @Override
+  public void close() {
+    messages.close();
+  }
+
+  private boolean isJammed() {
+    return post.waiting() >= Math.max(1, Math.min(MOST_WAITING, algorithm.neighbours()));
+  }
+}

@@ -1,0 +1,18 @@
+package dev.starling.data.partition;
+
+import dev.starling.data.DataSet;
+import dev.starling.random.RandomStream;
+
+/** Quantity skew: shares of a Dirichlet(α), content at random. */
+final class QuantitySkewPartitioner implements Partitioner.Dealing {
+  private final double alpha;
+
+  QuantitySkewPartitioner(double alpha) {
+    this.alpha = alpha;
+  }
+
+  @Override
+  public int[][] deal(DataSet train, int learners, RandomStream random) {
+    return DirichletShares.cut(RowOrder.shuffled(train.size(), random), learners, alpha, random);
+  }
+}

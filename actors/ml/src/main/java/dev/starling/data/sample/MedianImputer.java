@@ -1,0 +1,105 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Finds out what stands for gaps in columns of numbers, their medians, and puts it there. */
+final class MedianImputer {
+  /** Rows of which a median is taken; of more, so many that lie evenly. */
+  private static final int MEDIAN_ROWS = 20_000;
+
+  /** In standard deviations. */
+  private static final double MEDIAN_TOLERANCE = 1e-6;
+
+  private final float[][] parts;
+  private final int[] sizes;
+  private final IntPredicate decides;
+
+  /**
+   * @param parts of the data, row after row, scaled; NaN for a gap
+   * @param sizes rows of each part
+   * @param decides whether a part's rows count for the medians
+   */
+  MedianImputer(float[][] parts, int[] sizes, IntPredicate decides) {
+    this.parts = parts;
+    this.sizes = sizes;
+    this.decides = decides;
+  }
+
+  /** {@code schema} with the medians. */
+  DataSchema measure(DataSchema schema) {
+    return schema.filled(medians(schema));
+  }
+
+  /** The median of each feature over the rows that decide, in its own unit. */
+  private double[] medians(DataSchema schema) {
+    double[] medians = new double[schema.features()];
+    int at = 0;
+    for (FeatureColumn column : schema.columns()) {
+      if (!column.holdsWords()) {
+        medians[at] = plain(column.scales().get(0), median(at, medians.length));
+      }
+      at += column.features();
+    }
+    return medians;
+  }
+
+  private float median(int feature, int width) {
+    int rows = IntStream.range(0, sizes.length).filter(decides).map(i -> sizes[i]).sum();
+    int stride = 1 + rows / MEDIAN_ROWS;
+    float[] values = new float[rows / stride + sizes.length];
+    int count = 0;
+    for (int part = 0; part < sizes.length; part++) {
+      for (int row = 0; decides.test(part) && row < sizes[part]; row += stride) {
+        float value = parts[part][row * width + feature];
+        if (!Float.isNaN(value)) {
+          values[count++] = value;
+        }
+      }
+    }
+    Arrays.sort(values, 0, count);
+    return count == 0 ? 0 : (values[(count - 1) / 2] + values[count / 2]) / 2;
+  }
+
+  /** A median in as few digits as tell it apart at this scale: float32 has added some. */
+  private static double plain(Scale scale, float scaled) {
+    BigDecimal exact = BigDecimal.valueOf(scale.undo(scaled));
+    double tolerance = MEDIAN_TOLERANCE * scale.deviation();
+    for (int decimals = 0; decimals < exact.scale(); decimals++) {
+      BigDecimal shorter = exact.setScale(decimals, RoundingMode.HALF_EVEN);
+      if (shorter.subtract(exact).abs().doubleValue() <= tolerance) {
+        return shorter.doubleValue();
+      }
+    }
+    return exact.doubleValue();
+  }
+
+  /**
+   * Puts what {@code schema} says in place of every gap.
+   *
+   * @param parts of the data, row after row, scaled; NaN for a gap
+   */
+  static void fill(float[][] parts, DataSchema schema) {
+    int width = schema.features();
+    float[] fillings = new float[width];
+    int at = 0;
+    for (FeatureColumn column : schema.columns()) {
+      for (Scale scale : column.scales()) {
+        fillings[at++] = scale.apply(column.filling());
+      }
+    }
+    for (float[] part : parts) {
+      for (int i = 0; i < part.length; i++) {
+        if (Float.isNaN(part[i])) {
+          part[i] = fillings[i % width];
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.starling.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
+import dev.starling.model.Batch;
+import dev.starling.model.Model;
+import dev.starling.params.ParameterVector;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EvaluationSetTest {
+  private static final Target PRICE = Target.ofNumber("price", new Scale(100, 20));
+  private static final Target PETS = Target.ofClasses("pet", List.of("cat", "dog", "<b>eel</b>"));
+
+  @Test
+  void shouldTellErrorsInTheUnitOfTheTarget() {
+    // Prices of 80, 100 and 120; the model says 90, 100 and 120.
+    ModelScore score = judge(PRICE, new float[] {-1, 0, 1}, new float[] {-0.5f, 0, 1});
+
+    assertThat(score.rmse()).as("√(10²/3)").isCloseTo(5.7735, within(1e-4));
+    assertThat(score.r2()).as("1 − 100/800").isCloseTo(0.875, within(1e-9));
+    assertThat(score.accuracy()).isNull();
+    assertThat(score.classes()).isNull();
+  }
+
+  @Test
+  void shouldGiveNothingForAlwaysAnsweringTheMean() {
+    assertThat(judge(PRICE, new float[] {-1, 1}, new float[] {0, 0}).r2()).isZero();
+    assertThat(judge(PRICE, new float[] {-1, 1}, new float[] {1, -1}).r2()).isEqualTo(-3);
+  }
+
+  @Test
+  void shouldHaveNoShareOfAVarianceThatIsNotThere() {
+    float tenth = 0.1f;
+    ModelScore constant =
+        judge(PRICE, new float[] {tenth, tenth, tenth}, new float[] {tenth, tenth, 1});
+    assertThat(constant.r2()).isNull();
+    assertThat(constant.rmse()).isPositive();
+    assertThat(judge(PRICE, new float[] {1}, new float[] {0}).rmse()).isEqualTo(20);
+
+    Target untold = Target.ofNumber("price", new Scale(100, 0));
+    assertThat(judge(untold, new float[] {0, 0}, new float[] {1, 1}).rmse())
+        .as("training saw one price")
+        .isNull();
+  }
+
+  @Test
+  void shouldTellHowEachClassWasTold() {
+    ModelScore score =
+        judge(PETS, new float[] {0, 0, 0, 1}, new float[] {1, 0, 0, 1, 0, 0, 0, 1, 0, 0, 1, 0});
+
+    assertThat(score.accuracy()).isEqualTo(0.75);
+    ClassesSummary classes = score.classes();
+    assertThat(classes.largest()).isEqualTo("cat");
+    assertThat(classes.largestShare()).isEqualTo(0.75);
+    assertThat(classes.balancedAccuracy())
+        .as("of the two that are there")
+        .isCloseTo((2.0 / 3 + 1) / 2, within(1e-12));
+    assertThat(classes.rows())
+        .containsExactly(
+            new ClassScore("cat", 3, 2.0 / 3, 1.0),
+            new ClassScore("dog", 1, 1.0, 0.5),
+            new ClassScore("<b>eel</b>", 0, null, null));
+    assertThat(SummaryJson.write(score))
+        .startsWith("{\"samples\":4,\"loss\":")
+        .contains("\"accuracy\":0.75,\"classes\":{\"largest\":\"cat\",\"largestShare\":0.75,")
+        .endsWith("{\"name\":\"<b>eel</b>\",\"samples\":0}]}}");
+  }
+
+  @Test
+  void shouldNameTheClassesOfNumbersThatAModelTakesForSome() {
+    Target flag = Target.ofNumber("flag", Scale.NONE);
+    float[] probabilities = {0.9f, 0.2f, 0.8f};
+
+    ModelScore score = judge(flag, new float[] {1, 0, 0}, probabilities, true);
+    assertThat(score.rmse()).isNull();
+    assertThat(score.classes().rows())
+        .containsExactly(new ClassScore("0", 2, 0.5, 1.0), new ClassScore("1", 1, 1.0, 0.5));
+    assertThat(judge(flag, new float[] {1, 0, 7}, probabilities, true).classes()).isNull();
+  }
+
+  private static ModelScore judge(Target target, float[] targets, float[] answers) {
+    return judge(target, targets, answers, !target.isNumber());
+  }
+
+  private static ModelScore judge(
+      Target target, float[] targets, float[] answers, boolean classifies) {
+    int width = answers.length / targets.length;
+    DataSet data = new DataSet("d", width, target.classes().size(), answers, targets);
+    try (Model model = new Echo(width, classifies);
+        ParameterVector theta = ParameterVector.allocate(1);
+        Batch batch = Batch.allocate(2, width)) {
+      return new EvaluationSet(data, target).judge(model, theta, batch);
+    }
+  }
+
+  /** Answers with the features. */
+  private record Echo(int outputs, boolean classifies) implements Model {
+    @Override
+    public int parameters() {
+      return 1;
+    }
+
+    @Override
+    public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
+      throw new UnsupportedOperationException("it has nothing to learn");
+    }
+
+    @Override
+    public void predict(ParameterVector theta, Batch batch, float[] outputs) {
+      batch.features().copyTo(0, outputs, 0, batch.rows() * this.outputs);
+    }
+  }
+}

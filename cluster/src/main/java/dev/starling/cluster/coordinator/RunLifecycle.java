@@ -1,0 +1,474 @@
+package dev.starling.cluster.coordinator;
+
+import akka.actor.typed.ActorRef;
+import dev.starling.actor.LearnerEvent;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.NodeName;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportBudget;
+import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.NodeReport;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunProgress;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.data.DataException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Takes one run from its submission to its result: has every node prepare it, starts every learner
+ * (again and again until it answers), starts the clocks, tells every node who comes and goes in
+ * mid-run, watches for the end, and gathers the result. What a run needs to know is in {@link
+ * RunState}; this class says what is done about it. Used by its coordinator's thread alone.
+ */
+final class RunLifecycle {
+  /** On the validation part and on the test part. */
+  private static final double SCORES_PER_LEARNER = 2;
+
+  private final CoordinatorContext coordinator;
+  private final RunState run;
+  private final MembershipLog book;
+  private final RunClock clock;
+  private final BackupSender records;
+  private final RunTimers timers;
+  private final RunDepartures departures;
+  private final LearnerStarter learnerStarter;
+
+  /** Taken at the end of the run, by node. */
+  private final Map<String, Integer> scores = new HashMap<>();
+
+  private boolean isOver;
+
+  private RunLifecycle(CoordinatorContext coordinator, RunState run, MembershipLog book) {
+    this.coordinator = coordinator;
+    this.run = run;
+    this.book = book;
+    clock = new RunClock(coordinator.clock());
+    records = new BackupSender(run, coordinator.clock());
+    timers = new RunTimers(coordinator.timers(), run, clock);
+    departures = new RunDepartures(run, book, clock);
+    learnerStarter = new LearnerStarter(coordinator, run, book, clock, timers);
+  }
+
+  /** A run that has just been submitted; nodes are {@link #welcome} from now on. */
+  static RunLifecycle begin(CoordinatorContext coordinator, RunState run, MembershipLog book) {
+    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
+    lifecycle.timers.limit(RunPhase.PREPARING);
+    return lifecycle;
+  }
+
+  /** A run whose coordinator has gone, on the nodes that can be reached. */
+  static RunLifecycle goOn(
+      CoordinatorContext coordinator,
+      RunBackup record,
+      MembershipLog book,
+      Set<ActorRef<ReporterMessage>> reachable,
+      Set<ActorRef<ReporterMessage>> all) {
+    RunState run =
+        new RunState(record.run(), record.secret(), record.submitter(), book, coordinator.parts());
+    run.resume(record);
+    coordinator.learners().sparing().goOnSparing(record.spared());
+    coordinator.log().warn("run {}: its keeper has gone, going on here", run.id());
+    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
+    lifecycle.departures.takeOver(record);
+    lifecycle.learnerStarter.retain(all);
+    reachable.forEach(lifecycle::welcome);
+    if (record.ending()) {
+      // Not before its nodes are known: nobody is let in any more after that.
+      run.end(record.end());
+      run.settle(record);
+      lifecycle.timers.limit(RunPhase.ENDING);
+    }
+    return lifecycle;
+  }
+
+  RunState run() {
+    return run;
+  }
+
+  /** Whether the result, or the failure, has been sent. */
+  boolean isOver() {
+    return isOver;
+  }
+
+  /** A node can be reached; the first time, it is asked to take part. */
+  void welcome(ActorRef<ReporterMessage> reporter) {
+    String address = NodeAddress.text(coordinator.addresses().of(reporter));
+    if ((run.isPinned() || run.description().isStaged())
+        && coordinator.membership().isLeaving(address)) {
+      return;
+    }
+    run.add(reporter, coordinator.addresses().of(reporter))
+        .ifPresent(
+            node -> {
+              coordinator
+                  .log()
+                  .info("run {}: node {} takes part", run.id(), coordinator.whois(node));
+              node.arrives(coordinator.membership().nameOf(address), clock.nowSeconds());
+
+              node.tell(preparation());
+            });
+  }
+
+  private ReporterMessage.Prepare preparation() {
+    return new ReporterMessage.Prepare(run.description(), run.secret(), coordinator.self());
+  }
+
+  /** These nodes are all that are left, reachable or not. */
+  void retain(Set<ActorRef<ReporterMessage>> all) {
+    learnerStarter.retain(all);
+    run.nodesBeside(all).forEach(this::bidFarewell);
+    goOn();
+  }
+
+  private void bidFarewell(RunNode node) {
+    double nowSeconds = clock.nowSeconds();
+    BitSet homeless = run.remove(node, nowSeconds);
+    Membership.Absence absence =
+        node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
+    coordinator.logFarewell(run.id(), node, absence, homeless.cardinality());
+    if (!run.hasNotBegun()) {
+      departures.onGone(node, absence, nowSeconds, homeless);
+      records.handOut();
+    }
+    if (run.isRunning()) {
+      publish();
+    }
+    if (run.phase() != RunPhase.ENDING) {
+      learnerStarter.startMissing();
+    }
+    if (run.nodes().isEmpty()) {
+      fail("no node is left");
+    } else if (run.isPinned() && run.hasNotBegun()) {
+      fail("node " + node.name() + ", which has data of its own, went before the clocks started");
+    }
+  }
+
+  /** When the data of all nodes are known, each is told who of the learners are its own. */
+  void onNodeHolds(CoordinatorMessage.NodeHolds holds) {
+    try {
+      if (run.hold(holds)) {
+        run.tellNodes(preparation());
+      }
+    } catch (IllegalArgumentException unfit) {
+      fail(unfit.getMessage(), unfit instanceof DataException);
+    }
+  }
+
+  void onNodePrepared(CoordinatorMessage.NodePrepared prepared) {
+    run.node(prepared.reporter())
+        .ifPresent(
+            node -> {
+              if (dismissIfOverBudget(node, prepared)) {
+                return;
+              }
+              node.prepared(prepared.route());
+              run.stageAffinity().hear(node, prepared);
+              run.spared().hear(node, prepared);
+              run.ledger().welcome(node.name());
+              node.heard(coordinator.clock().nanoTime());
+              if (run.phase() == RunPhase.ENDING) {
+                adoptClock(node, prepared.elapsedNs());
+                node.tell(new ReporterMessage.Stop(run.id()));
+              } else if (run.isRunning()) {
+                adoptClock(node, prepared.elapsedNs());
+                publish();
+                learnerStarter.startMissing();
+              }
+              goOn();
+            });
+  }
+
+  /**
+   * Dismisses a node that joins in mid-run if its streams would not fit in the shared memory of
+   * some node. Publishing its route would make the running nodes fail, and the run with them.
+   *
+   * @return true if the node was dismissed
+   */
+  private boolean dismissIfOverBudget(RunNode node, CoordinatorMessage.NodePrepared prepared) {
+    // After a coordinator failover, running nodes prepare again and report their elapsed time.
+    boolean isJoining = prepared.elapsedNs() < 0 && !node.isAtLeast(RunNode.State.PREPARED);
+    if (!run.isRunning() || !isJoining) {
+      return false;
+    }
+    List<Route> routes = new ArrayList<>(run.routes());
+    routes.add(prepared.route());
+    try {
+      TransportBudget.requireAtEachNode(routes);
+      return false;
+    } catch (DataPlaneException tooSmall) {
+      dismiss(node, prepared.route().node(), tooSmall.getMessage());
+      return true;
+    }
+  }
+
+  /**
+   * A node whose clocks run knows for how long; a coordinator that has just taken over does not.
+   */
+  private void adoptClock(RunNode node, long elapsedNs) {
+    if (elapsedNs >= 0) {
+      node.reach(RunNode.State.RUNNING);
+      clock.adopt(elapsedNs);
+      departures.onTimeKnown(coordinator.membership()::absenceOf);
+      timers.awaitEnd();
+      timers.awaitChange();
+    }
+  }
+
+  /** Does what each phase begins with, as long as nothing is waited for. */
+  private void goOn() {
+    while (!isOver && run.advance()) {
+      switch (run.phase()) {
+        case SEATING -> {
+          coordinator.log().info("run {}: starting its learners", run.id());
+          timers.limit(RunPhase.SEATING);
+          run.stageAffinity()
+              .refusal(run.nodes())
+              .ifPresentOrElse(this::fail, learnerStarter::begin);
+        }
+        case CONNECTING -> {
+          coordinator.log().info("run {}: connecting", run.id());
+          timers.limit(RunPhase.CONNECTING);
+          run.tellNodes(run.whereabouts());
+        }
+        case RUNNING -> beginRunning();
+        case PREPARING, ENDING -> throw new IllegalStateException("nothing leads there");
+      }
+    }
+    if (!isOver && run.isOver()) {
+      run.tell(new RunEvent.Finished(run.result()));
+      forget();
+    }
+  }
+
+  private void beginRunning() {
+    timers.lift();
+    coordinator.log().info("run {}: clocks start", run.id());
+    clock.start(run.description().checkpoints().fromSeconds());
+    run.nodes().forEach(this::beginOn);
+    tellBegun();
+    records.handOut();
+    timers.awaitEnd();
+    timers.awaitChange();
+  }
+
+  private void tellBegun() {
+    run.tell(new RunEvent.Begun(run.nodes().size(), run.size()));
+  }
+
+  /** Somebody else hears of the run from now on. */
+  void follow(ActorRef<RunEvent> follower) {
+    run.audience().pass(run.id(), follower);
+    if (!run.hasNotBegun()) {
+      tellBegun();
+      // A coordinator that follows tells whom its record names.
+      records.handOut();
+    }
+  }
+
+  private void beginOn(RunNode node) {
+    node.reach(RunNode.State.RUNNING);
+    node.tell(new ReporterMessage.Begin(run.id(), clock.elapsedNs()));
+  }
+
+  void onChange() {
+    if (run.isRunning()) {
+      run.tellNodes(run.change(clock.nowSeconds()));
+      timers.awaitChange();
+    }
+  }
+
+  void onStartAgain() {
+    learnerStarter.startMissingAgain();
+  }
+
+  void onStarted(LearnerEvent.Started started) {
+    if (learnerStarter.onStarted(started)) {
+      goOn();
+    }
+  }
+
+  /** Learners that were lost or have moved go on. */
+  void onResumed(CoordinatorMessage.Resumed resumed) {
+    learnerStarter.onResumed(resumed);
+  }
+
+  /** A learner's shard is handed over to another node, where it goes on. */
+  void onLeft(LearnerEvent.Left left) {
+    learnerStarter.onLeft(left);
+  }
+
+  void onPublish() {
+    if (run.isRunning()) {
+      publish();
+    }
+  }
+
+  /** Tells every node where the learners are now, and who is there at all. */
+  private void publish() {
+    run.tellNodes(run.whereabouts());
+    run.tellNodes(run.change(clock.nowSeconds()));
+    records.handOut();
+  }
+
+  void onNodeConnected(CoordinatorMessage.NodeConnected connected) {
+    run.node(connected.node())
+        .ifPresent(
+            node -> {
+              node.heard(coordinator.clock().nanoTime());
+              boolean waits = !node.isAtLeast(RunNode.State.RUNNING);
+              node.reach(RunNode.State.CONNECTED);
+              if (run.isRunning() && waits) {
+                if (departures.awaitsTime()) {
+                  // Nobody whose clocks ran is left to tell the time of the run.
+                  adoptClock(node, clock.elapsedNs());
+                }
+                beginOn(node);
+                book.arrivals()
+                    .add(node.name(), node.arrivedSeconds(), clock.nowSeconds())
+                    .map(RunEvent.Arrived::new)
+                    .ifPresent(run::tell);
+                coordinator.log().info("run {}: node {} begins", run.id(), coordinator.whois(node));
+              }
+              goOn();
+            });
+  }
+
+  void onScored(CoordinatorMessage.Scored scored) {
+    run.ledger().add(scored);
+    run.learnerSlots().noteScores(scored.scores(), clock.nowSeconds());
+  }
+
+  void onReported(NodeReport report) {
+    run.node(report.node())
+        .ifPresent(
+            node -> {
+              node.heard(coordinator.clock().nanoTime());
+              if (run.report(node, report) && run.isRunning()) {
+                RunProgress progress = run.progress();
+                if (progress.learners() == 0) {
+                  // They are all on their way to other nodes.
+                  return;
+                }
+                run.tell(new RunEvent.Progressed(progress));
+                records.handOutNowAndThen();
+                run.ledger().endReached(progress).ifPresent(this::end);
+              }
+            });
+  }
+
+  void onNodeFinished(CoordinatorMessage.NodeFinished finished) {
+    BitSet through = BitSet.valueOf(finished.learners());
+    run.node(finished.node())
+        .filter(node -> run.finish(node, through))
+        .ifPresent(node -> end(RunResult.End.UPDATES));
+  }
+
+  /** Somebody wants the run to end now. */
+  void stop() {
+    if (run.isRunning()) {
+      end(RunResult.End.STOPPED);
+    } else if (run.phase() != RunPhase.ENDING) {
+      fail("stopped before its clocks had started");
+    }
+  }
+
+  /** The same, and all nodes end after it. */
+  void stopForGood() {
+    run.becomesLast();
+    if (run.phase() == RunPhase.ENDING) {
+      records.handOut();
+    } else {
+      stop();
+    }
+  }
+
+  void end(RunResult.End reason) {
+    if (run.isRunning()) {
+      coordinator.log().info("run {}: clocks stop ({})", run.id(), reason);
+      run.end(reason);
+      departures.onEnding();
+      records.handOut();
+      timers.limit(RunPhase.ENDING);
+      run.tellNodes(new ReporterMessage.Stop(run.id()));
+    }
+  }
+
+  /** Scoring thousands of learners takes its time, which they have as long as it goes on. */
+  void onScoring(CoordinatorMessage.Scoring scoring) {
+    Integer before = scores.put(scoring.node(), scoring.scores());
+    if (run.phase() == RunPhase.ENDING) {
+      if (before == null || before < scoring.scores()) {
+        timers.limit(RunPhase.ENDING);
+      }
+      int taken = scores.values().stream().mapToInt(Integer::intValue).sum();
+      run.tell(new RunEvent.Scoring(Math.min(1, taken / (SCORES_PER_LEARNER * run.size()))));
+    }
+  }
+
+  void onNodeEnded(CoordinatorMessage.NodeEnded ended) {
+    run.node(ended.report().node()).ifPresent(node -> run.addEnd(node, ended));
+    goOn();
+  }
+
+  void onTooSlow(TimerMessage.TooSlow slow) {
+    fail("it took too long " + slow.what() + MissingAnswers.text(run));
+  }
+
+  /**
+   * A node cannot do its part. One that joins in mid-run is told to leave the cluster, for shards
+   * are allotted to it as long as it is there, and the others go on. The run is over when it has
+   * not begun, and when a node fails that takes part already: what ails it, such as a driver's
+   * directory that is full, may ail all, and they must not be sent away one after another.
+   */
+  void onNodeFailed(CoordinatorMessage.NodeFailed failed) {
+    boolean takesPart =
+        run.node(failed.reporter())
+            .filter(node -> node.isAtLeast(RunNode.State.RUNNING))
+            .isPresent();
+    if (run.hasNotBegun() || takesPart || run.nodes().size() == 1) {
+      fail(NodeName.before(failed.node(), failed.cause()), failed.isOfData());
+      return;
+    }
+    run.node(failed.reporter()).ifPresent(node -> dismiss(node, failed.node(), failed.cause()));
+  }
+
+  private void dismiss(RunNode node, String name, String cause) {
+    if (node.becomesUnfit()) {
+      node.named(name);
+      String line = "run {}: node {} cannot do its part, and is to leave: {}";
+      coordinator.log().warn(line, run.id(), name, cause);
+      node.tell(new ReporterMessage.Leave(false));
+    }
+  }
+
+  /** Ends the run without a result; {@code cause} is one line. */
+  void fail(String cause) {
+    fail(cause, false);
+  }
+
+  private void fail(String cause, boolean isOfData) {
+    coordinator.log().warn("run {} failed: {}", run.id(), cause);
+    run.tellNodes(new ReporterMessage.Stop(run.id()));
+    run.tell(
+        run.phase() == RunPhase.PREPARING
+            ? new RunEvent.Refused(cause, isOfData)
+            : new RunEvent.Failed(cause));
+    forget();
+  }
+
+  private void forget() {
+    timers.cancel();
+    records.takeBack();
+    isOver = true;
+  }
+}

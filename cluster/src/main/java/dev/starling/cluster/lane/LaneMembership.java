@@ -1,0 +1,81 @@
+package dev.starling.cluster.lane;
+
+import dev.starling.actor.StartingState;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which learners of a lane are away, and how they come and go. One that is away keeps its slot's
+ * mailbox but is not in the lane's table, so nothing wakes it, measures it or reaches it. Used by
+ * the lane's thread.
+ */
+final class LaneMembership {
+  private final SlotTable slots;
+  private final Map<Integer, LearnerSlot> away = new HashMap<>();
+
+  LaneMembership(SlotTable slots) {
+    this.slots = slots;
+  }
+
+  /** A learner has its slot, and is there at once or will come. */
+  void admit(LearnerSlot slot, boolean isThere) {
+    if (isThere) {
+      slots.enter(slot);
+    } else if (away.putIfAbsent(slot.learnerId(), slot) != null) {
+      throw new IllegalStateException("learner " + slot.learnerId() + " has a seat already");
+    }
+  }
+
+  /** Its actor has ended, or the lane has. */
+  void dismiss(LearnerSlot slot) {
+    slots.leave(slot);
+    away.remove(slot.learnerId(), slot);
+  }
+
+  void dismissAll() {
+    slots.forEach(LearnerSlot::leave);
+    List.copyOf(away.values()).forEach(LearnerSlot::leave);
+  }
+
+  /** Lets happen what concerns this lane, and tells all that are here who can be reached. */
+  void apply(List<LearnerChange> changes, BitSet known, LaneRun run, long nowNs) {
+    for (LearnerChange change : changes) {
+      LearnerSlot present = slots.get(change.learner());
+      LearnerSlot slot = present == null ? away.get(change.learner()) : present;
+      if (slot != null) {
+        apply(change, slot, present != null, run, nowNs);
+      }
+    }
+    slots.forEach(slot -> slot.onPeersChanged(known, nowNs));
+    for (LearnerChange change : changes) {
+      LearnerSlot slot = slots.get(change.learner());
+      if (slot != null) {
+        boolean awaitsModel = change.kind() == LearnerChange.Kind.AWAIT_MODEL;
+        slot.beginIfNew(awaitsModel ? StartingState.NEXT_PUSH : StartingState.NEW, null, nowNs);
+      }
+    }
+  }
+
+  private void apply(
+      LearnerChange change, LearnerSlot slot, boolean isThere, LaneRun run, long nowNs) {
+    switch (change.kind()) {
+      case START, AWAIT_MODEL -> {
+        if (!isThere) {
+          away.remove(change.learner());
+          run.renew(slot, change.incarnation());
+          slots.enter(slot);
+        }
+      }
+      case LEAVE -> {
+        if (isThere) {
+          slot.goAway(nowNs);
+          slots.leave(slot);
+          away.put(change.learner(), slot);
+        }
+      }
+      case SPEED -> slot.changeSpeed(change.speed(), isThere, nowNs);
+    }
+  }
+}

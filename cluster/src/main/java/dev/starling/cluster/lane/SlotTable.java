@@ -1,0 +1,182 @@
+package dev.starling.cluster.lane;
+
+import dev.starling.cluster.measure.OwnProgress;
+import dev.starling.learning.DeadlineQueue;
+import dev.starling.learning.message.Wake;
+import dev.starling.version.Version;
+import dev.starling.version.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.collections.IntArrayList;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The learners of one lane in one run: found by id for a frame, by slot for a clock. A lane of L
+ * hosts the learners whose id is its index modulo L, so a learner's slot is its id divided by L.
+ * Used by the lane's thread.
+ */
+public final class SlotTable {
+  /** A slot has one deadline for each kind of wake. */
+  private static final Wake[] WAKES = Wake.values();
+
+  private final int lanes;
+  private final NanoClock clock;
+  private final LearnerSlot[] slots;
+  private final DeadlineQueue deadlines;
+  private final List<LearnerSlot> sending = new ArrayList<>();
+  private int placed;
+
+  SlotTable(int learners, int lanes, NanoClock clock) {
+    this.lanes = lanes;
+    this.clock = clock;
+    slots = new LearnerSlot[(learners + lanes - 1) / lanes];
+    deadlines = new DeadlineQueue(slots.length * WAKES.length);
+  }
+
+  /** Learners that have a slot. */
+  public int size() {
+    return placed;
+  }
+
+  void forEach(Consumer<LearnerSlot> action) {
+    for (LearnerSlot learnerSlot : slots) {
+      if (learnerSlot != null) {
+        action.accept(learnerSlot);
+      }
+    }
+  }
+
+  /** The slots that are taken, by ascending learner. */
+  List<LearnerSlot> taken() {
+    List<LearnerSlot> taken = new ArrayList<>(placed);
+    forEach(taken::add);
+    return taken;
+  }
+
+  /** The first slot taken from {@code slot} on, or null when there is none. */
+  LearnerSlot nextFrom(int slot) {
+    for (int i = slot; i < slots.length; i++) {
+      if (slots[i] != null) {
+        return slots[i];
+      }
+    }
+    return null;
+  }
+
+  /** Where the slots after {@code learnerSlot} begin. */
+  int slotAfter(LearnerSlot learnerSlot) {
+    return slotOf(learnerSlot) + 1;
+  }
+
+  /** The slot of {@code learner}, or null when it has none on this lane. */
+  LearnerSlot get(int learner) {
+    int slot = learner / lanes;
+    LearnerSlot learnerSlot = learner >= 0 && slot < slots.length ? slots[slot] : null;
+    return learnerSlot != null && learnerSlot.learnerId() == learner ? learnerSlot : null;
+  }
+
+  void enter(LearnerSlot learnerSlot) {
+    int slot = slotOf(learnerSlot);
+    if (slots[slot] != null) {
+      throw new IllegalStateException("learner " + learnerSlot.learnerId() + " has a seat already");
+    }
+    slots[slot] = learnerSlot;
+    placed++;
+  }
+
+  void leave(LearnerSlot learnerSlot) {
+    int slot = slotOf(learnerSlot);
+    if (slots[slot] == learnerSlot) {
+      slots[slot] = null;
+      placed--;
+      clearClocks(learnerSlot);
+      sending.remove(learnerSlot);
+    }
+  }
+
+  void wakeAt(LearnerSlot learnerSlot, Wake kind, long deadlineNs) {
+    deadlines.set(entryOf(learnerSlot, kind), deadlineNs);
+  }
+
+  void clear(LearnerSlot learnerSlot, Wake kind) {
+    deadlines.clear(entryOf(learnerSlot, kind));
+  }
+
+  void clearClocks(LearnerSlot learnerSlot) {
+    for (Wake kind : WAKES) {
+      clear(learnerSlot, kind);
+    }
+  }
+
+  /** Runs the clocks that are due, in the order of their deadlines. */
+  int tick(long nowNs, int limit) {
+    int ticks = 0;
+    while (ticks < limit && deadlines.nextDeadlineNs() <= nowNs) {
+      long deadlineNs = deadlines.nextDeadlineNs();
+      int entry = deadlines.poll();
+      slots[entry / WAKES.length].onWake(WAKES[entry % WAKES.length], deadlineNs, clock.nanoTime());
+      ticks++;
+    }
+    return ticks;
+  }
+
+  void addSending(LearnerSlot learnerSlot) {
+    if (!sending.contains(learnerSlot)) {
+      sending.add(learnerSlot);
+    }
+  }
+
+  /**
+   * Lets every push that waits for Aeron go on as far as it can, the oldest first: were the newest
+   * to go first, a full link would leave some learners silent for good.
+   */
+  int sendWaiting() {
+    int progress = 0;
+    int i = 0;
+    while (i < sending.size()) {
+      LearnerSlot learnerSlot = sending.get(i);
+      progress += learnerSlot.continuePush();
+      if (learnerSlot.isSending()) {
+        i++;
+      } else {
+        sending.remove(i);
+      }
+    }
+    return progress;
+  }
+
+  /** Whether a clock is due or a push waits to go on. */
+  boolean isWaiting(long nowNs) {
+    return deadlines.nextDeadlineNs() <= nowNs || isSending();
+  }
+
+  boolean isSending() {
+    return !sending.isEmpty();
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The inverse of the look-up in WAKES.
+  private int entryOf(LearnerSlot learnerSlot, Wake kind) {
+    return slotOf(learnerSlot) * WAKES.length + kind.ordinal();
+  }
+
+  private int slotOf(LearnerSlot learnerSlot) {
+    return learnerSlot.learnerId() / lanes;
+  }
+
+  /** How far the learners have come. */
+  OwnProgress progress() {
+    long most = 0;
+    IntArrayList columns = new IntArrayList();
+    IntArrayList incarnations = new IntArrayList();
+    for (LearnerSlot learnerSlot : taken()) {
+      VersionVector versions = learnerSlot.learner().versions();
+      most = Math.max(most, Version.count(versions.own()));
+      if (versions.ownColumn() >= 0) {
+        columns.addInt(versions.ownColumn());
+        incarnations.addInt(Version.incarnation(versions.own()));
+      }
+    }
+    return new OwnProgress(most, columns.toIntArray(), incarnations.toIntArray());
+  }
+}

@@ -1,0 +1,179 @@
+package dev.starling.cluster.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.Address;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.cluster.sharding.typed.ClusterShardingSettings;
+import akka.cluster.sharding.typed.ShardingEnvelope;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import com.typesafe.config.ConfigFactory;
+import dev.starling.actor.LearnerMessage;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.MembershipEvents;
+import dev.starling.cluster.churn.MembershipLog;
+import dev.starling.cluster.measure.NodeStrength;
+import dev.starling.cluster.membership.Membership;
+import dev.starling.cluster.membership.TestMember;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.MessageParts;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.RunBackup;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.node.TestRun;
+import dev.starling.cluster.placement.LearnerPlacement;
+import dev.starling.cluster.placement.RestingAllocation;
+import dev.starling.cluster.placement.SparingAllocation;
+import dev.starling.cluster.reporter.NodeReporter;
+import dev.starling.cluster.seal.RunSecret;
+import java.time.Duration;
+import java.util.List;
+import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Test;
+
+/** A new coordinator takes a run over from one that was lost. */
+class RunCoordinatorTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final RunSecret SECRET = RunSecret.draw();
+
+  @Test
+  void shouldEndTheRunThatItIsAboutToGoOnWithAndTellWhoIsMissing() {
+    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
+      TestProbe<ReporterMessage> reporter = TestProbe.create(member.system);
+      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
+      ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member);
+
+      // It knows of no node yet, and thus of no run.
+      coordinator.tell(new CoordinatorMessage.EndRun("kept"));
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, reporter.getRef()));
+      ReporterMessage.Recall recall = (ReporterMessage.Recall) reporter.receiveMessage(TIMEOUT);
+      recall
+          .coordinator()
+          .tell(
+              new CoordinatorMessage.Recalled(
+                  reporter.getRef(),
+                  new ReporterMessage.Remember(List.of(onALostNode(submitter.getRef())), false)));
+
+      ReporterMessage told = reporter.receiveMessage(TIMEOUT);
+      assertThat(told)
+          .isInstanceOfSatisfying(
+              ReporterMessage.Prepare.class,
+              prepare -> assertThat(prepare.secret()).isEqualTo(SECRET));
+      while (!(told instanceof ReporterMessage.Stop)) {
+        told = reporter.receiveMessage(TIMEOUT);
+      }
+      assertThat(told).isEqualTo(new ReporterMessage.Stop("kept"));
+      coordinator.tell(
+          new CoordinatorMessage.NodePrepared(
+              "kept",
+              Route.local("here", "127.0.0.1", 1, 1),
+              reporter.getRef(),
+              Duration.ofSeconds(5).toNanos(),
+              NodeStrength.UNKNOWN,
+              List.of()));
+      assertThat(submitter.receiveMessage(TIMEOUT))
+          .isInstanceOfSatisfying(
+              RunEvent.Departed.class, gone -> assertThat(gone.node().node()).isEqualTo("lost"));
+    }
+  }
+
+  @Test
+  void shouldDismissAJoinerWithTooLittleSharedMemoryWithoutPublishingItsRoute() {
+    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
+      TestProbe<ReporterMessage> running = TestProbe.create(member.system);
+      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
+      ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, running.getRef()));
+      next(running, ReporterMessage.Recall.class)
+          .coordinator()
+          .tell(
+              new CoordinatorMessage.Recalled(
+                  running.getRef(),
+                  new ReporterMessage.Remember(List.of(onALostNode(submitter.getRef())), false)));
+      Route large = new Route("large", "127.0.0.1", "a", 1, 1, 42, 64L << 30);
+      prepare(coordinator, running, large, Duration.ofSeconds(5).toNanos());
+
+      // 1 + 2 * 42 logs of 196 KiB exceed the 16 MiB that the driver's own files leave.
+      TestProbe<ReporterMessage> small = TestProbe.create(member.system);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, small.getRef()));
+      prepare(coordinator, small, new Route("small", "127.0.0.1", "b", 2, 1, 1, 64L << 20), -1);
+      assertThat(next(small, ReporterMessage.Leave.class))
+          .isEqualTo(new ReporterMessage.Leave(false));
+
+      TestProbe<ReporterMessage> fitting = TestProbe.create(member.system);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, fitting.getRef()));
+      Route enough = new Route("fitting", "127.0.0.1", "c", 3, 1, 1, 65L << 20);
+      prepare(coordinator, fitting, enough, -1);
+      List<Route> published;
+      do {
+        published = next(running, ReporterMessage.Connect.class).routes();
+        assertThat(published).isSubsetOf(large, enough);
+      } while (!published.contains(enough));
+    }
+  }
+
+  private static void prepare(
+      ActorRef<CoordinatorMessage> coordinator,
+      TestProbe<ReporterMessage> node,
+      Route route,
+      long elapsedNs) {
+    next(node, ReporterMessage.Prepare.class);
+    coordinator.tell(
+        new CoordinatorMessage.NodePrepared(
+            "kept", route, node.getRef(), elapsedNs, NodeStrength.UNKNOWN, List.of()));
+  }
+
+  /** Skips messages of other types. */
+  private static <T> T next(TestProbe<ReporterMessage> node, Class<T> type) {
+    ReporterMessage message = node.receiveMessage(TIMEOUT);
+    while (!type.isInstance(message)) {
+      message = node.receiveMessage(TIMEOUT);
+    }
+    return type.cast(message);
+  }
+
+  /** A run of three learners on a node that is not there any more. */
+  private static RunBackup onALostNode(ActorRef<RunEvent> submitter) {
+    RunState run =
+        new RunState(
+            TestRun.describe("kept", 3, 100),
+            SECRET,
+            submitter,
+            new MembershipLog(MembershipEvents.NONE),
+            MessageParts.NONE);
+    RunNode node =
+        run.add(
+                TestInbox.<ReporterMessage>create().getRef(),
+                new Address("akka", "starling", "198.18.0.9", 25520))
+            .orElseThrow();
+    node.prepared(Route.local("lost", "198.18.0.9", 1, 1));
+    for (int learner = 0; learner < run.size(); learner++) {
+      run.learnerSlot(learner, node, 0);
+    }
+    return run.record();
+  }
+
+  private static ActorRef<CoordinatorMessage> coordinatorOn(TestMember member) {
+    TestProbe<ShardingEnvelope<LearnerMessage>> learners = TestProbe.create(member.system);
+    RestingAllocation allocation =
+        new RestingAllocation(
+            ClusterSharding.get(member.system)
+                .defaultShardAllocationStrategy(ClusterShardingSettings.create(member.system)),
+            SystemNanoClock.INSTANCE);
+    return member.system.systemActorOf(
+        RunCoordinator.create(
+            new LearnerPlacement(
+                learners.getRef(),
+                learners.getRef(),
+                allocation,
+                new SparingAllocation(allocation, member.system.address())),
+            new Membership(SystemNanoClock.INSTANCE),
+            SystemNanoClock.INSTANCE),
+        "keeper",
+        Props.empty());
+  }
+}

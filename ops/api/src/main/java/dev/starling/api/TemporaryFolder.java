@@ -1,0 +1,53 @@
+package dev.starling.api;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.IoUtil;
+
+/**
+ * A folder for the samples of a user, who wants none of them left behind: it goes when it is
+ * closed, and with a JVM that is told to end before.
+ */
+final class TemporaryFolder implements AutoCloseable {
+  private final Path path;
+  private final Thread atExit = new Thread(this::delete, "starling-tidying");
+
+  private TemporaryFolder(Path path) {
+    this.path = path;
+  }
+
+  static TemporaryFolder create() {
+    TemporaryFolder folder;
+    try {
+      folder = new TemporaryFolder(Files.createTempDirectory("starling-training"));
+    } catch (IOException fault) {
+      throw new StarlingException("no folder for a training: " + fault.getMessage(), fault);
+    }
+    try {
+      Runtime.getRuntime().addShutdownHook(folder.atExit);
+    } catch (IllegalStateException ending) {
+      folder.delete();
+      throw new StarlingException("this JVM is about to end", ending);
+    }
+    return folder;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  private void delete() {
+    IoUtil.delete(path.toFile(), true);
+  }
+
+  @Override
+  public void close() {
+    delete();
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException ending) {
+      // It runs already, and finds nothing.
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package dev.starling.ops.command;
+
+import dev.starling.config.RunConfig;
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.source.DataSources;
+import dev.starling.data.source.HeldOutData;
+import dev.starling.model.Models;
+import dev.starling.ops.options.TrainKeyOption;
+import dev.starling.ops.results.TrainedData;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelFinder;
+import dev.starling.saved.SavedModel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A saved model, and the samples by which it is judged.
+ *
+ * @param doubt why they may judge it too well; empty for nothing
+ */
+record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
+  private static final String CONFIG = "config.conf";
+  private static final String VERSIONS = "versions.txt";
+
+  private EvaluatedModel(SavedModel model, DataSet samples) {
+    this(model, samples, Optional.empty());
+  }
+
+  /**
+   * What was typed; null for what was not.
+   *
+   * @param data other data than the run's, or the same
+   * @param model kind of a model that says nothing of itself
+   */
+  record Wanted(Path file, String data, String model, Long seed, DataPart part) {
+    DataPart partOrTest() {
+      return part == null ? DataPart.TEST : part;
+    }
+  }
+
+  /**
+   * Finds both.
+   *
+   * @throws RuntimeException with one line when there is no such model or the data do not fit
+   */
+  static EvaluatedModel find(Wanted wanted) {
+    ModelFinder files = ModelFinder.of(wanted.file());
+    Optional<Path> run = configOfRun(files.theta());
+    if (files.description().isEmpty()) {
+      return undescribed(wanted, files.theta(), run);
+    }
+    SavedModel model = SavedModel.open(wanted.file());
+    if (wanted.model() != null && !wanted.model().equals(model.description().model())) {
+      throw new IllegalArgumentException(
+          "--model %s, but %s is %s: leave --model out"
+              .formatted(wanted.model(), wanted.file(), model.description().model()));
+    }
+    return judged(wanted, model, run);
+  }
+
+  /** Beside the model, or one above for one of {@code models/}. */
+  private static Optional<Path> configOfRun(Path theta) {
+    Path folder = theta.toAbsolutePath().getParent();
+    return Stream.of(folder, folder.getParent())
+        .filter(candidate -> candidate != null)
+        .map(candidate -> candidate.resolve(CONFIG))
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  /** Of another file all rows count; of the data of the run those that were held out. */
+  private static EvaluatedModel judged(Wanted wanted, SavedModel model, Optional<Path> config) {
+    if (config.isEmpty() && wanted.data() == null) {
+      throw new IllegalArgumentException(wanted.file() + " lies in no run directory: name --data");
+    }
+    List<String> overrides = new ArrayList<>();
+    override(overrides, TrainKeyOption.MODEL, model.kind());
+    RunDescription run = describe(config, wanted, overrides);
+    String own = run.data().source();
+    DataSchema known = model.description().data();
+    if (config.isEmpty() || !(wanted.data() == null || DataSources.areSame(wanted.data(), own))) {
+      return new EvaluatedModel(model, others(wanted, run.seed(), known));
+    }
+    if (run.data().placement().isLocal()) {
+      return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
+    }
+    DataSplit split = DataSources.like(own, run.seed(), null, known);
+    return new EvaluatedModel(
+        model,
+        wanted.partOrTest().of(split),
+        // Another seed is asked for by those who know that it draws other samples.
+        wanted.seed() == null
+            ? TrainedData.change(config.get().resolveSibling(VERSIONS), split)
+            : Optional.empty());
+  }
+
+  private static DataSet others(Wanted wanted, long seed, DataSchema known) {
+    return wanted.part() == null && DataSources.isTable(wanted.data())
+        ? DataSources.like(wanted.data(), known)
+        : wanted.partOrTest().of(DataSources.like(wanted.data(), seed, null, known));
+  }
+
+  private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
+    HeldOutData judging = HeldOutData.like(run.data().source(), run.seed(), null, known);
+    return switch (part) {
+      case VALIDATION -> judging.validation();
+      case TEST -> judging.test();
+      case TRAIN ->
+          throw new IllegalArgumentException(
+              "--part train: each node trained on data of its own, which are not here");
+    };
+  }
+
+  /** What the model does not say of itself, its run's configuration or the user does. */
+  private static EvaluatedModel undescribed(Wanted wanted, Path theta, Optional<Path> config) {
+    if (config.isEmpty() && (wanted.data() == null || wanted.model() == null)) {
+      throw new IllegalArgumentException(
+          wanted.file()
+              + " lies in no run directory: name --data and --model, as they were in training");
+    }
+    List<String> overrides = new ArrayList<>();
+    override(overrides, TrainKeyOption.DATA, wanted.data());
+    override(overrides, TrainKeyOption.MODEL, wanted.model());
+    RunDescription run = describe(config, wanted, overrides);
+    DataSplit split = scaledForModel(run);
+    ModelDescription description = ModelDescription.of("", run.model(), split.schema());
+    float[] values = SavedModel.readTheta(theta);
+    if (values.length != description.parameters()) {
+      throw new DataException(
+          "%s has %d parameters, but %s on %s has %d"
+              .formatted(
+                  theta,
+                  values.length,
+                  run.model(),
+                  run.data().source(),
+                  description.parameters()));
+    }
+    return new EvaluatedModel(
+        new SavedModel(theta, description, values), wanted.partOrTest().of(split));
+  }
+
+  /** Reads the data as training does: with the model's normalizer, if the model has one. */
+  private static DataSplit scaledForModel(RunDescription run) {
+    String source = run.data().source();
+    DataSplit plain = DataSources.open(source, run.seed());
+    return Models.parse(run.model())
+        .scaling()
+        .map(scaling -> DataSources.like(source, run.seed(), null, scaling.apply(plain.schema())))
+        .orElse(plain);
+  }
+
+  private static RunDescription describe(
+      Optional<Path> config, Wanted wanted, List<String> overrides) {
+    List<String> all = new ArrayList<>(overrides);
+    override(all, TrainKeyOption.SEED, wanted.seed());
+    return RunConfig.load(config, all).describe("evaluation");
+  }
+
+  private static void override(List<String> overrides, TrainKeyOption option, Object value) {
+    if (value != null) {
+      overrides.add(option.key() + "=" + value);
+    }
+  }
+}

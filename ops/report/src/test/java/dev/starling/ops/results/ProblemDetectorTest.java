@@ -1,0 +1,178 @@
+package dev.starling.ops.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.config.RunConfig;
+import dev.starling.data.DataSet;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.report.SampleRun;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.AccuracySummary;
+import dev.starling.summary.BaselineSummary;
+import dev.starling.summary.DivergenceSummary;
+import dev.starling.summary.DivergenceSummary.Diverged;
+import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.Problem;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.SampleSummary;
+import dev.starling.summary.Spread;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ProblemDetectorTest {
+  private static final Spread BAD_LOSS = new Spread(0.68, 0.69, 0.69);
+  private static final Target PRICE = Target.ofNumber("price", new Scale(100, 20));
+
+  /** Three of four samples are dogs. */
+  private static final EvaluationSet PETS =
+      new EvaluationSet(
+          new DataSet("d", 1, 2, new float[40], labels(40)),
+          Target.ofClasses("pet", List.of("cat", "dog")));
+
+  @Test
+  void shouldFindNothingWrongWithAGoodModel() {
+    assertThat(judge(ofAccuracy(0.76, 0.9), PETS)).isNull();
+    assertThat(judge(ofR2(0.01, 0.9), numbers(-1, 0, 1))).isNull();
+  }
+
+  @Test
+  void shouldSayThatAModelIsNoBetterThanItsLargestClass() {
+    assertThat(onlyOf(judge(ofAccuracy(0.7, 0.75), PETS)).what())
+        .isEqualTo(
+            "no better than guessing: the median learner has 75.0 % of the test samples right,"
+                + " always answering 'dog' 75.0 %");
+    assertThat(onlyOf(judge(ofAccuracy(0.75, 0.9), PETS)).what())
+        .startsWith("no better than guessing: the worst learner has 75.0 %");
+  }
+
+  @Test
+  void shouldSayThatNumbersAreNoBetterThanTheirMean() {
+    assertThat(onlyOf(judge(ofR2(-0.2, 0), numbers(-1, 0, 1))).what())
+        .isEqualTo(
+            "no better than always answering the mean of 'price': R² of the median learner is 0.000"
+                + " (by 3 test samples, which say little)");
+  }
+
+  @Test
+  void shouldNotBlameAPerfectModelForATestPartOfOneClass() {
+    EvaluationSet one =
+        new EvaluationSet(new DataSet("d", 1, 2, new float[1], new float[1]), PETS.target());
+
+    assertThat(judge(with(ofAccuracy(1, 1), one), one)).isNull();
+    assertThat(onlyOf(judge(with(ofAccuracy(0, 0), one), one)).what())
+        .endsWith("(by 1 test sample, which say little)");
+  }
+
+  @Test
+  void shouldSayThatThereWasNothingToLearn() {
+    EvaluationSet constant =
+        new EvaluationSet(
+            new DataSet("d", 1, 0, new float[3], new float[3]),
+            Target.ofNumber("price", new Scale(100, 0)));
+
+    assertThat(onlyOf(judge(ofAccuracy(1, 1).toBuilder().accuracy(null).build(), constant)).what())
+        .startsWith("there was nothing to learn: the target 'price' is the same");
+  }
+
+  @Test
+  void shouldNameTheLearnersThatDivergedAndTheirNodes() {
+    DivergenceSummary two =
+        DivergenceSummary.of(
+            List.of(new Diverged(4, "a:1"), new Diverged(7, "a:1"), new Diverged(9, "b:1")), 5);
+    RunSummary run = SampleSummary.whole().toBuilder().divergence(two).build();
+
+    Problem problem = onlyOf(judge(run, PETS));
+    assertThat(problem.what())
+        .isEqualTo(
+            "learners ended with models that have diverged: 3 of 16 (4, 7 on node a:1; 9 on node"
+                + " b:1)");
+    assertThat(problem.remedy()).startsWith("a smaller --step-size");
+  }
+
+  @Test
+  void shouldNameNoMoreThanADozen() {
+    List<Diverged> all =
+        IntStream.range(0, 300).mapToObj(learner -> new Diverged(learner, null)).toList();
+
+    assertThat(DivergedText.of(DivergenceSummary.of(all, 300), 1000))
+        .isEqualTo("300 of 1,000 (0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11; and 288 more)");
+  }
+
+  @Test
+  void shouldLookForTheCauseInTheCourseOfTheRun() {
+    RunSummary bad = ofAccuracy(0.5, 0.6);
+    List<MetricsRow> falling = SampleRun.rows(0.1, 7).subList(0, 9);
+
+    assertThat(onlyOf(ProblemDetector.judge(bad, falling, describe(), PETS)).cause())
+        .isEqualTo("2,000 updates of each learner were too few");
+    assertThat(onlyOf(judge(bad.toBuilder().loss(new Spread(2, 3, 4)).build(), PETS)).cause())
+        .startsWith("steps of size ")
+        .endsWith(" led away from what there is to learn");
+    assertThat(onlyOf(judge(bad, PETS)).cause()).startsWith("the features tell mlp:64 nothing");
+    BaselineSummary bounds = BaselineSummary.of(true, 0.95, BAD_LOSS);
+    assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).build(), PETS)).cause())
+        .isEqualTo("learners with very different data heard too little of each other");
+    assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).gossip(null).build(), PETS)).cause())
+        .startsWith("learners do not hear of each other");
+  }
+
+  @Test
+  void shouldBlameTheFeaturesWhenNobodyFindsAnythingInThem() {
+    RunSummary bad = ofAccuracy(0.5, 0.6).toBuilder().loss(new Spread(2, 3, 4)).build();
+    BaselineSummary guessing = BaselineSummary.of(true, 0.74, new Spread(0.4, 0.6, 0.75));
+
+    assertThat(onlyOf(judge(bad.toBuilder().bounds(guessing).build(), PETS)).cause())
+        .startsWith("the features tell mlp:64 nothing of the target, since neither one model");
+    BaselineSummary alone = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
+    assertThat(onlyOf(judge(bad.toBuilder().bounds(alone).build(), PETS)).cause())
+        .endsWith(" led away from what there is to learn");
+  }
+
+  private static RunSummary ofAccuracy(double worst, double median) {
+    return with(
+        SampleSummary.whole().toBuilder()
+            .accuracy(new AccuracySummary(worst, median, median, null))
+            .loss(BAD_LOSS)
+            .bounds(null)
+            .build(),
+        PETS);
+  }
+
+  private static RunSummary with(RunSummary summary, EvaluationSet evaluationSet) {
+    return summary.toBuilder().classes(evaluationSet.classes()).build();
+  }
+
+  private static RunSummary ofR2(double worst, double median) {
+    return SampleSummary.whole().toBuilder()
+        .accuracy(null)
+        .r2(new Spread(worst, median, median))
+        .build();
+  }
+
+  private static EvaluationSet numbers(float... targets) {
+    return new EvaluationSet(new DataSet("d", 1, 0, new float[targets.length], targets), PRICE);
+  }
+
+  private static float[] labels(int count) {
+    float[] labels = new float[count];
+    IntStream.range(0, count).filter(row -> row % 4 > 0).forEach(row -> labels[row] = 1);
+    return labels;
+  }
+
+  private static List<Problem> judge(RunSummary summary, EvaluationSet evaluationSet) {
+    return ProblemDetector.judge(summary, List.of(), describe(), evaluationSet);
+  }
+
+  private static Problem onlyOf(List<Problem> problems) {
+    assertThat(problems).hasSize(1);
+    return problems.get(0);
+  }
+
+  private static RunDescription describe() {
+    return RunConfig.load(Optional.empty(), List.of()).describe("run");
+  }
+}

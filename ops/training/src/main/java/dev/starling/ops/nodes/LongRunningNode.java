@@ -1,0 +1,216 @@
+package dev.starling.ops.nodes;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.joining.DownedWhileJoining;
+import dev.starling.cluster.joining.SeedList;
+import dev.starling.cluster.membership.NodeEnd;
+import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.ShellWord;
+import dev.starling.run.InputLogs;
+import dev.starling.timeline.Timeline;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A node from its start to its end, and past that when the others took it for dead: it can only
+ * come back as a new one, and does so by itself. Used by one thread.
+ */
+public final class LongRunningNode {
+  private static final long OBSERVE_SECONDS = 2;
+
+  private final NodeSettings settings;
+  private final RejoinList rejoinList;
+  private final Console console;
+  private final Interruption interruption;
+  private final Timeline timeline;
+  private final Consumer<ClusterNode> whenUp;
+  private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+  private final Set<String> said = new HashSet<>();
+  private List<HostPort> others = List.of();
+
+  /**
+   * Why the node goes on no longer.
+   *
+   * @param fault that it cannot outlive; null of an end in another way
+   */
+  private record Event(NodeEnd end, Throwable fault) {}
+
+  /** A node of whose lanes nobody keeps a timeline. */
+  public LongRunningNode(NodeSettings settings, Console console, Interruption interruption) {
+    this(settings, console, interruption, Timeline.NONE, started -> {});
+  }
+
+  /**
+   * @param timeline hears what the lanes do
+   * @param whenUp hears of the node each time that it has started
+   */
+  public LongRunningNode(
+      NodeSettings settings,
+      Console console,
+      Interruption interruption,
+      Timeline timeline,
+      Consumer<ClusterNode> whenUp) {
+    this.timeline = timeline;
+    this.whenUp = whenUp;
+    this.settings = settings;
+    this.console = console;
+    this.interruption = interruption;
+    Optional<HostPort> self =
+        settings.port() == 0
+            ? Optional.empty()
+            : Optional.of(new HostPort(settings.host(), settings.port()));
+    rejoinList = new RejoinList(SeedList.DNS, settings.joins(), self);
+  }
+
+  /** Returns when the node has ended for good. */
+  public ExitCode run() throws InterruptedException {
+    Event event = firstRun();
+    while (comesBack(event.end()) && !interruption.isRequested()) {
+      event = comeBack(event.end());
+    }
+    if (event.fault() instanceof DataPlaneException known) {
+      throw known;
+    }
+    if (event.fault() != null) {
+      throw new RunFailedException("the node broke down: " + event.fault(), event.fault());
+    }
+    return switch (event.end()) {
+      case LEFT, TAKEN_FOR_DEAD, GAVE_WAY -> ExitCode.OK;
+      case REFUSED -> ExitCode.ENVIRONMENT;
+      case BROKEN -> ExitCode.FAILED;
+    };
+  }
+
+  private static boolean comesBack(NodeEnd end) {
+    return end == NodeEnd.TAKEN_FOR_DEAD || end == NodeEnd.GAVE_WAY;
+  }
+
+  private Event comeBack(NodeEnd end) throws InterruptedException {
+    List<HostPort> ways = end == NodeEnd.TAKEN_FOR_DEAD ? rejoinList.entries() : others;
+    sayOnce(
+        (end == NodeEnd.TAKEN_FOR_DEAD
+                ? "the others took this node for dead"
+                : "another part of the cluster can be reached")
+            + ": starting anew"
+            + (others.isEmpty() ? "" : ", joining " + ways));
+    try {
+      return runOnce(settings.joining(ways));
+    } catch (NodeException unreachable) {
+      sayOnce("cannot come back yet, and tries again: " + unreachable.getMessage());
+      return new Event(NodeEnd.TAKEN_FOR_DEAD, null);
+    }
+  }
+
+  private Event firstRun() throws InterruptedException {
+    while (true) {
+      try {
+        return runOnce(settings);
+      } catch (DownedWhileJoining downed) {
+        if (interruption.isRequested() || !settings.mayBeListed()) {
+          throw downed;
+        }
+        sayOnce(downed.getMessage() + ": starting anew");
+      }
+    }
+  }
+
+  private Event awaitEnd(ClusterNode node) throws InterruptedException {
+    Event event = null;
+    while (event == null) {
+      rejoinList.observe(node.others());
+      event = events.poll(OBSERVE_SECONDS, TimeUnit.SECONDS);
+    }
+    return event;
+  }
+
+  private Event runOnce(NodeSettings with) throws InterruptedException {
+    events.clear();
+    interruption.endAfter(() -> {});
+    try (ClusterNode node =
+        ClusterNode.start(
+            with,
+            InputLogs.NONE,
+            timeline,
+            Optional.empty(),
+            fault -> events.add(new Event(NodeEnd.BROKEN, fault)))) {
+      said.clear();
+      node.whenEnded().thenAccept(end -> events.add(new Event(end, null)));
+      // Before it is told: who reads that the node is there may ask it at once to leave.
+      interruption.answerWith(node::leave);
+      if (interruption.isRequested()) {
+        node.leave();
+      }
+      tell(node);
+      whenUp.accept(node);
+      Event event = awaitEnd(node);
+      interruption.note();
+      others = node.others();
+      if (comesBack(event.end())) {
+        rejoinList.observe(others);
+      }
+      return event;
+    }
+  }
+
+  private void tell(ClusterNode node) {
+    if (!settings.standing()) {
+      // Nobody joins it, or submits anything from outside.
+      return;
+    }
+    say(
+        "node %s of cluster %s: control %s/tcp, data %s/udp, %d %s"
+            .formatted(
+                settings.name(),
+                settings.cluster(),
+                node.address(),
+                node.dataAddress(),
+                settings.lanes(),
+                settings.lanes() == 1 ? "lane" : "lanes"));
+    say("others join it with: starling node --join " + node.address() + nameOption());
+    say(
+        "submit a run with: starling train --cluster "
+            + node.address()
+            + nameOption()
+            + settings.tls().map(LongRunningNode::options).orElse(""));
+  }
+
+  private String nameOption() {
+    return settings.cluster().equals(NodeSettings.DEFAULT_CLUSTER)
+        ? ""
+        : " --cluster-name " + settings.cluster();
+  }
+
+  private static String options(TlsSettings tls) {
+    return " --tls-key %s --tls-certificate %s --tls-authority %s"
+        .formatted(
+            ShellWord.of(tls.key().toString()),
+            ShellWord.of(tls.certificate().toString()),
+            ShellWord.of(tls.authority().toString()));
+  }
+
+  /** What is said of every try is said of the first. */
+  private void sayOnce(String line) {
+    if (said.add(line)) {
+      say(line);
+    }
+  }
+
+  private void say(String line) {
+    console.result().println("starling: " + line);
+    console.result().flush();
+  }
+}

@@ -1,0 +1,247 @@
+package dev.starling.ops.results;
+
+import dev.starling.data.text.TextCell;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.BaselineSummary;
+import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.EvaluationSet;
+import dev.starling.summary.NumberFormats;
+import dev.starling.summary.Problem;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.Spread;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds out whether the models of a run are of any use, and where they are not, what is likely
+ * behind it. Used by one thread.
+ *
+ * @see Problem
+ */
+public final class ProblemDetector {
+  /** A loss that lost less of itself in the second half of a run falls no longer. */
+  private static final double STILL_FALLING = 0.02;
+
+  /** After fewer updates nothing can be said but that there were few. */
+  private static final int FEW_UPDATES = 50;
+
+  /** So much above the loss of a model that has learnt nothing, and steps led away from it. */
+  private static final double LED_AWAY = 1.05;
+
+  /** By so much, as a share of the samples or of their variance, SGD on all data is better. */
+  private static final double CLEARLY = 0.02;
+
+  private static final String SMALLER_STEPS =
+      "a smaller --step-size, and features scaled to about [-1, 1] if they are not";
+
+  private static final int FEW_SAMPLES = 30;
+  private static final int NAME_COLUMNS_MAX = 40;
+
+  private final RunSummary summary;
+  private final List<MetricsRow> rows;
+  private final RunDescription run;
+  private final EvaluationSet evaluationSet;
+
+  private ProblemDetector(
+      RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
+    this.summary = summary;
+    this.rows = rows;
+    this.run = run;
+    this.evaluationSet = evaluationSet;
+  }
+
+  /**
+   * Judges a run by its figures.
+   *
+   * @param summary with all that was measured
+   * @param rows of its curves
+   * @param evaluationSet its test part
+   * @return null when there is nothing wrong
+   */
+  public static List<Problem> judge(
+      RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
+    List<Problem> problems = new ProblemDetector(summary, rows, run, evaluationSet).problems();
+    return problems.isEmpty() ? null : problems;
+  }
+
+  private List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
+    if (summary.learnersDiverged() > 0) {
+      problems.add(diverged());
+    }
+    if (evaluationSet.target().isNumber() && evaluationSet.target().scale().deviation() == 0) {
+      problems.add(constantTarget());
+    } else if (summary.accuracy() != null && summary.classes() != null) {
+      Spread accuracy = summary.accuracy().spread();
+      double guessed = summary.classes().largestShare();
+      if (accuracy.min() <= guessed && accuracy.min() < 1) {
+        problems.add(useless(guessing(accuracy, summary.classes()), accuracy.median() > guessed));
+      }
+    } else if (summary.r2() != null && summary.r2().min() <= 0) {
+      problems.add(useless(answeringTheMean(summary.r2()), summary.r2().median() > 0));
+    }
+    return problems;
+  }
+
+  private Problem diverged() {
+    return new Problem(
+        "learners ended with models that have diverged: "
+            + DivergedText.of(summary.divergence(), run.learners()),
+        "steps of size %s are too large for these data".formatted(stepSize()),
+        SMALLER_STEPS);
+  }
+
+  private Problem constantTarget() {
+    return new Problem(
+        "there was nothing to learn: the target"
+            + name(evaluationSet.target().name())
+            + " is the same in all training samples",
+        "another column is meant",
+        "--data 'FILE?target=COLUMN'");
+  }
+
+  private String guessing(Spread accuracy, ClassesSummary classes) {
+    return "no better than guessing: %s has %s of the test samples right, always answering '%s' %s%s"
+        .formatted(
+            who(accuracy.median() > classes.largestShare()),
+            NumberFormats.share(
+                accuracy.median() > classes.largestShare() ? accuracy.min() : accuracy.median()),
+            TextCell.cut(classes.largest(), NAME_COLUMNS_MAX),
+            NumberFormats.share(classes.largestShare()),
+            fewSamples());
+  }
+
+  private String answeringTheMean(Spread r2) {
+    return "no better than always answering the mean%s: R² of %s is %s%s"
+        .formatted(
+            evaluationSet.target().name().isEmpty()
+                ? ""
+                : " of" + name(evaluationSet.target().name()),
+            who(r2.median() > 0),
+            NumberFormats.fixed(r2.median() > 0 ? r2.min() : r2.median(), 3),
+            fewSamples());
+  }
+
+  private String who(boolean worstAlone) {
+    return run.learners() == 1
+        ? "the learner"
+        : worstAlone ? "the worst learner" : "the median learner";
+  }
+
+  private static String name(String column) {
+    return column.isEmpty() ? "" : " '" + TextCell.cut(column, NAME_COLUMNS_MAX) + "'";
+  }
+
+  private String fewSamples() {
+    return evaluationSet.size() >= FEW_SAMPLES
+        ? ""
+        : " (by %d test %s, which say little)"
+            .formatted(evaluationSet.size(), evaluationSet.size() == 1 ? "sample" : "samples");
+  }
+
+  /**
+   * The causes in the order in which one excludes the next.
+   *
+   * @param worstAlone whether the median learner is of use
+   */
+  private Problem useless(String what, boolean worstAlone) {
+    if (summary.run().isInterrupted()) {
+      return new Problem(
+          what,
+          "the run was stopped after %s updates of each learner"
+              .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
+          "let it run to its end");
+    }
+    if (run.learners() > 1 && summary.gossip() == null && (worstAlone || isPooledBetter())) {
+      return new Problem(
+          what,
+          "learners do not hear of each other, and each knows its own data alone",
+          "a --gossip-rate above 0, or none so that the law decides");
+    }
+    boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
+    if (hasBegun && !isStillLearning() && isGuessedByAll()) {
+      return new Problem(
+          what,
+          ("the features tell %s nothing of the target, since neither one model on all data nor"
+                  + " learners alone found anything; or steps of size %s are far too large")
+              .formatted(run.model(), stepSize()),
+          "a look at which column is the target and what could tell it, another --model, or a"
+              + " smaller --step-size");
+    }
+    if (hasBegun && isLedAway()) {
+      return new Problem(
+          what,
+          "steps of size %s led away from what there is to learn".formatted(stepSize()),
+          SMALLER_STEPS);
+    }
+    if (!hasBegun || isStillLearning()) {
+      return new Problem(
+          what,
+          "%s updates of each learner were too few"
+              .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
+          "more --updates");
+    }
+    if (worstAlone || isPooledBetter()) {
+      return new Problem(
+          what,
+          "learners with very different data heard too little of each other",
+          "more --updates, or more gossip with a lower --staleness-target");
+    }
+    return new Problem(
+        what,
+        "the features tell %s nothing of the target, or steps of size %s do not suit them"
+            .formatted(run.model(), stepSize()),
+        "another --step-size, another --model, and a look at which column is the target");
+  }
+
+  /** Whether SGD on all data has learnt something; false where that was not tried. */
+  private boolean isPooledBetter() {
+    BaselineSummary bounds = summary.bounds();
+    return bounds != null && bounds.centralised() != null && hasLearnt(bounds.centralised());
+  }
+
+  /** Whether neither SGD on all data nor learners alone have learnt anything. */
+  private boolean isGuessedByAll() {
+    BaselineSummary bounds = summary.bounds();
+    return bounds != null
+        && bounds.centralised() != null
+        && bounds.isolated() != null
+        && !hasLearnt(bounds.centralised())
+        && !hasLearnt(bounds.isolated().median());
+  }
+
+  /**
+   * @param bound its score on the test part
+   */
+  private boolean hasLearnt(double bound) {
+    return summary.bounds().areAccuracies(summary.accuracy())
+        ? summary.classes() != null && bound > summary.classes().largestShare() + CLEARLY
+        : evaluationSet.r2(bound) > CLEARLY;
+  }
+
+  private boolean isLedAway() {
+    return summary.loss() != null
+        && summary.loss().median() > LED_AWAY * evaluationSet.lossOfNothing();
+  }
+
+  /** By the median loss on the validation part, half way and at the end. */
+  private boolean isStillLearning() {
+    List<MetricsRow> scored = rows.stream().filter(row -> row.loss() != null).toList();
+    if (scored.size() < 2) {
+      return false;
+    }
+    MetricsRow last = scored.get(scored.size() - 1);
+    List<MetricsRow> earlier = scored.subList(0, scored.size() - 1);
+    MetricsRow before =
+        earlier.stream()
+            .filter(row -> row.updates().mean() >= last.updates().mean() / 2)
+            .findFirst()
+            .orElse(earlier.get(earlier.size() - 1));
+    return last.loss().median() < (1 - STILL_FALLING) * before.loss().median();
+  }
+
+  private String stepSize() {
+    return NumberFormats.precise(run.steps().stepSize());
+  }
+}

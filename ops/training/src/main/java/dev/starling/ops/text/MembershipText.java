@@ -1,0 +1,141 @@
+package dev.starling.ops.text;
+
+import dev.starling.summary.ArrivalSummary;
+import dev.starling.summary.DepartureSummary;
+import dev.starling.summary.NumberFormats;
+import dev.starling.summary.OutageSummary;
+import dev.starling.summary.ReturnsSummary;
+import dev.starling.summary.RunSummary;
+import dev.starling.summary.UnlistedEvents;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Who came, went and was cut off in a run, in a few lines for a terminal. Stateless. */
+final class MembershipText {
+  private MembershipText() {}
+
+  static void add(RunSummary summary, SummaryLines lines) {
+    if (summary.departures() != null) {
+      summary.departures().forEach(gone -> departure(gone, lines));
+    }
+    if (summary.arrivals() != null) {
+      summary.arrivals().forEach(come -> arrival(come, lines));
+    }
+    if (summary.returns() != null) {
+      returns(summary.returns(), lines);
+    }
+    if (summary.outages() != null) {
+      summary.outages().forEach(each -> outage(each, lines));
+    }
+    if (summary.unlisted() != null) {
+      unlisted(summary.unlisted(), lines);
+    }
+  }
+
+  private static void departure(DepartureSummary gone, SummaryLines lines) {
+    if (gone.cause().equals("failed")) {
+      lines.add("departed", "node %s could not do its part, and left", gone.node());
+      return;
+    }
+    if (!gone.cause().equals("lost")) {
+      lines.add("departed", "node %s %s in good order", gone.node(), gone.cause());
+      return;
+    }
+    lines.add(
+        "departed",
+        "node %s was lost: noticed after %s s, decided after %s s more (at %s s), its %s %s",
+        gone.node(),
+        seconds(gone.detectionSeconds()),
+        seconds(gone.decisionSeconds()),
+        seconds(gone.atSeconds()),
+        NumberFormats.learners(gone.learners()),
+        recovery(gone.recoverySeconds()));
+    lines.add(
+        "",
+        "%s of them from a checkpoint, %s from pushes of peers",
+        NumberFormats.count(gone.fromCheckpoint()),
+        NumberFormats.count(gone.fromPush()));
+  }
+
+  private static void arrival(ArrivalSummary come, SummaryLines lines) {
+    lines.add(
+        "joined",
+        "node %s at %s s, its clocks ran %s s later; %s moved there%s",
+        come.node(),
+        seconds(come.atSeconds()),
+        seconds(come.beginSeconds()),
+        NumberFormats.learners(come.learners()),
+        come.learners() == 0 ? "" : " within " + seconds(come.takeoverSeconds()) + " s");
+  }
+
+  private static void outage(OutageSummary each, SummaryLines lines) {
+    lines.add(
+        "outages",
+        "node %s: %s of its media driver, %s s in all",
+        each.node(),
+        NumberFormats.count(each.count()),
+        seconds(each.seconds()));
+  }
+
+  private static void unlisted(UnlistedEvents more, SummaryLines lines) {
+    lines.add(
+        "not listed",
+        "%s departures, %s arrivals, outages of %s nodes",
+        NumberFormats.count(more.departures()),
+        NumberFormats.count(more.arrivals()),
+        NumberFormats.count(more.outages()));
+  }
+
+  private static String recovery(Double seconds) {
+    return seconds == null
+        ? "are not all live again"
+        : "live again " + seconds(seconds) + " s later";
+  }
+
+  private static void returns(ReturnsSummary returns, SummaryLines lines) {
+    if (returns.live() == 0) {
+      lines.add(
+          "returned",
+          "none of %s that were lost or moved",
+          NumberFormats.learners(returns.missing()));
+      return;
+    }
+    lines.add(
+        "returned",
+        "%s of learners that were lost or moved, within %s s each (%s)%s",
+        NumberFormats.count(returns.live()) + (returns.live() == 1 ? " return" : " returns"),
+        seconds(returns.slowestSeconds()),
+        origins(returns),
+        returns.missing() == 0
+            ? ""
+            : "; " + NumberFormats.count(returns.missing()) + " are not live again");
+    if (returns.worstAccuracyChange() != null) {
+      double points = 100 * returns.worstAccuracyChange();
+      lines.add(
+          "",
+          "first accuracy of each %s its last before",
+          points < 0
+              ? "at worst " + NumberFormats.fixed(-points, 1) + " points below"
+              : "at least " + NumberFormats.fixed(points, 1) + " points above");
+    }
+  }
+
+  private static String origins(ReturnsSummary returns) {
+    List<String> origins = new ArrayList<>();
+    addOrigin(returns.fromCheckpoint(), "from a checkpoint", origins);
+    addOrigin(returns.handedOver(), "as handed over", origins);
+    addOrigin(returns.fromPush(), "from a peer's push", origins);
+    addOrigin(returns.fresh(), "fresh", origins);
+    return String.join(", ", origins);
+  }
+
+  private static void addOrigin(long count, String what, List<String> origins) {
+    if (count > 0) {
+      origins.add(NumberFormats.count(count) + " " + what);
+    }
+  }
+
+  private static String seconds(Double known) {
+    return NumberFormats.fixed(known == null ? Double.NaN : known, 1);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.starling.ops.training;
+
+import dev.starling.baseline.BaselineCache;
+import dev.starling.baseline.BaselineKey;
+import dev.starling.baseline.BaselineRunner;
+import dev.starling.baseline.Baselines;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.results.Outcome;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.terminal.WorkProgress;
+import dev.starling.run.RunAssembly;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Computes what a run is held against, with as many updates as each of its learners has made, and
+ * shows how far it is. Where nodes keep their data to themselves nobody can, and where a model
+ * needs several machines no single one. Ctrl-C and the page leave the bounds out. Used by one
+ * thread.
+ */
+final class BaselineStep {
+  private static final String WHAT = "comparing with one model on all data, and each learner alone";
+  private static final long LINE_NANOS = 5_000_000_000L;
+  private static final int PERCENT = 100;
+
+  private final TrainRequest request;
+  private final Console console;
+  private final RunDisplay page;
+  private long lastLineNs;
+
+  BaselineStep(TrainRequest request, Console console, RunDisplay page) {
+    this.request = request;
+    this.console = console;
+    this.page = page;
+  }
+
+  /** Returns null when the bounds are not wanted, or no longer. */
+  Baselines run(RunAssembly assembly, Outcome outcome, Interruption interruption) {
+    boolean canBe = !request.run().data().placement().isLocal() && !request.run().isStaged();
+    if (!canBe || !request.config().boundsEnabled() || interruption.isRequested()) {
+      return null;
+    }
+    Thread waiting = Thread.currentThread();
+    interruption.answerWith(waiting::interrupt);
+    try {
+      return findOrCompute(assembly, outcome);
+    } catch (InterruptedException enough) {
+      return null;
+    } finally {
+      interruption.note();
+      // One that came with the last bound would break the writing of the results.
+      Thread.interrupted();
+    }
+  }
+
+  private Baselines findOrCompute(RunAssembly assembly, Outcome outcome)
+      throws InterruptedException {
+    // Those that are gone have made none that count.
+    long[] updates = new long[request.run().learners()];
+    outcome.validation().forEach(score -> updates[score.learner()] = score.updates());
+    // A model whose code may change between two runs has no key.
+    Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.seconds());
+    BaselineCache cache =
+        new BaselineCache(request.config().boundsCache().orElseGet(BaselineStep::cache));
+    Optional<Baselines> known = key.flatMap(cache::find);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    Baselines bounds = compute(assembly, updates, outcome.seconds());
+    if (key.isPresent()) {
+      store(cache, key.get(), bounds);
+    }
+    return bounds;
+  }
+
+  private Baselines compute(RunAssembly assembly, long[] updates, double seconds)
+      throws InterruptedException {
+    int threads = Runtime.getRuntime().availableProcessors();
+    lastLineNs = SystemNanoClock.INSTANCE.nanoTime();
+    page.enter(WHAT, "Skip the comparison");
+    if (!request.quiet()) {
+      console.people().println(WHAT + "; Ctrl-C skips it");
+    }
+    try (WorkProgress view = WorkProgress.on(console, "comparing", request.quiet())) {
+      return BaselineRunner.run(
+          assembly,
+          updates,
+          seconds,
+          threads,
+          share -> {
+            page.advance(share);
+            view.show(share, "");
+            tell(share);
+          });
+    }
+  }
+
+  /** Where there is no terminal with a bar. */
+  private void tell(double share) {
+    long nowNs = SystemNanoClock.INSTANCE.nanoTime();
+    if (!console.isTerminal() && !request.quiet() && nowNs - lastLineNs >= LINE_NANOS) {
+      lastLineNs = nowNs;
+      console.people().println("%3d %%  compared".formatted(Math.round(PERCENT * share)));
+    }
+  }
+
+  private void store(BaselineCache cache, BaselineKey key, Baselines bounds) {
+    try {
+      cache.store(key, bounds);
+    } catch (IOException fault) {
+      console
+          .people()
+          .println("starling: the bounds are not kept for the next run: " + fault.getMessage());
+    }
+  }
+
+  private static Path cache() {
+    return BaselineCache.defaultDirectory(
+        System.getenv(), Path.of(System.getProperty("user.home")));
+  }
+}

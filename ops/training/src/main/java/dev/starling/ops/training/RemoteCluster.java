@@ -1,0 +1,37 @@
+package dev.starling.ops.training;
+
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.RunEvent;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.measure.LinkTable;
+import dev.starling.run.RunDescription;
+import java.util.function.Consumer;
+
+/** A standing cluster, reached by a client. */
+record RemoteCluster(ClusterClient client) implements ClusterAccess {
+  @Override
+  public void submit(RunDescription run, Consumer<RunEvent> listener) {
+    client.submit(run, listener);
+  }
+
+  @Override
+  public void endRun(String runId) {
+    client.endRun(runId);
+  }
+
+  @Override
+  public ClusterStatus status() {
+    return client.status();
+  }
+
+  @Override
+  public LinkTable readLinks(RunDescription run, RunResult result) {
+    return client.readLinks(run, result);
+  }
+
+  @Override
+  public void readModels(RunResult result, LearnerModels models) {
+    client.readModels(result, models::keep);
+  }
+}

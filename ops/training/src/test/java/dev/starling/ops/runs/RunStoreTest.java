@@ -1,0 +1,75 @@
+package dev.starling.ops.runs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.starling.rundir.RunDirectory;
+import dev.starling.rundir.RunLock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunStoreTest {
+  @TempDir private Path folder;
+
+  private RunStore store;
+
+  @BeforeEach
+  void keepThreeRuns() {
+    for (String name : new String[] {"20261219-202917-seed7", "20261219-210200-seed7", "seed"}) {
+      RunDirectory.create(folder, name).openMetrics().close();
+    }
+    store = new RunStore(folder);
+  }
+
+  @Test
+  void shouldFindARunByAnyPartThatNoOtherHas() {
+    assertThat(store.find("2029")).hasFileName("20261219-202917-seed7");
+    assertThat(store.find("seed")).as("a whole name").hasFileName("seed");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> store.find("seed7"))
+        .withMessage("'seed7' may mean 2 runs: 20261219-202917-seed7, 20261219-210200-seed7");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> store.find("plants"))
+        .withMessageContaining("there is no run 'plants'");
+  }
+
+  @Test
+  void shouldRemoveByWholeNamesAndPartsOfTheTimeOnly() {
+    RunDirectory.create(folder, "plants-big").openMetrics().close();
+    assertThat(store.findToRemove("2029")).hasFileName("20261219-202917-seed7");
+    assertThat(store.findToRemove("seed")).hasFileName("seed");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> store.findToRemove("plants"))
+        .withMessageContaining("there is no run 'plants'")
+        .withMessageContaining("whole name");
+  }
+
+  @Test
+  void shouldKnowARunThatIsUnderWayByItsLock() throws IOException {
+    RunDirectory directory = RunDirectory.at(folder.resolve("seed"));
+    Files.createFile(directory.lock());
+    assertThat(store.get("seed").isUnderWay()).as("a file that was left behind").isFalse();
+    try (RunLock held = RunLock.take(directory)) {
+      assertThat(store.get("seed").isUnderWay()).isTrue();
+    }
+    assertThat(store.get("seed").isUnderWay()).isFalse();
+    assertThat(directory.lock()).doesNotExist();
+
+    RunDirectory fresh = RunDirectory.create(folder.resolve("fresh"));
+    Files.createFile(fresh.lock());
+    assertThat(RunDirectory.create(fresh.root()).root()).isEqualTo(fresh.root());
+  }
+
+  @Test
+  void shouldForgetARunThatIsRemoved() {
+    store.get("2029").remove();
+    assertThat(store.all())
+        .extracting(StoredRun::name)
+        .doesNotContain("20261219-202917-seed7")
+        .hasSize(2);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.starling.sim;
+
+import dev.starling.learning.Learner;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+
+/**
+ * The models by which learners are judged: each its own, or the whole copy of which it holds a
+ * stage. Used by one thread.
+ */
+final class EvaluatedModels implements AutoCloseable {
+  private final VirtualCluster cluster;
+
+  /** Null where learners hold whole models. */
+  private final ParameterVector whole;
+
+  private final ParameterView part = new ParameterView();
+
+  /**
+   * @param parameters of a whole model
+   */
+  EvaluatedModels(VirtualCluster cluster, int parameters, boolean isStaged) {
+    this.cluster = cluster;
+    whole = isStaged ? ParameterVector.allocate(parameters) : null;
+  }
+
+  /** The model of {@code learner}, valid until the next call. */
+  ParameterVector of(Learner learner) {
+    if (whole == null) {
+      return learner.parameters();
+    }
+    int offset = 0;
+    int member = learner.passes().orElseThrow().place().firstOfCluster();
+    while (offset < whole.length()) {
+      ParameterVector stage = cluster.learner(member).parameters();
+      whole.copyFrom(offset, part.wrap(stage, 0, stage.length()));
+      offset += stage.length();
+      member++;
+    }
+    return whole;
+  }
+
+  @Override
+  public void close() {
+    if (whole != null) {
+      whole.close();
+    }
+  }
+}

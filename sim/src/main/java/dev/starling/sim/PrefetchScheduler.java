@@ -1,0 +1,89 @@
+package dev.starling.sim;
+
+import dev.starling.learning.DeadlineQueue;
+import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerPrefetcher;
+import dev.starling.learning.message.Wake;
+
+/**
+ * Looks which learners are woken next, and has them {@link LearnerPrefetcher read ahead}, with
+ * those to whom they will push. It looks so far that it finds some {@value #WANTED} wakes: fewer
+ * would overlap too few waits, and more would drive each other out of the cache. Nothing of a run
+ * depends on it but its speed. Used by one thread.
+ */
+final class PrefetchScheduler {
+  /** Fewer learners stay in the cache by themselves, and reading them twice only costs. */
+  static final int LEAST_LEARNERS = 1_500;
+
+  private static final int WANTED = 20;
+  private static final int MOST = 4 * WANTED;
+
+  /** By one part in so many the next look is longer or shorter. */
+  private static final int PARTS = 8;
+
+  private final VirtualSlot[] learnerSlots;
+  private final DeadlineQueue wakes;
+  private final boolean pushesArriveAtOnce;
+  private final LearnerPrefetcher read = new LearnerPrefetcher();
+  private final int[] slots = new int[MOST];
+  private final int[] stepping = new int[MOST];
+  private final int[] ticking = new int[MOST];
+  private final int[] peers = new int[MOST];
+  private final Learner[] learners = new Learner[MOST];
+
+  private long seenUntilNs;
+  private long spanNs;
+
+  /** Only keeps the compiler from dropping the reads. */
+  @SuppressWarnings("UnusedVariable")
+  private long sum;
+
+  PrefetchScheduler(VirtualSlot[] learnerSlots, DeadlineQueue wakes, boolean pushesArriveAtOnce) {
+    this.learnerSlots = learnerSlots;
+    this.wakes = wakes;
+    this.pushesArriveAtOnce = pushesArriveAtOnce;
+    seenUntilNs = learnerSlots.length < LEAST_LEARNERS ? Long.MAX_VALUE : Long.MIN_VALUE;
+  }
+
+  /** A wake is next, and still in the queue. */
+  void beforeWake(long nowNs) {
+    if (nowNs > seenUntilNs) {
+      seenUntilNs = nowNs + spanNs;
+      int found = wakes.dueUntil(seenUntilNs, slots);
+      spanNs += found < WANTED ? spanNs / PARTS + 1 : -spanNs / PARTS;
+      readAhead(found);
+    }
+  }
+
+  private void readAhead(int found) {
+    int steps = 0;
+    int ticks = 0;
+    for (int i = 0; i < found; i++) {
+      // Written to both and counted for one: a branch would be mispredicted for every other wake.
+      stepping[steps] = VirtualCluster.learnerOf(slots[i]);
+      ticking[ticks] = stepping[steps];
+      ticks += Integer.signum(slots[i] ^ VirtualCluster.slot(stepping[steps], Wake.STEP));
+      steps = i + 1 - ticks;
+    }
+    read.ofSteps(learners, gather(stepping, steps));
+    int pushing = gather(ticking, ticks);
+    read.ofTicks(learners, pushing, peers);
+    if (pushesArriveAtOnce) {
+      read.ofPushes(learners, gather(peers, pushing));
+    }
+  }
+
+  /** Puts those of {@code ids} that are there into {@link #learners}, and returns their number. */
+  private int gather(int[] ids, int count) {
+    int there = 0;
+    long peeked = 0;
+    for (int i = 0; i < count; i++) {
+      if (ids[i] >= 0 && !learnerSlots[ids[i]].isAway()) {
+        peeked += learnerSlots[ids[i]].prefetch();
+        learners[there++] = learnerSlots[ids[i]].learner();
+      }
+    }
+    sum += peeked;
+    return there;
+  }
+}

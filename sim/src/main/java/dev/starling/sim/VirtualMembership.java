@@ -1,0 +1,165 @@
+package dev.starling.sim;
+
+import dev.starling.checkpoint.Checkpoint;
+import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.run.ChurnEvent;
+import dev.starling.run.LearnerSource;
+import dev.starling.summary.ChurnSummary;
+import java.util.BitSet;
+
+/** Seats learners, takes them away as churn has it, and tells the others. Used by one thread. */
+final class VirtualMembership {
+  private final VirtualCluster cluster;
+  private final VirtualSlot[] slots;
+  private final LearnerSource source;
+  private final Churn churn;
+  private final Checkpoints checkpoints;
+  private final LearnerPresence roster;
+  private LearnerCounters departed;
+  private ChurnSummary counters = ChurnSummary.NONE;
+
+  VirtualMembership(
+      VirtualCluster cluster,
+      VirtualSlot[] slots,
+      LearnerSource source,
+      Churn churn,
+      Checkpoints checkpoints,
+      LearnerPresence roster) {
+    this.cluster = cluster;
+    this.slots = slots;
+    this.source = source;
+    this.churn = churn;
+    this.checkpoints = checkpoints;
+    this.roster = roster;
+  }
+
+  /** When somebody comes, goes or hears of it next. */
+  long nextNs() {
+    return churn.nextNs();
+  }
+
+  /** Who came back, and with what. */
+  ChurnSummary counters() {
+    return counters;
+  }
+
+  /**
+   * What those who have gone had counted, without what their checkpoints brought back; null when
+   * nobody has gone.
+   */
+  LearnerCounters departed() {
+    return departed;
+  }
+
+  /** Seats those who are there from the start. */
+  void placeFirst() {
+    BitSet first = new BitSet();
+    first.set(0, slots.length);
+    first.andNot(churn.absentAtFirst());
+    if (first.isEmpty()) {
+      throw new IllegalArgumentException("churn must leave at least one learner at the start");
+    }
+    roster.begin(first);
+    first.stream().forEach(this::learnerSlot);
+  }
+
+  /** Tells a learner who is there, unless it is everybody. */
+  void tellWhoIsThere(VirtualSlot slot) {
+    if (roster.known().cardinality() < slots.length) {
+      slot.onPeersChanged(roster.known(), cluster.nowNs());
+    }
+  }
+
+  /** Lets happen what is next. */
+  void advance(long nowNs) {
+    if (churn.isNoticeNext()) {
+      Churn.Notice notice = churn.takeNotice();
+      tell(notice.learner(), notice.live());
+      return;
+    }
+    ChurnEvent event = churn.takeEvent(nowNs);
+    int id = event.learner();
+    switch (event.kind()) {
+      case JOIN -> join(id, nowNs);
+      case LEAVE -> {
+        if (depart(id, nowNs)) {
+          tell(id, false);
+        }
+      }
+      case CRASH -> {
+        if (depart(id, nowNs)) {
+          churn.giveNotice(id, false, nowNs);
+        }
+      }
+      case SPEED -> slots[id].changeSpeed(event.speed());
+    }
+  }
+
+  private void learnerSlot(int id) {
+    Learner fresh = source.newLearner(id, slots[id].incarnation());
+    slots[id].sitDown(fresh);
+    roster.enter(fresh.state());
+  }
+
+  private void join(int id, long nowNs) {
+    if (roster.live().get(id)) {
+      return;
+    }
+    boolean comesBack = slots[id].incarnation() > 0;
+    boolean findsAModel = roster.anyPushes();
+    change(id, true, nowNs);
+    learnerSlot(id);
+    tellWhoIsThere(slots[id]);
+    if (comesBack) {
+      comeBack(slots[id], findsAModel, nowNs);
+    } else {
+      slots[id].start(nowNs);
+    }
+    churn.giveNotice(id, true, nowNs);
+  }
+
+  private void comeBack(VirtualSlot slot, boolean findsAModel, long nowNs) {
+    Checkpoint saved = checkpoints.of(slot.id());
+    long before = slot.updatesMadeBefore();
+    if (saved != null) {
+      slot.restore(saved.state(), nowNs);
+      // It goes on counting from there, and those who have gone counted all that once.
+      departed = departed.minus(slot.learner().counters());
+      counters = counters.withRestored(before - slot.learner().updatesMade());
+    } else if (findsAModel) {
+      slot.awaitModel(nowNs);
+      counters = counters.withAwaiting(before);
+    } else {
+      slot.start(nowNs);
+      counters = counters.withFresh(before);
+    }
+  }
+
+  private boolean depart(int id, long nowNs) {
+    if (!roster.live().get(id)) {
+      return false;
+    }
+    change(id, false, nowNs);
+    cluster.silence(id);
+    LearnerCounters counted = slots[id].getUp(nowNs);
+    departed = departed == null ? counted : departed.plus(counted);
+    counters = counters.withDeparture();
+    roster.leave(LearnerState.STOPPED);
+    return true;
+  }
+
+  private void change(int id, boolean isThere, long nowNs) {
+    roster.change(id, isThere, nowNs);
+    cluster.trace().add(nowNs ^ (long) id << Integer.SIZE);
+  }
+
+  private void tell(int changed, boolean isThere) {
+    roster.tell(changed, isThere);
+    BitSet live = roster.live();
+    for (int id = live.nextSetBit(0); id >= 0; id = live.nextSetBit(id + 1)) {
+      slots[id].onPeersChanged(roster.known(), cluster.nowNs());
+    }
+  }
+}
