@@ -26,4 +26,35 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A program that embeds Starling must not inherit these. -->
+            <id>embeddable</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>info.picocli</exclude>
+                    <exclude>org.knowm.xchart</exclude>
+                    <exclude>junit:junit</exclude>
+                    <exclude>ch.qos.logback:*:*:*:compile</exclude>
+                    <exclude>ch.qos.logback:*:*:*:runtime</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -103,6 +103,21 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule timelinesShouldSeeNothingOfOurs = mayOnlySee("timeline");
 
+  @ArchTest
+  static final ArchRule runDescriptionsAndResultsShouldSeeNoHost =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              HOUSE + "config",
+              HOUSE + "metrics",
+              HOUSE + "summary",
+              HOUSE + "baseline",
+              HOUSE + "rundir",
+              HOUSE + "recording")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(HOUSE + "cluster..", HOUSE + "sim..", HOUSE + "ops..");
+
   @ArchTest static final ArchRule kryoShouldSeeNothingOfOurs = mayOnlySee("kryo");
 
   @ArchTest

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Builds the project that the manual shows, with nothing of Starling but what {@code mvn install}
@@ -22,17 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleProjectIT {
   private static final long TIMEOUT_SECONDS = 300;
   private static final String VERSION = "0.1.0-SNAPSHOT";
-  private static final List<String> MODULES =
-      List.of("actors", "serialization", "cluster", "sim", "ops");
 
   @TempDir private Path folder;
 
-  @Test
-  void shouldTrainAndPredictInAMavenProjectOfItsOwn() throws IOException, InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {"starling-api", "starling-ops"})
+  void shouldTrainAndPredictInAMavenProjectOfItsOwn(String artifact)
+      throws IOException, InterruptedException {
     ManualPage page = ManualPage.named("embed");
     Path project = Files.createDirectories(folder.resolve("sums"));
     Path source = Files.createDirectories(project.resolve("src/main/java"));
-    Files.writeString(project.resolve("pom.xml"), page.blocks("xml").get(0));
+    Files.writeString(
+        project.resolve("pom.xml"), page.blocks("xml").get(0).replace("starling-api", artifact));
     String program = page.blocks("java").get(0);
     Files.writeString(source.resolve("Sums.java"), program);
 
@@ -74,12 +76,12 @@ class ExampleProjectIT {
     Path domain = Files.createDirectory(own.resolve("dev"));
     linkAll(users.resolve("dev"), domain, "starling");
     install(domain.resolve("starling"), "starling", Path.of("../pom.xml"), "pom");
-    for (String module : MODULES) {
-      String name = "starling-" + module;
-      Path built = Path.of("..", module, "target");
+    for (Path module : Modules.directories()) {
+      String name = "starling-" + module.getFileName();
+      Path built = module.resolve("target");
       Path jar =
-          built.resolve(module.equals("ops") ? name + ".jar" : name + "-" + VERSION + ".jar");
-      install(domain.resolve("starling"), name, Path.of("..", module, "pom.xml"), "pom");
+          built.resolve(module.endsWith("ops") ? name + ".jar" : name + "-" + VERSION + ".jar");
+      install(domain.resolve("starling"), name, module.resolve("pom.xml"), "pom");
       install(domain.resolve("starling"), name, jar, "jar");
     }
     return own;

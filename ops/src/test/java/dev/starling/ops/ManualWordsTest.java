@@ -36,7 +36,7 @@ class ManualWordsTest {
   private static final Pattern CLASS =
       Pattern.compile("(([a-z]+\\.)*[A-Z]\\w*[a-z]\\w*)(\\.\\w+)?");
   private static final Pattern PACKAGES =
-      Pattern.compile("\\|(?: `[a-z]+`)? \\|([^|]*)\\|[^|]*\\|");
+      Pattern.compile("\\|(?: `[a-z/]+`)? \\|([^|]*)\\|[^|]*\\|");
   private static final Pattern FILE = Pattern.compile(".*\\.(csv|txt|json|conf|npy|html|lock)");
 
   private static final List<String> SOURCES = sources();
@@ -124,8 +124,8 @@ class ManualWordsTest {
   }
 
   private static List<String> sources() {
-    return Stream.of("actors", "serialization", "cluster", "sim", "ops")
-        .flatMap(module -> filesOf(Path.of("..", module, "src")))
+    return Modules.directories().stream()
+        .flatMap(module -> filesOf(module.resolve("src")))
         .map(file -> file.toString().replaceFirst("\\.java$", ""))
         .toList();
   }

@@ -62,7 +62,7 @@ class ReadmeTest {
 
   @Test
   void shouldShowAnAlgorithmAsItIs() throws IOException {
-    Path algorithms = Path.of("../actors/src/main/java/dev/starling/algorithm");
+    Path algorithms = Path.of("../actors/core/src/main/java/dev/starling/algorithm");
     List<String> blocks = ManualPage.named("algorithms").blocks("java");
     assertThat(Files.readString(algorithms.resolve("GossipPga.java"))).endsWith(blocks.get(0));
     assertThat(Files.readString(algorithms.resolve("registry/BuiltInAlgorithms.java")))

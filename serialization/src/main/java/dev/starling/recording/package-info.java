@@ -1,0 +1,5 @@
+/**
+ * Records every input and effect of one learner, in either host, and replays the recording against
+ * a fresh learner. {@link dev.starling.recording.InputLogFormat} gives the layout.
+ */
+package dev.starling.recording;
