@@ -4,21 +4,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An experiment as its file describes it, checked as a whole. Immutable.
+ * A validated experiment definition, as read from its file. Immutable.
  *
- * @param name of its file
- * @param claim what it is to show
- * @param refutedBy which outcome would refute the claim
- * @param remark what readers of the figures should know; empty for nothing
- * @param engine what runs it
- * @param keys the columns of its tables
- * @param figures what is measured; the first is drawn
- * @param across what the horizontal axis of the figure is
- * @param ranking the key for whose settings the arms are ranked, each by itself; empty for curves
- * @param scales of the axes of the figure
- * @param points in the order of the tables; those of an arm together
+ * @param name the name of the file
+ * @param claim the hypothesis under test
+ * @param refutedBy the outcome that would refute the claim
+ * @param remark a note for readers of the results; empty if none
+ * @param engine the engine that runs the points
+ * @param keys the setting columns of the tables
+ * @param figures the metrics; the first is plotted
+ * @param across the key on the plot's x axis
+ * @param ranking the key for each of whose values the arms are ranked; empty to plot curves
+ * @param scales the scales of the plot's axes
+ * @param points in table order, grouped by arm
  * @param refused the points that cannot be run, each with the reason
- * @param text the file with the overrides in it, as HOCON
+ * @param text the file with the overrides applied, as HOCON
  */
 public record Experiment(
     String name,
@@ -42,12 +42,12 @@ public record Experiment(
     refused = List.copyOf(refused);
   }
 
-  /** Runs in all. */
+  /** Returns the total number of runs. */
   public int runs() {
     return points.stream().mapToInt(SweepPoint::seeds).sum();
   }
 
-  /** The sweep keys that differ between points, and always the horizontal axis. */
+  /** Returns the keys that differ between points, and always the key on the x axis. */
   public List<SweepKey> varied() {
     return keys.stream()
         .filter(
@@ -58,10 +58,10 @@ public record Experiment(
   }
 
   /**
-   * Which axes are logarithmic.
+   * Axis scales of the plot.
    *
-   * @param across the horizontal one
-   * @param up the vertical one
+   * @param across whether the x axis is logarithmic
+   * @param up whether the y axis is logarithmic
    */
   public record Scales(boolean across, boolean up) {}
 }

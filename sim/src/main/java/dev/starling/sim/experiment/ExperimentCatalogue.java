@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The experiments that come with Starling, and those in files. Stateless. */
+/** Looks up experiments by bundled name or by file path. Stateless. */
 public final class ExperimentCatalogue {
-  /** The bundled ones; each is a file of that name. */
+  /** The bundled experiments; each is a resource of that name. */
   static final List<String> NAMES =
       List.of(
           "staleness-law",
@@ -39,31 +39,31 @@ public final class ExperimentCatalogue {
           "algorithms",
           "algorithms-64");
 
-  /** Those that take half an hour each. */
+  /** Experiments that take half an hour each. */
   private static final List<String> LONG = List.of("algorithms", "algorithms-64");
 
   private static final String FOLDER = "dev/starling/sim/experiment/";
 
   private ExperimentCatalogue() {}
 
-  /** Names of the bundled experiments. */
+  /** Returns the names of the bundled experiments. */
   public static List<String> names() {
     return NAMES;
   }
 
-  /** Those of them that are run where all are asked for. */
+  /** Returns the experiments that run when all are requested: all but the long ones. */
   public static List<String> quickNames() {
     return NAMES.stream().filter(name -> !LONG.contains(name)).toList();
   }
 
   /**
-   * Opens an experiment.
+   * Loads an experiment.
    *
    * @param nameOrFile a bundled name, or the path of a file
-   * @param sets such as {@code sweep.learners=[10, 100]}
-   * @param seeds runs at every point that is run; empty for what the file says
-   * @param host of the runs of learners
-   * @throws RunConfigException when it cannot be used; the message is one line
+   * @param sets overrides, such as {@code sweep.learners=[10, 100]}
+   * @param seeds runs per point, except theory-only points; empty to use the file's value
+   * @param host executes the runs of the {@code learners} engine
+   * @throws RunConfigException with a one-line message, if the experiment is missing or invalid
    */
   public static Experiment open(
       String nameOrFile, List<String> sets, OptionalInt seeds, TrialHost host) {
@@ -84,7 +84,7 @@ public final class ExperimentCatalogue {
     return ExperimentFile.read(file, sets, seeds, engines);
   }
 
-  /** By name, in the order in which people should see them. */
+  /** Returns the engines by name, in display order. */
   public static Map<String, SweepEngine> engines(TrialHost host) {
     Map<String, SweepEngine> engines = new LinkedHashMap<>();
     engines.put("staleness", new StalenessSweep());

@@ -20,17 +20,26 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Reads an experiment from HOCON, and refuses what it does not know with file, line and key. The
- * keys: {@code claim}, {@code refuted-by}, {@code remark} (for readers of the results), {@code
- * engine} (staleness, or learners for the learners themselves), {@code measure} (figures), {@code
- * across} (the horizontal axis), {@code ranking} (a sweep key: for each of its settings the arms
- * are ranked, the simplest first of those that are equally good), {@code horizontal} and {@code
- * vertical} (linear or logarithmic; a figure of more than two decades is logarithmic anyway),
- * {@code seed}, {@code seeds}, {@code sweep} (keys of the {@link SweepEngine}, each a value or a
- * list of values), {@code refusals} (end: a point that cannot be run ends all; told: it is left
- * out, and the results say why), {@code arms} (blocks with a {@code label}, which several may
- * share, {@code seeds} and sweep keys that stand over those of the sweep) and {@code from} (blocks
- * with a number of learners, and what holds instead from that many on). Used by one thread.
+ * Parses an experiment from HOCON, and rejects unknown keys and values with file, line and key. Not
+ * thread-safe. The keys are:
+ *
+ * <ul>
+ *   <li>{@code claim}, {@code refuted-by} and {@code remark} (a note for readers of the results)
+ *   <li>{@code engine}: {@code staleness} (versions only) or {@code learners} (real training)
+ *   <li>{@code measure}: the metrics
+ *   <li>{@code across}: the key on the x axis
+ *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values, the simplest
+ *       first among ties
+ *   <li>{@code horizontal} and {@code vertical}: {@code linear} or {@code logarithmic}; a metric
+ *       that spans more than two decades is always logarithmic
+ *   <li>{@code seed} and {@code seeds}
+ *   <li>{@code sweep}: keys of the {@link SweepEngine}, each with a value or a list of values
+ *   <li>{@code refusals}: with {@code end}, a point that cannot be run fails the experiment; with
+ *       {@code told}, it is skipped and the results give the reason
+ *   <li>{@code arms}: blocks with a {@code label}, which several may share, {@code seeds}, and keys
+ *       that override those of {@code sweep}
+ *   <li>{@code from}: blocks with a learner count, and overrides that apply from that count on
+ * </ul>
  */
 public final class ExperimentFile {
   private static final List<String> KEYS =
@@ -66,11 +75,11 @@ public final class ExperimentFile {
   }
 
   /**
-   * Reads a file.
+   * Reads an experiment file.
    *
    * @param sets overrides, such as {@code sweep.learners=[10, 100]}
-   * @param seeds runs at every point that is run; empty for what the file says
-   * @param engines by the names that the key engine may have
+   * @param seeds runs per point, except theory-only points; empty to use the file's value
+   * @param engines the engines, by the names allowed for the key {@code engine}
    */
   public static Experiment read(
       Path file, List<String> sets, OptionalInt seeds, Map<String, SweepEngine> engines) {
@@ -84,7 +93,7 @@ public final class ExperimentFile {
     }
   }
 
-  /** Reads a file that comes with Starling. */
+  /** Reads a bundled experiment from the classpath. */
   static Experiment readResource(
       String name,
       String resource,

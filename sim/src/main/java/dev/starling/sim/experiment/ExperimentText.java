@@ -18,15 +18,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The values of an experiment's file, by their type; what is wrong with one is told with file, line
- * and key. Immutable.
+ * Typed access to the values of an experiment file. Errors name the file, line and key. Immutable.
  */
 final class ExperimentText {
   private final Config config;
   private final String source;
 
   /**
-   * @param source the name of a bundled file, which has no path that people could open; else empty
+   * @param source the name of a bundled file, which has no path that users could open; else empty
    */
   ExperimentText(Config config, String source) {
     this.config = config;
@@ -97,7 +96,7 @@ final class ExperimentText {
     throw refused(value, key, "must be at least " + least);
   }
 
-  /** What a block sets, by path. */
+  /** Flattens a block into its leaf values, keyed by dotted path. */
   static Map<String, ConfigValue> leaves(ConfigObject block, String path) {
     Map<String, ConfigValue> leaves = new LinkedHashMap<>();
     block.forEach(

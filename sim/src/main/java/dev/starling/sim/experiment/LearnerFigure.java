@@ -4,9 +4,9 @@ import dev.starling.sim.staleness.StalenessTheory.Kind;
 import java.util.Locale;
 
 /**
- * What a run of learners measures. Those of {@link #needsQuadratic} are of scalar models y with
- * quadratic objectives ½(y − s)², one optimum s for each learner: a linear model on {@code
- * synthetic:two-means}, whose pooled optimum is 0.
+ * Metrics of a simulated training run. Those for which {@link #needsQuadratic} holds assume scalar
+ * models y with quadratic objectives ½(y − s)² and one optimum s per learner: a linear model on
+ * {@code synthetic:two-means}, whose pooled optimum is 0.
  */
 public enum LearnerFigure implements SweptFigure {
   STALENESS("mean staleness E[S] (updates)"),
@@ -50,13 +50,19 @@ public enum LearnerFigure implements SweptFigure {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The rate that a trim finds is near 1 over the share of pushes that arrive, no more. */
+  /**
+   * Treats the gossip ratio's prediction as an estimate: the rate controller's integral term
+   * settles only near 1/(fraction of pushes delivered).
+   */
   @Override
   public Kind kind(Kind ofTheRun) {
     return this == GOSSIP_RATIO ? Kind.ESTIMATE : ofTheRun;
   }
 
-  /** A mean of models is held against the distance between pooled optimum and one's own. */
+  /**
+   * Normalizes the mean model's error by 1, the distance between the pooled optimum and a learner's
+   * local one.
+   */
   @Override
   public double scale(double theory) {
     return this == MEAN_MODEL ? 1 : Math.abs(theory);
@@ -67,18 +73,21 @@ public enum LearnerFigure implements SweptFigure {
     return this == WORST_ACCURACY;
   }
 
-  /** Versions say what a model has heard of, not with which weight: less stale is not better. */
+  /**
+   * Excludes staleness, step size and update count from rankings. Versions record which updates a
+   * model includes but not with what weight, so lower staleness does not imply a better model.
+   */
   @Override
   public boolean isRanked() {
     return this != STALENESS && this != LOCAL_STALENESS && this != STEP_SIZE && this != UPDATES;
   }
 
-  /** Whether it asks when all learners were first good enough. */
+  /** Returns whether the metric is taken when all learners first reach the target accuracy. */
   public boolean needsTarget() {
     return this == TARGET_SECONDS || this == TARGET_MEGABYTES;
   }
 
-  /** Whether it asks for a scalar model with a quadratic objective. */
+  /** Returns whether the metric requires a scalar model with a quadratic objective. */
   public boolean needsQuadratic() {
     return switch (this) {
       case PULL, POWER, MEAN_POWER, MEAN_MODEL, RMS_DISTANCE, WORST_DISTANCE -> true;
@@ -86,12 +95,12 @@ public enum LearnerFigure implements SweptFigure {
     };
   }
 
-  /** Whether it asks for a change in mid-run and a staleness to come back to. */
+  /** Returns whether the metric requires a mid-run change and a staleness target to return to. */
   public boolean needsChange() {
     return this == SETTLING || this == OVERSHOOT;
   }
 
-  /** Whether methods other than gossip have it too. */
+  /** Returns whether the metric also exists for methods other than gossip. */
   boolean isOfEveryMethod() {
     return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES;
   }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Makes a run of learners from the texts of a file. What is wrong with a value is told with its
- * place and key. Used by one thread.
+ * Builds a {@link LearnerTrial} from the settings of an experiment file. Errors name the value's
+ * location and key. Not thread-safe.
  */
 final class LearnerReader {
   /** Stored results identify their rows by these keys' values as typed, such as 0.50. */
@@ -38,8 +38,8 @@ final class LearnerReader {
   private final double lambda;
 
   /**
-   * @param settings by key
-   * @param place tells where a value stands; of null, where to look for what the file leaves out
+   * @param settings the values by key
+   * @param place formats a value's location; given null, the location to cite for an unset key
    */
   LearnerReader(
       RunKeys keys, Map<String, ConfigValue> settings, Function<ConfigOrigin, String> place) {
@@ -62,7 +62,7 @@ final class LearnerReader {
           }
         });
     if (!texts.containsKey("measuring.evaluation")) {
-      // A row of metrics is of no use here.
+      // Periodic evaluation is not needed here.
       overrides.add("measuring.evaluation=1h");
     }
     try {
@@ -83,7 +83,7 @@ final class LearnerReader {
     }
   }
 
-  /** Refuses a setting given by its name and its alias, since neither is known to override. */
+  /** Rejects a setting given by both its name and its alias, since neither takes precedence. */
   private void requireOneNamePerSetting(Map<String, String> texts) {
     String algorithm = texts.getOrDefault("algorithm.name", "");
     for (AlgorithmSpec spec : AlgorithmRegistry.all()) {
@@ -108,7 +108,10 @@ final class LearnerReader {
         : List.of(ExperimentText.text(value).strip().split("\\s*,\\s*"));
   }
 
-  /** Of "loss: network.loss=0.2; network.latency=fixed:0.1" what is after the name. */
+  /**
+   * Returns the overrides that follow the name in a condition such as "loss: network.loss=0.2;
+   * network.latency=fixed:0.1"; null if there is no condition.
+   */
   private List<String> condition() {
     ConfigValue value = settings.get(LearnerSweep.CONDITION);
     if (value == null) {
@@ -178,7 +181,7 @@ final class LearnerReader {
         e);
   }
 
-  /** What refuses a run begins its message with the key, by which the place is found. */
+  /** Prefixes a validation error with the location of the key that its message begins with. */
   private RunConfigException placed(IllegalArgumentException e) {
     String key = e.getMessage().split("[ :]", 2)[0];
     ConfigValue value = settings.get(key);

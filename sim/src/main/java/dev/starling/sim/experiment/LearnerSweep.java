@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Sweeps over any key of a run's configuration, with the learners themselves in virtual time; the
- * keys of {@code trial} say how they are looked at. A number may be a {@link RateFormula}. Of a key
- * that takes a list, several values are a list of lists. Immutable.
+ * Sweep engine that trains real learners in virtual time and can vary any run configuration key;
+ * the {@code trial} keys control the measurement. A number may be a {@link RateFormula}. A
+ * list-valued key is swept with a list of lists. Immutable.
  */
 final class LearnerSweep implements SweepEngine {
   static final String METHOD = "trial.method";
@@ -48,13 +48,16 @@ final class LearnerSweep implements SweepEngine {
   public List<String> known() {
     List<String> known = new ArrayList<>(keys.all());
     known.remove("run.seed");
-    // The number of learners varies fastest, so that the points of a curve stand together.
+    // The learner count varies fastest, so that the points of a curve are adjacent.
     known.remove(LEARNERS);
     known.addAll(List.of(METHOD, BURN_IN, REPEATS, STEP_SIZES, CONDITION, LEARNERS));
     return known;
   }
 
-  /** Legacy keys keep their former order, which is that of the columns of stored results. */
+  /**
+   * Adds the algorithm settings. Legacy keys keep their former order, which is the column order of
+   * stored results.
+   */
   @Override
   public List<String> known(Set<String> written) {
     List<String> settings =
@@ -134,7 +137,7 @@ final class LearnerSweep implements SweepEngine {
             .comment();
   }
 
-  /** A key of the run's configuration, or one of the trial's own. */
+  /** A run configuration key or a {@code trial} key. */
   private record RunKey(String key, String meaning) implements SweepKey {
     private static final Set<String> TECHNICAL =
         Set.of(
@@ -145,7 +148,7 @@ final class LearnerSweep implements SweepEngine {
             "trial.method",
             "trial.step-sizes");
 
-    /** The first thing that is said of it. */
+    /** Returns the first clause of the key's description. */
     @Override
     public String title() {
       return meaning.split("[;.] |[;.]$", 2)[0];

@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A run of learners, by gossip or by what gossip is held against. Immutable, and used by several
- * threads at a time.
+ * A simulated training run, with gossip or with one of its baselines. Immutable and thread-safe.
  *
- * @param settings as the tables show them, by key
+ * @param settings the values by key, as the tables show them
  */
 record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings) implements Trial {
   private static final int FIGURES = LearnerFigure.values().length;
   private static final ProgressListener UNHEARD = share -> {};
 
-  /** About what a mini-batch costs, in pushes. */
+  /** Approximate cost of a mini-batch, in pushes. */
   private static final double BATCH_WORK = 3;
 
   LearnerTrial {
@@ -31,9 +30,9 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
   }
 
   /**
-   * Refuses what cannot be run.
+   * Validates the plan.
    *
-   * @throws IllegalArgumentException that begins with the key
+   * @throws IllegalArgumentException with a message that begins with the offending key
    */
   void check(long seed) {
     RunDescription run = plan.config(seed).describe("trial");
@@ -69,7 +68,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
             });
   }
 
-  /** What the file says of a key; of one that it does not name for this point, the default. */
+  /** Returns the file's value of a key; empty if this point leaves the key at its default. */
   @Override
   public String setting(SweepKey key) {
     return settings.getOrDefault(key.key(), "");

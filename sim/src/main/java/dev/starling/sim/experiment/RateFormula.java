@@ -3,9 +3,9 @@ package dev.starling.sim.experiment;
 import dev.starling.gossiprate.StalenessLaw;
 
 /**
- * A number that may grow with the network: a product or quotient of numbers and of {@code n},
- * {@code ln n}, {@code H(n-1)} (the harmonic number) and {@code lambda}, such as {@code 2 * ln n}
- * or {@code 1 / lambda}; worked from left to right. Stateless.
+ * Evaluator for settings that scale with the network size. A formula is a product or quotient of
+ * numbers, {@code n}, {@code ln n}, {@code H(n-1)} (the harmonic number) and {@code lambda}, such
+ * as {@code 2 * ln n} or {@code 1 / lambda}, evaluated from left to right. Stateless.
  */
 final class RateFormula {
   private static final String FORMS =
@@ -14,12 +14,12 @@ final class RateFormula {
   private RateFormula() {}
 
   /**
-   * Works {@code text} out.
+   * Evaluates {@code text}.
    *
-   * @param lambda the gossip rate; NaN where it may not be named
+   * @param lambda the gossip rate; NaN if the formula must not refer to it
    */
   static double value(String text, int learners, double lambda) {
-    // Keeps the operators, each as a part of its own; what is missing is an empty factor.
+    // Keeps each operator as a separate token; a missing operand becomes an empty token.
     String[] parts = text.split("(?=[*/])|(?<=[*/])", -1);
     double value = factor(text, parts[0], learners, lambda);
     for (int i = 1; i + 1 < parts.length; i += 2) {

@@ -4,7 +4,7 @@ import dev.starling.sim.staleness.StalenessFigures;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** What a run of the version engine measures. */
+/** Metrics of the version-only staleness simulator. */
 public enum StalenessFigure implements SweptFigure {
   MEAN("mean staleness E[S] (updates)", StalenessFigures::mean),
   VARIANCE("variance of staleness Var(S) (updates²)", StalenessFigures::variance),
@@ -17,7 +17,7 @@ public enum StalenessFigure implements SweptFigure {
 
   private final String title;
 
-  @SuppressWarnings("ImmutableEnumChecker") // A method without state.
+  @SuppressWarnings("ImmutableEnumChecker") // The function is stateless.
   private final ToDoubleFunction<StalenessFigures> figure;
 
   StalenessFigure(String title, ToDoubleFunction<StalenessFigures> figure) {
@@ -39,7 +39,7 @@ public enum StalenessFigure implements SweptFigure {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether a run must follow ages to measure it. */
+  /** Returns whether the run must track the age of information to measure this metric. */
   boolean needsAges() {
     return this == AGE || this == AGE_VARIANCE;
   }

@@ -2,7 +2,7 @@ package dev.starling.sim.experiment;
 
 import java.util.Locale;
 
-/** What an experiment with the version engine may sweep, in the order of going through lists. */
+/** Parameters that a staleness experiment can sweep, from the slowest-varying to the fastest. */
 public enum StalenessKey implements SweepKey {
   SCHEME("push", "who sends what to whom"),
   TOPOLOGY("complete", "who is whose neighbour"),
@@ -40,7 +40,7 @@ public enum StalenessKey implements SweepKey {
     return this == DURATION || this == TRACKED_ORIGINS;
   }
 
-  /** What holds where a file is silent. */
+  /** Returns the default value. */
   String fallback() {
     return fallback;
   }

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Makes a run of the version engine from the texts of a file. What is wrong with a value is told
- * with its place and key; of an impossible combination, with those of the value that the message is
- * about. Used by one thread.
+ * Builds a {@link StalenessTrial} from the settings of an experiment file. Errors name the value's
+ * location and key; an invalid combination is attributed to the value that its message mentions.
+ * Not thread-safe.
  */
 final class StalenessReader {
   private final Map<String, ConfigValue> settings;
@@ -24,9 +24,9 @@ final class StalenessReader {
   private final Function<ConfigOrigin, String> place;
 
   /**
-   * @param settings by key, all of them
-   * @param ages whether ages are measured
-   * @param place tells where a value stands
+   * @param settings the values of all keys
+   * @param ages whether to measure the age of information
+   * @param place formats a value's location
    */
   StalenessReader(
       Map<String, ConfigValue> settings,
@@ -92,7 +92,7 @@ final class StalenessReader {
         e);
   }
 
-  /** The key that the message of an impossible combination is about. */
+  /** Returns the key to which the error message of an invalid combination refers. */
   private static StalenessKey about(String message) {
     if (message.contains("hop delay")) {
       return StalenessKey.HOP_DELAY;
@@ -137,7 +137,7 @@ final class StalenessReader {
   }
 
   private String topology(String text, int n) {
-    // Fails now rather than in the middle of the sweep; a complete graph costs nothing.
+    // Fail now rather than mid-sweep; building a complete graph costs nothing.
     NamedTopology.open(text, n, seed);
     return text;
   }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sweeps of the version engine. Stateless. */
+/** Sweep engine backed by the version-only staleness simulator. Stateless. */
 final class StalenessSweep implements SweepEngine {
   private static final List<SweepCheck> CHECKS =
       List.of(

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A run of the version engine. Immutable.
+ * A run of the version-only staleness simulator. Immutable.
  *
- * @param experiment what is run; its seed only decides which experiment theory is asked of
+ * @param experiment the configuration; each run substitutes its own seed
  */
 record StalenessTrial(StalenessExperiment experiment) implements Trial {
-  // Theory does not ask for time to pass, but the engine wants a little of it.
+  // Predictions need no simulated time, but the engine requires a non-empty window.
   private static final MeasuringWindow INSTANT = new MeasuringWindow(0, 1e-6, 5e-7);
   private static final double BEGINNING = 2e4;
   private static final double CACHED = 2.5e5;
@@ -54,12 +54,12 @@ record StalenessTrial(StalenessExperiment experiment) implements Trial {
     double frequency = rate / (1 + rate * experiment.gossip().shift());
     MeasuringWindow window = experiment.resolvedWindow();
     double pushes = n * frequency * (window.burnIn() + window.duration());
-    // The larger the matrix, the more pushes miss the cache; a look at it costs a push per row.
+    // A larger matrix causes more cache misses per push; a measurement costs one push per row.
     double looks = n * window.duration() / window.interval();
     return BEGINNING + pushes * (1 + n / CACHED) + looks;
   }
 
-  /** A time to be derived is auto. */
+  /** Returns the key's value; a time derived from theory is shown as {@code auto}. */
   @Override
   public String setting(SweepKey key) {
     return switch ((StalenessKey) key) {

@@ -8,39 +8,41 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What runs the points of an experiment: which keys, checks and figures there are. */
+/** Backend that runs the points of an experiment and defines its keys, diagnostics and metrics. */
 public interface SweepEngine {
-  /** All keys that an experiment may set, in the order in which lists are gone through. */
+  /** Returns all keys that an experiment may set, from the slowest-varying to the fastest. */
   List<String> known();
 
-  /** Returns {@link #known()} with those of a file's keys that only the run itself can check. */
+  /** Returns {@link #known()} plus those keys of a file that only the run itself can validate. */
   default List<String> known(Set<String> written) {
     return known();
   }
 
-  /** The keys of the tables of an experiment that sets those of {@code mentioned}. */
+  /** Returns the setting columns for an experiment that sets the keys in {@code mentioned}. */
   List<SweepKey> keys(Set<String> mentioned);
 
-  /** The key of the number of learners, which "from" goes by. */
+  /** Returns the key of the learner count, on which {@code from} blocks are conditioned. */
   String learnersKey();
 
-  /** What holds where a file is silent; keys without an entry are not swept there. */
+  /** Returns the default values; a key without a default is omitted unless the file sets it. */
   Map<String, String> fallbacks();
 
-  /** Whether this is the list of one value, rather than a list of values. */
+  /**
+   * Returns whether {@code value} is a single list-typed value rather than a list to sweep over.
+   */
   boolean isOneValue(String key, ConfigValue value);
 
   List<SweptFigure> figures();
 
-  /** Name and meaning of what a row tells besides its figures. */
+  /** Returns the diagnostic columns that a row has in addition to its metrics. */
   List<SweepCheck> checks();
 
   /**
-   * A point of the sweep.
+   * Builds the trial of one sweep point.
    *
-   * @param settings by key
-   * @param place tells where a value stands; of null, where to look for what the file leaves out
-   * @throws RunConfigException when it cannot be run; with place and key
+   * @param settings the values by key
+   * @param place formats a value's location; given null, the location to cite for an unset key
+   * @throws RunConfigException with location and key, if the point cannot be run
    */
   Trial trial(
       Map<String, ConfigValue> settings,
@@ -48,6 +50,6 @@ public interface SweepEngine {
       Set<SweptFigure> wanted,
       Function<ConfigOrigin, String> place);
 
-  /** A column of the rows that is no figure. */
+  /** A diagnostic column of the rows, as opposed to a metric. */
   record SweepCheck(String column, String meaning) {}
 }

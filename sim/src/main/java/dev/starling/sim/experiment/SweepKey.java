@@ -1,24 +1,27 @@
 package dev.starling.sim.experiment;
 
-/** Something that an experiment may sweep. */
+/** A parameter that an experiment can sweep. */
 public interface SweepKey {
-  /** As experiment files name it. */
+  /** Returns the name used in experiment files. */
   String key();
 
-  /** In words, with its unit. */
+  /** Returns a description, including the unit. */
   String meaning();
 
-  /** Shorter, for an axis. */
+  /** Returns a short description for an axis label. */
   default String title() {
     return meaning();
   }
 
-  /** Whether it only says how long or how closely a run looks: tables leave it out. */
+  /**
+   * Returns whether the key only controls how long or how finely a run is measured. Tables omit
+   * such keys.
+   */
   default boolean isTechnical() {
     return false;
   }
 
-  /** As the header of a CSV file names it. */
+  /** Returns the CSV column name. */
   default String column() {
     return key().replace('-', '_').replace('.', '_');
   }

@@ -3,21 +3,21 @@ package dev.starling.sim.experiment;
 import java.util.List;
 
 /**
- * One point of a sweep: what is run once per seed. Immutable.
+ * One configuration of a sweep, run once per seed. Immutable.
  *
- * @param arm what its curve is called
- * @param trial what is run
- * @param firstSeed the seeds count up from it
- * @param seeds how many runs; 0 when theory alone is asked
+ * @param arm the label of the point's curve
+ * @param trial the run to execute
+ * @param firstSeed the first of the consecutive seeds
+ * @param seeds number of runs; 0 for a theory-only point
  */
 public record SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
 
-  /** What a sweep key is here, as the CSV files say it. */
+  /** Returns the value of a key at this point, as written to the CSV files. */
   public String setting(SweepKey key) {
     return trial.setting(key);
   }
 
-  /** The number that {@link #setting} stands for; NaN when it stands for none. */
+  /** Returns {@link #setting} as a number; NaN if it is not numeric. */
   public double number(SweepKey key) {
     try {
       return Double.parseDouble(setting(key));
@@ -26,7 +26,7 @@ public record SweepPoint(String arm, Trial trial, long firstSeed, int seeds) {
     }
   }
 
-  /** All settings, for the CSV files. */
+  /** Returns the values of {@code keys}, as written to the CSV files. */
   public List<String> settings(List<SweepKey> keys) {
     return keys.stream().map(this::setting).toList();
   }

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Makes the points of an experiment of its sweep, its arms and its rules. Used by one thread. */
+/**
+ * Expands an experiment's {@code sweep}, {@code arms} and {@code from} blocks into a grid of
+ * points. Not thread-safe.
+ */
 final class SweepPoints {
   private static final String LABEL = "label";
   private static final String SEEDS = "seeds";
@@ -29,7 +32,7 @@ final class SweepPoints {
   private final Set<String> mentioned = new HashSet<>();
 
   /**
-   * @param tellsRefusals whether a point that cannot be run is left out and told, not an error
+   * @param tellsRefusals whether to skip and report a point that cannot be run, instead of failing
    */
   SweepPoints(
       ExperimentText file,
@@ -44,12 +47,12 @@ final class SweepPoints {
     this.seedsForAll = seedsForAll;
   }
 
-  /** The points that cannot be run, each with the reason; after {@link #all}. */
+  /** Returns the points that cannot be run, each with the reason. Call after {@link #all}. */
   List<String> refused() {
     return List.copyOf(refused);
   }
 
-  /** The keys that some point sets; after {@link #all}. */
+  /** Returns the keys that at least one point sets. Call after {@link #all}. */
   Set<String> mentioned() {
     return mentioned;
   }
@@ -87,7 +90,9 @@ final class SweepPoints {
     return points;
   }
 
-  /** What the arm does not say of a point, and why it cannot be run. */
+  /**
+   * Describes a rejected point: topology and learner count, which the label omits, and the reason.
+   */
   private static String refusal(Map<String, ConfigValue> settings, RunConfigException reason) {
     String graph =
         settings.containsKey("run.topology")
@@ -129,7 +134,7 @@ final class SweepPoints {
       if (learners < file.whole(rule, engine.learnersKey(), 1, 1)) {
         continue;
       }
-      // An arm of theory alone stays one.
+      // A theory-only arm stays theory-only.
       runs = seeds == 0 ? 0 : file.whole(rule, SEEDS, runs, 1);
       chosen.putAll(rule);
     }
@@ -181,7 +186,9 @@ final class SweepPoints {
     return all;
   }
 
-  /** What is asked of a value that the file does not set is asked by what it measures. */
+  /**
+   * Formats a location. An unset key is attributed to {@code measure}, whose metrics require it.
+   */
   private String place(ConfigOrigin origin) {
     return file.place(origin == null ? file.needed("measure").origin() : origin);
   }

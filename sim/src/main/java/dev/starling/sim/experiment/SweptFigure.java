@@ -2,41 +2,42 @@ package dev.starling.sim.experiment;
 
 import dev.starling.sim.staleness.StalenessTheory;
 
-/** A number that a run measures and that theory may know. */
+/** A metric that a run measures and that theory may predict. */
 public interface SweptFigure {
-  /** As experiment files name it. */
+  /** Returns the name used in experiment files. */
   String key();
 
-  /** In words, with its unit. */
+  /** Returns a description, including the unit. */
   String title();
 
   /**
-   * How theory is to be read for this figure.
+   * Returns whether this metric's prediction is exact, an estimate or a bound.
    *
-   * @param ofTheRun how it is for the run as a whole
+   * @param ofTheRun the kind of prediction for the run as a whole
    */
   default StalenessTheory.Kind kind(StalenessTheory.Kind ofTheRun) {
     return ofTheRun;
   }
 
   /**
-   * The size that a difference to theory is held against: that of theory, unless theory may be 0.
+   * Returns the denominator of the relative error: the prediction's magnitude, unless overridden
+   * for a metric whose prediction can be 0.
    */
   default double scale(double theory) {
     return Math.abs(theory);
   }
 
-  /** Whether more of it is better. */
+  /** Returns whether higher values are better. */
   default boolean isBetterLarge() {
     return false;
   }
 
-  /** Whether arms can be put in order by it; else it is only shown. */
+  /** Returns whether arms can be ranked by this metric; otherwise it is only displayed. */
   default boolean isRanked() {
     return true;
   }
 
-  /** As the header of a CSV file names it. */
+  /** Returns the CSV column name. */
   default String column() {
     return key().replace('-', '_');
   }

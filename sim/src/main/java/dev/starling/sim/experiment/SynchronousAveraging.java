@@ -5,17 +5,20 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
 
 /**
- * Local SGD in the place of a run's gossip, with as many bytes: every P mini-batches all learners
- * take the mean of all models. A ring all-reduce sends 2(n−1)/n models per learner, where gossip
- * sends λ/r per update of τ mini-batches; so P = τ·2(n−1)/n·r/λ mini-batches, rounded, make the
- * bytes equal. Where that is below 1 the mean is taken after every one, with fewer bytes than
- * gossip has. Immutable.
+ * Local SGD baseline with the same communication budget as a gossip run: every P mini-batches, all
+ * learners average their models. A ring all-reduce sends 2(n−1)/n models per learner, and gossip
+ * sends λ/r per update of τ mini-batches, so P = τ·2(n−1)/n·r/λ, rounded, equalizes the bytes. If P
+ * is below 1, the learners average after every mini-batch and send fewer bytes than gossip.
+ * Immutable.
  *
- * @param run whose gossip rate is fixed and above 0
+ * @param run the gossip run, with a fixed gossip rate above 0
  */
 record SynchronousAveraging(RunDescription run) {
 
-  /** The same run by local SGD. Its updates have one mini-batch each, so that P is free. */
+  /**
+   * Converts a gossip plan to local SGD, with one mini-batch per update so that P can be any
+   * integer.
+   */
   TrialPlan inRounds(TrialPlan gossip) {
     return gossip
         .with("algorithm.name=local-sgd")
@@ -25,7 +28,7 @@ record SynchronousAveraging(RunDescription run) {
         .with("clock.update-rate=" + run.clock().updateRate() * run.steps().perUpdate());
   }
 
-  /** What a ring all-reduce would send, for all learners together. */
+  /** Returns the total bytes that ring all-reduce would send, over all learners. */
   double bytes() {
     int parameters;
     try (Workspace workspace = RunAssembly.open(run).newWorkspace()) {

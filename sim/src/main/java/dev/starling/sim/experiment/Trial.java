@@ -1,16 +1,19 @@
 package dev.starling.sim.experiment;
 
-/** What a point of a sweep runs, once per seed. Immutable. */
+/** The run that a sweep point executes once per seed. Immutable. */
 public interface Trial {
-  /** What a key of the engine is here, as the CSV files say it. */
+  /** Returns the value of an engine key, as written to the CSV files. */
   String setting(SweepKey key);
 
-  /** Runs it. May be called by several threads at a time. */
+  /** Executes the run. Thread-safe. */
   TrialResult run(long seed);
 
-  /** What theory says, of a run that is not made: the measurements are NaN. */
+  /** Returns the theoretical predictions only; the measurements are NaN. */
   TrialResult theory(long seed);
 
-  /** About how much work one run is, for the time left only: in pushes of a small network. */
+  /**
+   * Returns the approximate cost of one run, in pushes of a small network. Used only to estimate
+   * the remaining time.
+   */
   double work();
 }

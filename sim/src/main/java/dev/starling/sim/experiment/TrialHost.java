@@ -1,22 +1,22 @@
 package dev.starling.sim.experiment;
 
-/** Runs learners in virtual time for experiments. Used by several threads at a time. */
+/** Trains learners in virtual time for experiments. Thread-safe. */
 public interface TrialHost {
   /**
-   * Refuses what cannot be run, before a sweep begins.
+   * Validates a plan before the sweep starts.
    *
-   * @throws IllegalArgumentException that names the key
+   * @throws IllegalArgumentException with a message that names the offending key
    */
   void check(TrialPlan plan);
 
   /**
-   * Makes the runs of one seed: as many as the plan repeats, with its own seed for each.
+   * Executes the plan's repeats for one seed, each with its own derived seed.
    *
-   * @return their mean, by the ordinals of {@link LearnerFigure}; NaN for what the plan does not
-   *     want
+   * @return the means over the repeats, indexed by {@link LearnerFigure} ordinal; NaN for metrics
+   *     that the plan does not request
    */
   double[] run(TrialPlan plan, long seed);
 
-  /** What theory says of that run, in the same form; NaN where it is silent. */
+  /** Returns the theoretical predictions, indexed like {@link #run}; NaN where there is none. */
   double[] theory(TrialPlan plan, long seed);
 }

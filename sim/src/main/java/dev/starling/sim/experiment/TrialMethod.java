@@ -6,18 +6,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** How learners learn in an experiment. */
+/** The training method of an experiment's run. */
 public enum TrialMethod {
-  /** By gossip, as a run of the cluster. */
+  /** Gossip, as in a cluster run. */
   GOSSIP,
-  /** Each alone, with as many updates: see {@link LocalOnlyBaseline}. */
+  /** Local-only training with the same number of updates: see {@link LocalOnlyBaseline}. */
   ISOLATED,
-  /** One learner with all the data and as many sample gradients: see {@link CentralisedSgd}. */
+  /**
+   * One learner with all the data and the same number of sample gradients: see {@link
+   * CentralisedSgd}.
+   */
   CENTRALISED,
-  /** In rounds, each ended by a mean over all: see {@link SynchronousAveraging}. */
+  /** Synchronous rounds, each ending in a global average: see {@link SynchronousAveraging}. */
   SYNCHRONOUS;
 
-  /** As experiment files name it. */
+  /** Returns the name used in experiment files. */
   String key() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a run of learners in an experiment is to do. Immutable.
+ * Specification of a simulated training run in an experiment. Immutable.
  *
- * @param overrides of the run's configuration, without its seed
- * @param method how the learners learn
- * @param burnInSeconds what is averaged over time counts from here on
- * @param repeats runs whose mean is the result of one seed, at least 1
- * @param figures what is to be measured
- * @param stepSizes tried, of which the one with the best validation loss of the worst learner
- *     counts; empty for the run's own
- * @param condition further overrides, which do not hold while the step size is chosen; null for a
- *     plan that chooses it anew in each run
+ * @param overrides run configuration overrides, excluding the seed
+ * @param method the training method
+ * @param burnInSeconds the time at which time averages start
+ * @param repeats number of runs averaged into the result of one seed, at least 1
+ * @param figures the metrics to measure
+ * @param stepSizes candidate learning rates; the one that minimizes the worst learner's validation
+ *     loss is used. Empty to use the configured rate
+ * @param condition further overrides that are not applied while the learning rate is tuned; null to
+ *     tune it anew in each run
  */
 public record TrialPlan(
     List<String> overrides,
@@ -27,10 +27,10 @@ public record TrialPlan(
     Set<LearnerFigure> figures,
     List<String> stepSizes,
     List<String> condition) {
-  /** Parts the seeds of repeated runs, so that no two experiments share one. */
+  /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
-  /** Checks the numbers. */
+  /** Validates the burn-in and the number of repeats. */
   public TrialPlan {
     overrides = List.copyOf(overrides);
     figures = Set.copyOf(figures);
@@ -44,7 +44,7 @@ public record TrialPlan(
     }
   }
 
-  /** With the run's own step size. */
+  /** Creates a plan that uses the configured learning rate. */
   public TrialPlan(
       List<String> overrides,
       TrialMethod method,
@@ -54,36 +54,36 @@ public record TrialPlan(
     this(overrides, method, burnInSeconds, repeats, figures, List.of(), null);
   }
 
-  /** The same with one more setting, and one step size. */
+  /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);
     all.add(override);
     return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), condition);
   }
 
-  /** The same with more overrides, which stand over those of its condition. */
+  /** Returns a copy with more overrides, which take precedence over those of the condition. */
   public TrialPlan under(String... more) {
     List<String> all = new ArrayList<>(condition);
     all.addAll(List.of(more));
     return new TrialPlan(overrides, method, burnInSeconds, repeats, figures, stepSizes, all);
   }
 
-  /** Whether the step size is chosen once, without the condition, and then kept. */
+  /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
   public boolean keepsStepSize() {
     return condition != null && !stepSizes.isEmpty();
   }
 
-  /** The same without its condition. */
+  /** Returns a copy with an empty condition. */
   public TrialPlan quiet() {
     return new TrialPlan(overrides, method, burnInSeconds, repeats, figures, stepSizes, List.of());
   }
 
-  /** The seed of repetition {@code k}, counted from 0; the first one has the seed itself. */
+  /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
   public long seed(long seed, int k) {
     return seed + BETWEEN_REPEATS * k;
   }
 
-  /** The configuration of a run with this seed. */
+  /** Returns the run configuration for this seed. */
   public RunConfig config(long seed) {
     List<String> all = new ArrayList<>(overrides);
     if (condition != null) {

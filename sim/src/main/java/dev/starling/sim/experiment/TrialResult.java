@@ -4,12 +4,12 @@ import dev.starling.sim.staleness.StalenessTheory;
 import java.util.List;
 
 /**
- * What one run measured, beside theory. Immutable.
+ * The measurements of one run and their theoretical predictions. Immutable.
  *
- * @param kind how the theory is to be read
- * @param checks by the checks of the engine
- * @param measured by the figures of the engine; NaN when it was not measured
- * @param theory by the figures of the engine; NaN when there is none
+ * @param kind whether the predictions are exact, estimates or bounds
+ * @param checks diagnostics, in the order of the engine's checks
+ * @param measured in the order of the engine's metrics; NaN if not measured
+ * @param theory in the order of the engine's metrics; NaN if there is no prediction
  */
 public record TrialResult(
     StalenessTheory.Kind kind, List<Double> checks, List<Double> measured, List<Double> theory) {

@@ -1,8 +1,8 @@
 /**
- * Experiments as their files describe them: what is swept, what is measured, and what theory says.
+ * Experiment definitions: the swept parameters, the metrics and their theoretical predictions.
  *
- * <p>{@code ExperimentFile} reads an experiment into points, each run once per seed by a {@code
- * SweepEngine}: the version engine of {@link dev.starling.sim.staleness}, or learners in virtual
- * time by way of a {@link dev.starling.sim.experiment.TrialHost}.
+ * <p>{@code ExperimentFile} expands an experiment into points. A {@code SweepEngine} runs each
+ * point once per seed, either with the version-only simulator of {@link dev.starling.sim.staleness}
+ * or by training learners in virtual time through a {@link dev.starling.sim.experiment.TrialHost}.
  */
 package dev.starling.sim.experiment;

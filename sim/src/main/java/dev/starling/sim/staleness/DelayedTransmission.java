@@ -1,9 +1,9 @@
 package dev.starling.sim.staleness;
 
 /**
- * Transmissions that arrive a fixed hop delay after they left, with what the source knew as it
- * left. Since the delay is fixed they arrive in the order in which they left, so those under way
- * are a ring, which grows to what is needed. Used by one thread.
+ * Transmissions that arrive after a fixed hop delay, carrying the source's versions as of the send
+ * time. A fixed delay makes delivery FIFO, so in-flight messages are kept in a growable ring
+ * buffer. Not thread-safe.
  */
 final class DelayedTransmission implements Transmission {
   private static final int FIRST_CAPACITY = 64;
@@ -36,12 +36,12 @@ final class DelayedTransmission implements Transmission {
     }
   }
 
-  /** When the next model arrives; infinite when none is under way. */
+  /** Returns the arrival time of the next model; infinite if none is in flight. */
   double nextArrival() {
     return count == 0 ? Double.POSITIVE_INFINITY : arrivals[head];
   }
 
-  /** Lets the next model arrive. */
+  /** Delivers the next model. */
   void arrive() {
     population.mix(models, head, targets[head], arrivals[head]);
     head = (head + 1) % capacity;
@@ -64,7 +64,7 @@ final class DelayedTransmission implements Transmission {
     count++;
   }
 
-  /** Half as much again, with the head at the beginning. */
+  /** Grows the ring buffer by half and moves the head to index 0. */
   private void grow() {
     int larger = (int) Math.min(3L * capacity / 2, VersionMatrix.LARGEST / width);
     if (larger <= capacity) {

@@ -1,14 +1,14 @@
 package dev.starling.sim.staleness;
 
 /**
- * A figure estimated from independent runs, which differ in their seeds.
+ * Monte Carlo estimate of a metric from independent runs with different seeds.
  *
- * @param mean over the runs
- * @param standardError of that mean; NaN with fewer than two runs
- * @param runs how many
+ * @param mean the mean over the runs
+ * @param standardError the standard error of the mean; NaN with fewer than two runs
+ * @param runs the number of runs
  */
 public record Estimate(double mean, double standardError, int runs) {
-  /** Fewer runs than this tell too little of their own scatter. */
+  /** Minimum number of runs for a usable estimate of the variance. */
   public static final int LEAST_RUNS = 20;
 
   private static final double TOLERANCE = 0.03;
@@ -17,17 +17,17 @@ public record Estimate(double mean, double standardError, int runs) {
   private static final double RARE = 0.001;
   private static final double PRECISION_OF_RARE = 0.1;
 
-  /** What a comparison with a reference value says. */
+  /** Outcome of a comparison with a reference value. */
   public enum Agreement {
-    /** Within the tolerance, and measured finely enough. */
+    /** Precise enough, and within the tolerance. */
     MET,
-    /** Measured finely enough, and off. */
+    /** Precise enough, and outside the tolerance. */
     NOT_MET,
-    /** Too few or too short runs to tell: counts as a failure. */
+    /** Inconclusive because the runs are too few or too short; counts as a failure. */
     TOO_COARSE
   }
 
-  /** Of {@code values}, one per run. */
+  /** Computes the estimate from one value per run. */
   public static Estimate of(double[] values) {
     double mean = 0;
     for (double value : values) {
@@ -43,16 +43,17 @@ public record Estimate(double mean, double standardError, int runs) {
   }
 
   /**
-   * Compares with {@code reference}: they agree within 3 % or four standard errors, whichever is
-   * more, given at least {@value #LEAST_RUNS} runs and a standard error of at most 1 % of the
-   * reference (10 % of one below 0.001, which only a probability is).
+   * Compares the mean with {@code reference}. The tolerance is the larger of 3 % and four standard
+   * errors. A verdict requires at least {@value #LEAST_RUNS} runs and a standard error of at most 1
+   * % of the reference (10 % for a reference below 0.001, which occurs only for probabilities).
    */
   public Agreement agreementWith(double reference) {
     return agreementWith(reference, Math.abs(reference));
   }
 
   /**
-   * The same where {@code reference} may be 0: shares are of {@code size}.
+   * Compares like {@link #agreementWith(double)}, with percentages relative to {@code size}, so
+   * that {@code reference} may be 0.
    *
    * @param size above 0
    */

@@ -3,16 +3,16 @@ package dev.starling.sim.staleness;
 import dev.starling.random.RandomStream;
 
 /**
- * Draws from the exact law of staleness under uniform push gossip with Poisson updates, one pair at
- * a time and without a simulation (our derivation in the model of Mitra and Ulukus, arXiv
- * 2404.19749). Followed backwards from holder j, the set of those that j could have heard from
- * grows from k to k + 1 members at rate a_k = λ·k·(n−k)/(n−1), and origin i is its m-th newcomer
- * with m uniform on 1 … n−1, hence
+ * Samples the exact staleness distribution under uniform push gossip with Poisson updates, one pair
+ * at a time and without simulation (our derivation in the model of Mitra and Ulukus, arXiv
+ * 2404.19749). Going backwards in time from holder j, the set of learners whose information could
+ * have reached j grows from k to k + 1 members at rate a_k = λ·k·(n−k)/(n−1). Origin i is the m-th
+ * to join, with m uniform on 1 … n−1, hence
  *
  * <pre>  T = Σ_{k≤m} Exp(a_k),    S ~ Poisson(r·T)</pre>
  *
- * <p>A draw costs O(n) time and no memory, where a simulation of a million learners moves
- * gigabytes. Used by one thread.
+ * <p>A sample costs O(n) time and O(1) memory, whereas simulating a million learners moves
+ * gigabytes. Not thread-safe.
  */
 public final class ExactSampler {
   private final int learners;
@@ -36,10 +36,10 @@ public final class ExactSampler {
     this.random = random;
   }
 
-  /** S of a pair, in updates. */
+  /** Samples the staleness S of a pair, in updates. */
   public long nextStaleness() {
     nextAge();
-    // As many as Poisson events of rate 1 happen in a time r·T.
+    // Count the events of a unit-rate Poisson process in time r·T.
     double left = updateRate * age - ExponentialLaw.next(random);
     long updates = 0;
     while (left > 0) {
@@ -49,7 +49,7 @@ public final class ExactSampler {
     return updates;
   }
 
-  /** T of a pair, in time units. */
+  /** Samples the age T of a pair, in time units. */
   public double nextAge() {
     int newcomers = 1 + random.nextInt(learners - 1);
     double sum = 0;
@@ -60,7 +60,7 @@ public final class ExactSampler {
     return age;
   }
 
-  /** T of the pair that was drawn last, in time units. */
+  /** Returns the age T of the last sampled pair, in time units. */
   public double lastAge() {
     return age;
   }

@@ -3,23 +3,23 @@ package dev.starling.sim.staleness;
 import dev.starling.random.RandomStream;
 
 /**
- * Exponential random numbers of mean 1, exact and mostly without a logarithm: the ziggurat of
- * Marsaglia and Tsang ("The ziggurat method for generating random variables", J. Stat. Software
- * 5(8), 2000) with 256 layers of equal area, and with layer and position taken from different bits
- * (Doornik, 2005). A point in a layer is below the curve almost always, which one comparison tells;
- * 1.1 % of the draws need the exponential function. The tables come from {@link StrictMath}, so
- * that the numbers are the same everywhere. Pure.
+ * Exact sampler of the unit exponential distribution that mostly avoids transcendental functions:
+ * the ziggurat of Marsaglia and Tsang ("The ziggurat method for generating random variables", J.
+ * Stat. Software 5(8), 2000) with 256 layers of equal area, and with layer and position taken from
+ * different bits (Doornik, 2005). One comparison accepts almost every point; 1.1 % of the draws
+ * evaluate the exponential function. The tables use {@link StrictMath}, so samples are identical on
+ * every platform. Pure.
  */
 final class ExponentialLaw {
   private static final int LAYERS = 256;
 
-  /** Where the tail begins, and the area of each layer. */
+  /** Start of the tail; {@link #AREA} is the area of each layer. */
   private static final double TAIL = 7.69711747013105;
 
   private static final double AREA = 3.949659822581557e-3;
   private static final double UNIT = 0x1.0p-53;
 
-  /** Right end of each layer, falling, and the density there. */
+  /** Right edge of each layer, in decreasing order; {@link #DENSITY} is the density there. */
   private static final double[] EDGE = new double[LAYERS + 1];
 
   private static final double[] DENSITY = new double[LAYERS + 1];
@@ -38,7 +38,7 @@ final class ExponentialLaw {
 
   private ExponentialLaw() {}
 
-  /** The next number from {@code random}. */
+  /** Draws a sample using {@code random}. */
   static double next(RandomStream random) {
     long bits = random.nextLong();
     int layer = (int) bits & (LAYERS - 1);
@@ -46,10 +46,10 @@ final class ExponentialLaw {
     return x < EDGE[layer + 1] ? x : beyond(layer, x, random);
   }
 
-  /** The point {@code x} of {@code layer} may be above the curve. */
+  /** Handles the slow path, where point {@code x} of {@code layer} may lie above the density. */
   private static double beyond(int layer, double x, RandomStream random) {
     if (layer == 0) {
-      // Without memory: what is beyond the tail's beginning is exponential again.
+      // The distribution is memoryless, so the tail is again exponential.
       return TAIL + next(random);
     }
     double height = DENSITY[layer] + random.nextDouble() * (DENSITY[layer + 1] - DENSITY[layer]);

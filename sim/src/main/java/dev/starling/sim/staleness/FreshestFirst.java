@@ -3,10 +3,9 @@ package dev.starling.sim.staleness;
 import dev.starling.random.RandomStream;
 
 /**
- * "Freshest takes all": between one update and the next by anyone, the learners that hold the
- * newest one share the whole capacity, and nothing but its version moves. Each tick is the turn of
- * a random holder, which sends to a random neighbour, whether that holds it already or not. Used by
- * one thread.
+ * The "freshest takes all" scheme: between two consecutive updates in the network, the holders of
+ * the latest update share the whole gossip capacity and forward only that version. At each tick a
+ * random holder sends to a random neighbour, even one that already has the update. Not thread-safe.
  */
 final class FreshestFirst implements Transmission {
   private final Population population;
@@ -35,7 +34,7 @@ final class FreshestFirst implements Transmission {
   @Override
   public void transmit(int ignoredSource, int ignoredTarget, double time) {
     if (count == 0) {
-      // Nobody has made an update yet.
+      // No learner has made an update yet.
       return;
     }
     int source = holders[turns.nextInt(count)];

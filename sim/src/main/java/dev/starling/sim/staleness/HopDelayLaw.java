@@ -1,16 +1,16 @@
 package dev.starling.sim.staleness;
 
 /**
- * An estimate of the age under uniform gossip when each hop takes a fixed time δ (our derivation).
- * What is known spreads, while few know it, like a branching process in which each member has
- * children at rate λ, each δ after its push left; such a process grows like e^(α·t) with
+ * Approximate age of information under uniform gossip with a fixed delay δ per hop (our
+ * derivation). While few learners have an update, it spreads like a branching process in which each
+ * member reproduces at rate λ with delay δ. Such a process grows like e^(α·t) with
  *
  * <pre>  λ·e^(−α·δ) = α,   so   α = W(λ·δ)/δ,   and   E[T] ≈ ln n/α</pre>
  *
- * <p>where W is Lambert's function. With a constant δ staleness grows (like ln n/ln ln n) even at λ
- * = ln n; with δ in proportion to 1/ln n it stays bounded: at δ = 1/λ and λ = ln n the estimate is
- * 1/W(1) = 1.763 for every n. An estimate for large n: the constants of the exact law without delay
- * are not in it. Pure.
+ * <p>where W is the Lambert W function. With constant δ, staleness grows like ln n/ln ln n even at
+ * λ = ln n. With δ proportional to 1/ln n it stays bounded: at δ = 1/λ and λ = ln n the estimate is
+ * 1/W(1) = 1.763 for every n. The estimate is asymptotic in n and omits the constant terms of the
+ * exact delay-free result. Pure.
  */
 public final class HopDelayLaw {
   private static final int MOST_ITERATIONS = 64;
@@ -18,8 +18,8 @@ public final class HopDelayLaw {
   private HopDelayLaw() {}
 
   /**
-   * W(x): the solution of W·e^W = x for x ≥ 0, by Halley's iteration (Corless and others, "On the
-   * Lambert W function", 1996, §4), to rounding.
+   * Solves W·e^W = x for x ≥ 0 to machine precision by Halley's method (Corless et al., "On the
+   * Lambert W function", 1996, §4).
    */
   public static double lambertW(double x) {
     if (!(x >= 0) || Double.isInfinite(x)) {
@@ -38,17 +38,17 @@ public final class HopDelayLaw {
     return w;
   }
 
-  /** α = W(λ·δ)/δ per time unit; λ without a delay. */
+  /** Returns α = W(λ·δ)/δ per time unit; λ if there is no delay. */
   public static double growthRate(double gossipRate, double hopDelay) {
     return hopDelay == 0 ? gossipRate : lambertW(gossipRate * hopDelay) / hopDelay;
   }
 
-  /** E[T] ≈ ln n/α, in time units. */
+  /** Returns E[T] ≈ ln n/α, in time units. */
   public static double ageEstimate(int learners, double gossipRate, double hopDelay) {
     return StrictMath.log(learners) / growthRate(gossipRate, hopDelay);
   }
 
-  /** E[S] ≈ r·ln n/α, in updates. */
+  /** Returns E[S] ≈ r·ln n/α, in updates. */
   public static double stalenessEstimate(
       double updateRate, int learners, double gossipRate, double hopDelay) {
     return updateRate * ageEstimate(learners, gossipRate, hopDelay);

@@ -1,8 +1,8 @@
 package dev.starling.sim.staleness;
 
 /**
- * Between one update and the next by anyone, the learner that made it sends its whole mixed model
- * to random neighbours with the capacity of all. Used by one thread.
+ * Scheme in which the learner that made the network's latest update uses the whole gossip capacity
+ * to send its entire mixed model to random neighbours. Not thread-safe.
  */
 final class LastUpdaterFirst implements Transmission {
   private static final int NOBODY = -1;

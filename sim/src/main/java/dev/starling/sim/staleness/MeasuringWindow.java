@@ -1,23 +1,24 @@
 package dev.starling.sim.staleness;
 
 /**
- * When a run measures, in time units: after a burn-in, for a duration, at the midpoints of a grid.
- * The grid costs one pass over the n × m version matrix each time; a spacing of a quarter of the
- * mean age loses next to nothing against measuring all the time.
+ * The measurement schedule of a run, in time units: a burn-in, then samples at the midpoints of a
+ * regular grid. Each sample costs one pass over the n × m version matrix; a spacing of a quarter of
+ * the mean age is almost as precise as continuous measurement.
  *
- * @param burnIn at least 0, or {@link #DERIVED}: five times the mean age that theory gives
- * @param duration above 0
- * @param interval about the spacing of the grid, above 0, or {@link #DERIVED}: a quarter of the
- *     mean age that theory gives; shortened so that an even number of intervals fills the duration
+ * @param burnIn at least 0, or {@link #DERIVED} for five times the predicted mean age
+ * @param duration length of the measured period, above 0
+ * @param interval approximate grid spacing, above 0, or {@link #DERIVED} for a quarter of the
+ *     predicted mean age; shortened so that an even number of intervals fills the duration
  */
 public record MeasuringWindow(double burnIn, double duration, double interval) {
   /**
-   * Stands for a time that follows from theory. A derived burn-in is made for the mean: the worst
-   * holder of {@link Scheme#OWN_MODEL} is H(n−1) times as stale, and needs one as much longer.
+   * Sentinel for a time derived from theory. A derived burn-in suits the mean only: under {@link
+   * Scheme#OWN_MODEL} the worst holder is H(n−1) times as stale and needs a proportionally longer
+   * one.
    */
   public static final double DERIVED = Double.NaN;
 
-  /** Longest burn-in and duration, in time units: learners' clocks count billionths of it. */
+  /** Maximum burn-in and duration, in time units; the clocks count billionths of a time unit. */
   static final double LONGEST = 1e9;
 
   public MeasuringWindow {
@@ -33,12 +34,12 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
     }
   }
 
-  /** The window of this duration whose other times are derived. */
+  /** Returns a window of the given duration with derived burn-in and interval. */
   public static MeasuringWindow lasting(double duration) {
     return new MeasuringWindow(DERIVED, duration, DERIVED);
   }
 
-  /** This window with what was to be derived filled in from the mean age, in time units. */
+  /** Returns a copy with the derived times computed from the mean age, in time units. */
   MeasuringWindow resolved(double meanAge) {
     return new MeasuringWindow(
         Double.isNaN(burnIn) ? 5 * meanAge : burnIn,
@@ -46,7 +47,7 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
         Double.isNaN(interval) ? Math.min(meanAge / 4, duration / 2) : interval);
   }
 
-  /** Number of measurements, even; only of a resolved window. */
+  /** Returns the number of samples, which is even. Requires a resolved window. */
   int samples() {
     double halves = Math.ceil(duration / interval / 2);
     if (halves > (1 << 29)) {
@@ -56,12 +57,12 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
     return 2 * (int) Math.max(1, halves);
   }
 
-  /** When measurement {@code k} of {@link #samples()} is due. */
+  /** Returns the time of sample {@code k} of {@link #samples()}. */
   double sampleTime(int k) {
     return burnIn + (k + 0.5) * duration / samples();
   }
 
-  /** When the run ends. */
+  /** Returns the end time of the run. */
   double end() {
     return burnIn + duration;
   }

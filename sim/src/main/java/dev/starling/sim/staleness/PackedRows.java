@@ -3,18 +3,18 @@ package dev.starling.sim.staleness;
 import java.util.Arrays;
 
 /**
- * Rows of counts from 0 to 2³¹ − 1, each count in as few bits as the highest of all needs: 8, 16 or
- * 32. A row of 64 counts below 128 is one cache line, and eight of them are raised at once. The
- * highest bit of each count stays 0, so that a subtraction of whole words borrows from no
- * neighbour. Used by one thread.
+ * Bit-packed matrix of counters from 0 to 2³¹ − 1. All counters use 8, 16 or 32 bits, as the
+ * largest requires. A row of 64 counters below 128 fills one cache line, and the element-wise
+ * maximum processes eight per word (SWAR). Each counter's top bit stays 0 as a guard, so that
+ * word-wide subtraction never borrows from a neighbouring counter. Not thread-safe.
  */
 final class PackedRows {
   private static final int WORDS_PER_CACHE_LINE = 8;
 
-  /** 1 MB: a second-level cache of today. */
+  /** 1 MB, a typical L2 cache. */
   private static final int WORDS_IN_CACHE = 1 << 17;
 
-  /** Behind the header of a large array, this many words on, a cache line begins. */
+  /** Offset in words at which a cache line begins, given the header of a large array. */
   private static final int ALIGNED = 6;
 
   private final int rows;
@@ -22,15 +22,15 @@ final class PackedRows {
   private int bits;
   private int wordsPerRow;
 
-  /** The highest bit of each count in a word. */
+  /** Mask of the top bit of each counter in a word. */
   private long tops;
 
   private long[] words;
 
   /**
-   * All counts 0.
+   * Creates a zero matrix.
    *
-   * @param bits of a count at first
+   * @param bits initial bits per counter
    */
   PackedRows(int rows, int width, int bits) {
     this.rows = rows;
@@ -41,7 +41,7 @@ final class PackedRows {
     words = new long[Math.addExact(ALIGNED, Math.multiplyExact(rows, wordsPerRow))];
   }
 
-  /** So many rows of zeros, as wide as these. */
+  /** Returns a zero matrix of {@code count} rows with the same row layout. */
   PackedRows alike(int count) {
     return new PackedRows(count, width, bits);
   }
@@ -60,11 +60,11 @@ final class PackedRows {
     words[at] = (words[at] & ~(mask() << bit)) | ((long) count << bit);
   }
 
-  /** Fills {@code counts} with the first ones of a row. */
+  /** Fills {@code counts} with the leading counters of a row. */
   void read(int row, int[] counts) {
     int start = start(row);
     int column = 0;
-    // Constant shifts are faster, and the largest runs are too short to outgrow a byte.
+    // Fast path with constant shifts; the largest runs are too short to outgrow a byte.
     for (; bits == Byte.SIZE && column + Long.BYTES <= counts.length; column += Long.BYTES) {
       long word = words[start + column / Long.BYTES];
       for (int i = 0; i < Long.BYTES; i++) {
@@ -82,13 +82,15 @@ final class PackedRows {
     Arrays.fill(words, start(row), start(row + 1), 0);
   }
 
-  /** Makes a row equal to one of {@code source}, which may be these rows. */
+  /** Overwrites a row with a row of {@code source}, which may be this matrix. */
   void copy(int row, PackedRows source, int sourceRow) {
     agreeWith(source);
     System.arraycopy(source.words, start(sourceRow), words, start(row), wordsPerRow);
   }
 
-  /** Raises each count of a row to that in a row of {@code source}, which may be these rows. */
+  /**
+   * Sets a row to its element-wise maximum with a row of {@code source}, which may be this matrix.
+   */
   void raise(int row, PackedRows source, int sourceRow) {
     agreeWith(source);
     int to = start(row);
@@ -101,16 +103,16 @@ final class PackedRows {
     }
   }
 
-  /** Whether rows are near anyway, so that touching them gains nothing. */
+  /** Returns whether the matrix fits in the L2 cache, in which case prefetching gains nothing. */
   boolean fitsTheCache() {
     return words.length <= WORDS_IN_CACHE;
   }
 
   /**
-   * Reads a word of each cache line of a row, so that the line is on its way when it is needed: a
-   * loop over several rows has all its misses at once, one push after the other only its own.
+   * Prefetches a row by reading one word of each of its cache lines. A loop over several rows
+   * overlaps all their cache misses, whereas consecutive pushes incur them one push at a time.
    *
-   * @return what was read, to be used somewhere lest the compiler leaves it out
+   * @return a sum of the words read, which the caller must consume to prevent dead-code elimination
    */
   long touch(int row) {
     int start = start(row);

@@ -5,7 +5,8 @@ import dev.starling.topology.PeerSelector;
 import dev.starling.topology.Topology;
 
 /**
- * Draws a peer among the neighbours of a learner, all of whom are live here. Used by one thread.
+ * Samples a peer among a learner's neighbours, all of which are live in this simulator. Not
+ * thread-safe.
  */
 final class PeerDraw {
   private final PeerSelector selector;
@@ -22,7 +23,7 @@ final class PeerDraw {
 
   int next(int learner) {
     if (complete) {
-      // As the complete graph says, but inlined: this is drawn for every push.
+      // Inlined sampling on the complete graph, because this runs for every push.
       int index = random.nextInt(others);
       return index < learner ? index : index + 1;
     }

@@ -3,8 +3,8 @@ package dev.starling.sim.staleness;
 import dev.starling.random.RandomStream;
 
 /**
- * Poisson clocks superposed: together they tick as one Poisson process of the summed rate, and each
- * tick belongs to a clock drawn in proportion to the rates. Used by one thread.
+ * Superposition of Poisson clocks: one Poisson process of the summed rate, with each tick assigned
+ * to a clock with probability proportional to its rate. Not thread-safe.
  */
 final class PoissonTicks implements Ticks {
   private final WeightedDraw clocks;

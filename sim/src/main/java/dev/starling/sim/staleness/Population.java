@@ -1,8 +1,8 @@
 package dev.starling.sim.staleness;
 
 /**
- * The learners of a run as the engine sees them: what each knows, and when it last received a
- * model. Times of learners are kept as integer ticks, 2^30 to the run. Used by one thread.
+ * Simulator state of all learners: their version vectors and when each last received a model. Times
+ * are stored as integer ticks, 2^30 per run. Not thread-safe.
  */
 final class Population {
   private static final double TICKS = 1 << 30;
@@ -13,7 +13,7 @@ final class Population {
   private final boolean births;
 
   /**
-   * @param duration of the whole run in time units
+   * @param duration length of the whole run, in time units
    */
   Population(VersionMatrix versions, double duration) {
     this.versions = versions;
@@ -26,14 +26,14 @@ final class Population {
     return versions;
   }
 
-  /** The whole model goes from {@code source} to {@code target}. */
+  /** Sends the whole model from {@code source} to {@code target}. */
   void push(int source, int target, double time) {
     stamp(source, time);
     versions.push(source, target);
     receive(target, time);
   }
 
-  /** The whole models of both are mixed into each other. */
+  /** Mixes the whole models of two learners into each other. */
   void exchange(int learner, int other, double time) {
     stamp(learner, time);
     stamp(other, time);
@@ -42,7 +42,7 @@ final class Population {
     receive(other, time);
   }
 
-  /** The version of one {@code origin} goes from {@code source} to {@code target}. */
+  /** Sends the version of one {@code origin} from {@code source} to {@code target}. */
   void push(int source, int target, int origin, double time) {
     if (source == origin) {
       stamp(source, time);
@@ -51,25 +51,27 @@ final class Population {
     receive(target, time);
   }
 
-  /** A model that left before arrives. */
+  /** Delivers a model that was captured at its send time. */
   void mix(PackedRows captured, int row, int target, double time) {
     versions.rows().raise(target, captured, row);
     receive(target, time);
   }
 
-  /** Reads what a receipt of {@code learner} will write: see {@link PackedRows#touch}. */
+  /**
+   * Prefetches the entry that a delivery to {@code learner} writes: see {@link PackedRows#touch}.
+   */
   int touch(int learner) {
     return receivedAt[learner];
   }
 
-  /** What {@code learner} knows of itself is of now. */
+  /** Sets the timestamp of {@code learner}'s own entry to {@code time}, if ages are tracked. */
   void stamp(int learner, double time) {
     if (births) {
       versions.stamp(learner, tick(time));
     }
   }
 
-  /** The longest time for which a learner has received nothing, in time units. */
+  /** Returns the longest time since any learner last received a model, in time units. */
   double longestSilence(double time) {
     int earliest = Integer.MAX_VALUE;
     for (int tick : receivedAt) {
@@ -78,7 +80,7 @@ final class Population {
     return age(earliest, time);
   }
 
-  /** Time units since {@code tick}. */
+  /** Returns the time elapsed since {@code tick}, in time units. */
   double age(int tick, double time) {
     return time - tick / ticksPerUnit;
   }

@@ -4,13 +4,13 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * The rates of all learners of a run, per time unit. As text: {@code 1.5} for all the same, {@code
- * alternating:0.5:1.5} for the first rate at the even learners and the second at the odd, {@code
- * uniform:0.5:1.5} for rates that the run's seed draws between the two. Immutable.
+ * The rates of all learners of a run, per time unit. Text forms: {@code 1.5} for equal rates;
+ * {@code alternating:0.5:1.5} for the first rate at even learners and the second at odd ones;
+ * {@code uniform:0.5:1.5} for rates drawn uniformly from that range with the run's seed. Immutable.
  *
- * @param form how they differ
- * @param first rate of the even learners, or the lower end; above 0
- * @param second rate of the odd learners, or the upper end; above 0
+ * @param form how the rates vary across learners
+ * @param first rate of the even learners, or the lower bound; above 0
+ * @param second rate of the odd learners, or the upper bound; above 0
  */
 public record RateProfile(Form form, double first, double second) {
 
@@ -28,20 +28,20 @@ public record RateProfile(Form form, double first, double second) {
 
   /** How the rates of the learners differ. */
   public enum Form {
-    /** All have the same. */
+    /** All learners have the same rate. */
     EQUAL,
-    /** Even learners have the first, odd ones the second. */
+    /** Even learners have the first rate, odd learners the second. */
     ALTERNATING,
-    /** Drawn between the two. */
+    /** Rates are drawn uniformly between the first and the second. */
     UNIFORM
   }
 
-  /** The same rate for all, above 0. */
+  /** Returns a profile that gives all learners {@code rate}, which must be above 0. */
   public static RateProfile equal(double rate) {
     return new RateProfile(Form.EQUAL, rate, rate);
   }
 
-  /** Reads the text form. */
+  /** Parses the text form. */
   public static RateProfile parse(String text) {
     String[] parts = text.trim().split(":", -1);
     try {
@@ -60,15 +60,15 @@ public record RateProfile(Form form, double first, double second) {
     throw new IllegalArgumentException("\"" + text + "\" is no rate" + FORMS);
   }
 
-  /** Whether all learners have one rate. */
+  /** Returns whether all learners have the same rate. */
   public boolean isEqual() {
     return first == second;
   }
 
   /**
-   * The rate of each learner.
+   * Returns the rate of each learner.
    *
-   * @param stream names the random numbers, so that two profiles of one run differ
+   * @param stream name of the random stream, so that two profiles of one run draw differently
    */
   double[] draw(int learners, long seed, String stream) {
     double[] rates = new double[learners];
@@ -83,12 +83,12 @@ public record RateProfile(Form form, double first, double second) {
     return rates;
   }
 
-  /** The least rate that a learner can have. */
+  /** Returns the lowest possible rate. */
   double least() {
     return Math.min(first, second);
   }
 
-  /** The largest rate that a learner can have. */
+  /** Returns the highest possible rate. */
   double largest() {
     return Math.max(first, second);
   }

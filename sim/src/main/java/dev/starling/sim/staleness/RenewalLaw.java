@@ -1,10 +1,10 @@
 package dev.starling.sim.staleness;
 
 /**
- * When the clock of a learner ticks: a renewal process whose intervals are a fixed shift and then
- * an exponential. Without a shift it is a Poisson process.
+ * Distribution of a learner's clock ticks: a renewal process with shifted-exponential intervals.
+ * With a shift of 0 it is a Poisson process.
  *
- * @param rate of the exponential part: its mean is 1/rate time units
+ * @param rate rate of the exponential part, whose mean is 1/rate time units
  * @param shift the fixed part, in time units, at least 0
  */
 public record RenewalLaw(RateProfile rate, double shift) {
@@ -15,22 +15,22 @@ public record RenewalLaw(RateProfile rate, double shift) {
     }
   }
 
-  /** Poisson clocks of one rate. */
+  /** Returns Poisson clocks with a common rate. */
   public static RenewalLaw poisson(double rate) {
     return new RenewalLaw(RateProfile.equal(rate), 0);
   }
 
-  /** Clocks of one law: {@code shift} and then Exp({@code rate}). */
+  /** Returns identically distributed clocks with intervals {@code shift} + Exp({@code rate}). */
   public static RenewalLaw shifted(double rate, double shift) {
     return new RenewalLaw(RateProfile.equal(rate), shift);
   }
 
-  /** Whether the ticks of all learners together are a Poisson process. */
+  /** Returns whether the superposed ticks of all learners form a Poisson process. */
   boolean isPoisson() {
     return shift == 0;
   }
 
-  /** Ticks per time unit of a clock whose exponential part has {@code rate}: 1/(shift + 1/rate). */
+  /** Returns one clock's ticks per time unit, 1/(shift + 1/{@code rateOfOne}). */
   double frequency(double rateOfOne) {
     return rateOfOne / (1 + rateOfOne * shift);
   }

@@ -4,15 +4,15 @@ import dev.starling.learning.DeadlineQueue;
 import dev.starling.random.RandomStream;
 
 /**
- * Clocks whose intervals are a shift and then an exponential, in a queue by deadline. Each starts
- * in its steady state: the time to the first tick has the density P(interval > t)/mean, which is
- * uniform within the shift and exponential beyond it. Deadlines are kept in billionths of the time
- * unit, as the learners keep theirs in nanoseconds. Used by one thread.
+ * Clocks with shifted-exponential intervals, in a priority queue ordered by deadline. Each clock
+ * starts in its stationary state: the time to the first tick has density P(interval > t)/mean,
+ * which is uniform within the shift and exponential beyond it. Deadlines are in billionths of a
+ * time unit, like the learners' nanoseconds. Not thread-safe.
  */
 final class RenewalTicks implements Ticks {
   private static final double NANOS = 1e9;
 
-  /** In time units: as good as never, since no run is longer, and far from overflow. */
+  /** Cap on an interval, in time units: at least as long as any run, and far from overflow. */
   private static final double LONGEST = 2 * MeasuringWindow.LONGEST;
 
   private final double[] rates;

@@ -5,32 +5,33 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Who sends what to whom, and when. Every scheme spends the same capacity: n·λ transmissions per
- * time unit in the whole network.
+ * The gossip scheme: which learners transmit, what they send, and when. All schemes use the same
+ * capacity, n·λ transmissions per time unit across the network.
  */
 public enum Scheme {
-  /** At its ticks a learner sends its whole model to a random neighbour. */
+  /** At each of its ticks, a learner sends its whole model to a random neighbour. */
   PUSH,
-  /** At its ticks a learner takes the whole model of a random neighbour. */
+  /** At each of its ticks, a learner fetches the whole model of a random neighbour. */
   PULL,
-  /** At its ticks a learner and a random neighbour take each other's whole model. */
+  /** Push-pull: at each of its ticks, a learner exchanges whole models with a random neighbour. */
   EXCHANGE,
   /**
-   * At its ticks a learner sends its own work alone, and nobody relays (opportunistic scheme a).
+   * Opportunistic scheme a: at each of its ticks, a learner sends only its own updates, and no
+   * learner relays.
    */
   OWN_MODEL,
   /**
-   * Opportunistic scheme b: after an update the learners that hold it share the capacity of all,
-   * until the next update by anyone; only that one version moves.
+   * Opportunistic scheme b: the holders of the latest update share the network's capacity until any
+   * learner updates again, and forward only that version.
    */
   FRESHEST,
   /**
-   * The windows of {@link #FRESHEST}, but the last learner to make an update sends its whole mixed
-   * model, with everybody's work in it.
+   * Like {@link #FRESHEST}, but the learner that made the latest update sends its whole mixed
+   * model, which includes the other learners' updates.
    */
   LAST_UPDATER;
 
-  /** The scheme called {@code name}: its constant in lower case, with hyphens. */
+  /** Returns the scheme called {@code name}: the constant's name in lower case, with hyphens. */
   public static Scheme parse(String name) {
     for (Scheme scheme : values()) {
       if (scheme.toString().equals(name)) {
@@ -44,17 +45,20 @@ public enum Scheme {
             + Arrays.stream(values()).map(Scheme::toString).collect(Collectors.joining(", ")));
   }
 
-  /** Whether the capacity of all serves the last update, so that learners have no ticks. */
+  /**
+   * Returns whether the whole capacity serves the latest update, so that learners have no gossip
+   * clocks of their own.
+   */
   boolean isOpportunistic() {
     return this == FRESHEST || this == LAST_UPDATER;
   }
 
-  /** Whether a transmission refreshes what is known of one origin only. */
+  /** Returns whether a transmission refreshes only one origin's version. */
   boolean movesOneOrigin() {
     return this == OWN_MODEL || this == FRESHEST;
   }
 
-  /** How many models change at one tick. */
+  /** Returns the number of models that change at one tick. */
   int modelsPerTick() {
     return this == EXCHANGE ? 2 : 1;
   }

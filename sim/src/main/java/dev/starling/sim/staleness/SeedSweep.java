@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One experiment run with several seeds, several runs side by side. Every run has an engine of its
- * own, so what comes out does not depend on the number of threads; memory is that of one run times
- * the threads. Immutable.
+ * The outcomes of one experiment run with several seeds in parallel. Each run has its own engine,
+ * so results do not depend on the number of threads; memory use is that of one run per thread.
+ * Immutable.
  *
- * @param outcomes in the order of their seeds
+ * @param outcomes in seed order
  */
 public record SeedSweep(List<StalenessOutcome> outcomes) {
 
@@ -23,20 +23,21 @@ public record SeedSweep(List<StalenessOutcome> outcomes) {
   }
 
   /**
-   * Runs {@code experiment} with its seed and the ones that follow it.
+   * Runs {@code experiment} with consecutive seeds, starting at its own.
    *
    * @param seeds number of runs, at least 1
-   * @param threads runs at a time, at least 1
+   * @param threads number of concurrent runs, at least 1
    */
   public static SeedSweep run(StalenessExperiment experiment, int seeds, int threads) {
     return run(experiment, seeds, threads, outcome -> {});
   }
 
   /**
-   * Like {@link #run(StalenessExperiment, int, int)}, and hands each outcome, in the order of the
-   * seeds and on the calling thread, to {@code listener}.
+   * Runs like {@link #run(StalenessExperiment, int, int)}, and passes each outcome to {@code
+   * listener}, in seed order and on the calling thread.
    *
-   * @throws IllegalStateException when the calling thread is interrupted; it stays so
+   * @throws IllegalStateException if the calling thread is interrupted; its interrupt flag stays
+   *     set
    */
   public static SeedSweep run(
       StalenessExperiment experiment, int seeds, int threads, Consumer<StalenessOutcome> listener) {
@@ -62,17 +63,17 @@ public record SeedSweep(List<StalenessOutcome> outcomes) {
     }
   }
 
-  /** The mean of one figure over the runs, with its standard error. */
+  /** Returns the mean of a function of the outcomes, with its standard error. */
   public Estimate estimate(ToDoubleFunction<StalenessOutcome> figure) {
     return Estimate.of(outcomes.stream().mapToDouble(figure).toArray());
   }
 
-  /** The mean of one measured figure over the runs, with its standard error. */
+  /** Returns the mean of a measured metric over the runs, with its standard error. */
   public Estimate measured(ToDoubleFunction<StalenessFigures> figure) {
     return estimate(outcome -> figure.applyAsDouble(outcome.measured()));
   }
 
-  /** The mean of one figure of theory: it differs between seeds where these draw the rates. */
+  /** Returns the mean of a metric's prediction, which varies with the seed if rates are random. */
   public double theory(ToDoubleFunction<StalenessFigures> figure) {
     return estimate(outcome -> figure.applyAsDouble(outcome.theory())).mean();
   }
@@ -93,7 +94,7 @@ public record SeedSweep(List<StalenessOutcome> outcomes) {
 
   private static Thread worker(Runnable work) {
     Thread thread = new Thread(work, "staleness-sweep");
-    // A run cannot be interrupted; it must not keep a JVM alive whose sweep was given up.
+    // Runs are not interruptible, and must not keep the JVM alive after an aborted sweep.
     thread.setDaemon(true);
     return thread;
   }

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds up the version matrix at the instants of the measuring grid. One measurement is one pass
- * over all rows; per origin it keeps what the mean, the extremes over its holders and the two
- * halves of the window need. Used by one thread.
+ * Accumulates staleness statistics from the version matrix at each point of the measurement grid. A
+ * sample is one pass over all rows, and keeps per-origin sums for the mean, the extremes over
+ * holders and the two halves of the window. Not thread-safe.
  */
 final class StalenessAverages {
-  /** Staleness below this is counted by its value, which is one addition instead of six. */
+  /** Staleness below this goes into a histogram, which costs one addition instead of six. */
   private static final int NEAR = 32;
 
   private final Population population;
@@ -39,11 +39,11 @@ final class StalenessAverages {
   private final int[] newest;
   private final int[] known;
 
-  /** By column and staleness. */
+  /** Histogram of holders, indexed by column and staleness. */
   private final int[] nearHolders;
 
   /**
-   * @param expected measurements that will be made, even
+   * @param expected total number of samples that will be taken; must be even
    */
   StalenessAverages(Population population, int expected) {
     this.population = population;
@@ -62,12 +62,12 @@ final class StalenessAverages {
     nearHolders = new int[columns * NEAR];
   }
 
-  /** Measurements made. */
+  /** Returns the number of samples taken. */
   int samples() {
     return samples;
   }
 
-  /** Measures now. */
+  /** Takes one sample of the current matrix. */
   void sample(double time) {
     clear();
     for (int holder = 0; holder < versions.learners(); holder++) {
@@ -82,7 +82,7 @@ final class StalenessAverages {
     samples++;
   }
 
-  /** The figures so far; those of a learner alone where there are no pairs. */
+  /** Returns the metrics so far; {@link StalenessFigures#ALONE} for a single learner. */
   StalenessFigures figures() {
     if (versions.learners() == 1) {
       return StalenessFigures.ALONE;
@@ -101,17 +101,20 @@ final class StalenessAverages {
         silence / samples);
   }
 
-  /** Mean staleness in the first (0) or second (1) half of the window. */
+  /** Returns the mean staleness in the first (0) or second (1) half of the window. */
   double half(int which) {
     return versions.learners() == 1 ? 0 : halves[which] * 2 / pairs();
   }
 
-  /** Share of the pairs in which the holder had heard of the origin if there was anything. */
+  /**
+   * Returns the fraction of pairs in which the holder had at least one of the origin's updates, or
+   * the origin had made none.
+   */
   double coverage() {
     return versions.learners() == 1 ? 1 : 1 - unheard / pairs();
   }
 
-  /** Mean staleness of each tracked origin, in the order of their numbers. */
+  /** Returns the mean staleness of each tracked origin, in order of learner id. */
   List<Double> originMeans() {
     List<Double> means = new ArrayList<>(columns);
     for (long sum : originSums) {
@@ -152,7 +155,7 @@ final class StalenessAverages {
 
   private void addNear() {
     for (int c = 0; c < columns; c++) {
-      // The origin is no holder of itself.
+      // Exclude the origin's own row.
       nearHolders[c * NEAR]--;
       for (int behind = 0; behind < NEAR; behind++) {
         if (nearHolders[c * NEAR + behind] > 0) {

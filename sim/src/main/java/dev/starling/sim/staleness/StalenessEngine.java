@@ -5,17 +5,19 @@ import dev.starling.version.Origins;
 import java.util.Arrays;
 
 /**
- * Virtual time without models: gossip as the spread of versions, for up to a million learners. Only
- * m origins are followed, which is exact for those origins, so memory is n × m counts.
+ * Discrete-event simulator of gossip that propagates version vectors without models, for up to a
+ * million learners. Only m origins are tracked, which is exact for those origins, so memory is n ×
+ * m counters.
  *
- * <p>Clocks without a shift need no event queue: the ticks of n Poisson clocks are one Poisson
- * process of the summed rate, each tick of a learner drawn in proportion to its rate. Updates of
- * origins that nobody follows change nothing in uniform gossip and are left out; in the
- * opportunistic schemes, whose windows they open, all are made. One unit of work is a tick: draw
- * time, sender and receiver, and raise one row of the version matrix by another.
+ * <p>Unshifted clocks need no event queue: n Poisson clocks superpose into one Poisson process of
+ * the summed rate, with each tick assigned to a learner in proportion to its rate. Updates of
+ * untracked origins have no effect under uniform gossip and are skipped. Opportunistic schemes
+ * simulate all updates, because each one opens a new transmission window. The unit of work is a
+ * tick: draw the time, sender and receiver, then merge one row of the version matrix into another
+ * by element-wise maximum.
  *
- * <p>Equal experiments give equal outcomes on every machine. Used by one thread; runs over several
- * seeds go side by side in a {@link SeedSweep}.
+ * <p>Deterministic: equal experiments give equal outcomes on every machine. Not thread-safe; {@link
+ * SeedSweep} runs several seeds in parallel.
  */
 public final class StalenessEngine {
   private final StalenessExperiment experiment;
@@ -35,7 +37,7 @@ public final class StalenessEngine {
   private double nextSample;
   private long updateCount;
 
-  /** A run at time 0: nobody has made an update, all clocks are in their steady state. */
+  /** Creates a run at time 0, with no updates made and all clocks in their stationary state. */
   public StalenessEngine(StalenessExperiment experiment) {
     this.experiment = experiment;
     window = experiment.resolvedWindow();
@@ -71,7 +73,7 @@ public final class StalenessEngine {
     return engine.outcome();
   }
 
-  /** Lets time pass up to {@code time}, but not beyond {@link #end()}. */
+  /** Advances the simulation to {@code time}, but not beyond {@link #end()}. */
   public void advanceUntil(double time) {
     double limit = Math.min(time, end());
     while (true) {
@@ -87,22 +89,22 @@ public final class StalenessEngine {
     }
   }
 
-  /** Time passed so far, in time units. */
+  /** Returns the current simulated time, in time units. */
   public double now() {
     return now;
   }
 
-  /** When the run is over, in time units. */
+  /** Returns the end time of the run, in time units. */
   public double end() {
     return window.end();
   }
 
-  /** Ticks of the gossip clocks so far. */
+  /** Returns the number of gossip ticks so far. */
   public long gossipEvents() {
     return gossip.count();
   }
 
-  /** What the run measured; it must have come to its end. */
+  /** Returns the measurements. The run must have reached its end. */
   public StalenessOutcome outcome() {
     if (now < end()) {
       throw new IllegalStateException("the run is at " + now + " of " + end() + " time units");
@@ -127,7 +129,10 @@ public final class StalenessEngine {
     return Math.min(arrival, Math.min(updates.time(), nextSample));
   }
 
-  /** How far ticks can be carried out with nothing in between: what leaves now arrives later. */
+  /**
+   * Returns the time up to which gossip ticks can run with no other event in between. A message
+   * sent at the next tick arrives one hop delay later, which bounds the lookahead.
+   */
   private double lookAhead(double stop) {
     return delayed == null ? stop : Math.min(stop, gossip.nextTime() + experiment.hopDelay());
   }
@@ -172,7 +177,7 @@ public final class StalenessEngine {
     return new TickBlock(experiment.scheme(), ticks, peers, population);
   }
 
-  /** One clock per learner, or one for the capacity that all share. */
+  /** Returns the gossip clock rates: one per learner, or their sum if the capacity is shared. */
   private double[] shares(double[] rates) {
     return experiment.scheme().isOpportunistic()
         ? new double[] {Arrays.stream(rates).sum()}

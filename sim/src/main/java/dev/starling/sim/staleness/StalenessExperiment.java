@@ -5,19 +5,19 @@ import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 
 /**
- * All that decides a run of the version engine. Equal experiments have equal outcomes. Times are in
- * time units and rates per time unit; which unit that is does not matter. Immutable and checked.
+ * Complete configuration of a {@link StalenessEngine} run; equal experiments have equal outcomes.
+ * Times and rates use one arbitrary time unit. Immutable and validated.
  *
  * @param learners n, at least 1
- * @param trackedOrigins m: how many origins are followed when there are more learners, at least 1
+ * @param trackedOrigins m, the maximum number of origins to track, at least 1
  * @param topology such as {@code complete}: see {@link NamedTopology}
- * @param scheme who sends what to whom
- * @param updates μ and c: the update rate of a learner is r = 1/(c + 1/μ)
- * @param gossip λ and d: a learner's ticks come at the rate 1/(d + 1/λ)
- * @param hopDelay δ: how long a model is under way from one learner to the next, at least 0
- * @param window when it measures
- * @param ages whether it also measures the age of what is known; takes twice the memory
- * @param seed decides everything random
+ * @param scheme the gossip scheme
+ * @param updates rate μ and shift c: a learner's update rate is r = 1/(c + 1/μ)
+ * @param gossip rate λ and shift d: a learner's gossip clock ticks at rate 1/(d + 1/λ)
+ * @param hopDelay δ, the latency of one transmission, at least 0
+ * @param window the measurement schedule
+ * @param ages whether to also measure the age of information, which doubles the counters per row
+ * @param seed determines all randomness
  */
 public record StalenessExperiment(
     int learners,
@@ -30,7 +30,7 @@ public record StalenessExperiment(
     MeasuringWindow window,
     boolean ages,
     long seed) {
-  /** Four cache lines of versions. */
+  /** A row of 64 versions takes one to four cache lines, depending on the counter width. */
   public static final int DEFAULT_TRACKED = 64;
 
   private static final String COMPLETE = "complete";
@@ -49,7 +49,7 @@ public record StalenessExperiment(
     requireRoom("a hop delay of " + hopDelay, width, inFlight);
   }
 
-  /** Uniform push gossip on the complete graph: one update per time unit, λ as given. */
+  /** Returns uniform push gossip on the complete graph, with one update per time unit. */
   public static StalenessExperiment push(int learners, double gossipRate) {
     return new StalenessExperiment(
         learners,
@@ -70,7 +70,8 @@ public record StalenessExperiment(
   }
 
   /**
-   * On another graph, with a window to go with it: its times can be derived on the complete one.
+   * Returns a copy with another topology and window. The window is required because its times can
+   * be derived only on the complete graph.
    */
   public StalenessExperiment withTopology(String changed, MeasuringWindow changedWindow) {
     return new StalenessExperiment(
@@ -139,12 +140,12 @@ public record StalenessExperiment(
         changed);
   }
 
-  /** The origins that are followed. */
+  /** Returns the tracked origins. */
   public Origins origins() {
     return Origins.of(learners, trackedOrigins, trackedOrigins, seed);
   }
 
-  /** The window with its times filled in. */
+  /** Returns the window with its derived times computed. */
   public MeasuringWindow resolvedWindow() {
     return window.resolved(StalenessTheory.ageScale(this));
   }

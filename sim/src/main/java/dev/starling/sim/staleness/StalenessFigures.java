@@ -1,18 +1,18 @@
 package dev.starling.sim.staleness;
 
 /**
- * The figures of one run, measured or as theory gives them: averages over time and over the pairs
- * of a tracked origin i and a holder j ≠ i. NaN where there is none. Staleness is in updates, ages
- * are in time units.
+ * The measured or predicted metrics of one run, averaged over time and over all pairs of a tracked
+ * origin i and a holder j ≠ i. NaN marks an unavailable value. Staleness is in updates, ages are in
+ * time units.
  *
  * @param mean E[S]
- * @param variance Var(S), over pairs and time together
+ * @param variance Var(S), jointly over pairs and time
  * @param fresh P(S = 0)
  * @param worstHolder E[max over j of S], mean over i
  * @param freshestHolder E[min over j of S], mean over i
- * @param ageMean E[T]: how old is the newest that j has of i
+ * @param ageMean E[T], the age of j's latest information from i
  * @param ageVariance Var(T)
- * @param silence E[max over learners of the time since it last received a model]
+ * @param silence E[max over learners of the time since the learner last received a model]
  */
 public record StalenessFigures(
     double mean,
@@ -24,7 +24,7 @@ public record StalenessFigures(
     double ageVariance,
     double silence) {
 
-  /** Nothing is known. */
+  /** All values unavailable. */
   static final StalenessFigures UNKNOWN =
       new StalenessFigures(
           Double.NaN,
@@ -36,6 +36,6 @@ public record StalenessFigures(
           Double.NaN,
           Double.NaN);
 
-  /** Of a learner alone, who is behind nobody. */
+  /** The metrics of a single learner, which is never stale. */
   static final StalenessFigures ALONE = new StalenessFigures(0, 0, 1, 0, 0, 0, 0, Double.NaN);
 }

@@ -3,21 +3,21 @@ package dev.starling.sim.staleness;
 import java.util.List;
 
 /**
- * What one run measured, and what theory gives for it. Immutable.
+ * The measurements of one run and their theoretical predictions. Immutable.
  *
- * @param experiment what was run
- * @param window its measuring window, with derived times filled in
- * @param samples measurements made, each over all pairs
- * @param gossipEvents ticks of the gossip clocks, from the beginning
- * @param updates updates made, from the beginning; of tracked origins alone, but in opportunistic
- *     schemes of all
- * @param measured what was measured
- * @param theoryKind how {@code theory} is to be read
- * @param theory what theory gives
+ * @param experiment the configuration that was run
+ * @param window the measurement window, with derived times resolved
+ * @param samples number of samples, each over all pairs
+ * @param gossipEvents gossip ticks, including the burn-in
+ * @param updates updates, including the burn-in: those of tracked origins only, or of all learners
+ *     in opportunistic schemes
+ * @param measured the measured metrics
+ * @param theoryKind whether {@code theory} is exact, an estimate or a bound
+ * @param theory the predicted metrics
  * @param firstHalf mean staleness in the first half of the window
- * @param secondHalf mean staleness in the second half: the same, if the burn-in was long enough
- * @param coverage share of pairs in which the holder had ever heard of the origin
- * @param originMeans mean staleness of each tracked origin, in the order of their numbers
+ * @param secondHalf mean staleness in the second half; matches the first if the burn-in sufficed
+ * @param coverage fraction of pairs in which the holder had received any update of the origin
+ * @param originMeans mean staleness of each tracked origin, in order of learner id
  */
 public record StalenessOutcome(
     StalenessExperiment experiment,

@@ -4,26 +4,26 @@ import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.version.Origins;
 
 /**
- * Which closed forms hold for an experiment, and their values. Where update rates differ, means are
- * over the rates of the tracked origins: S of an origin is in proportion to its rate.
+ * The closed-form predictions that apply to an experiment. An origin's staleness is proportional to
+ * its update rate, so with unequal rates the means use the rates of the tracked origins.
  *
- * @param kind how the figures are to be read
- * @param figures NaN where theory is silent
+ * @param kind whether the predictions are exact, estimates or bounds
+ * @param figures the predictions; NaN where there is none
  */
 public record StalenessTheory(Kind kind, StalenessFigures figures) {
 
-  /** How a figure of theory relates to a measurement. */
+  /** How a prediction relates to a measurement. */
   public enum Kind {
-    /** They agree within the error of the measurement. */
+    /** Prediction and measurement agree within the sampling error. */
     EXACT,
     /**
-     * They agree roughly: shifted gossip is measured some percent below, and gossip with a hop
-     * delay some percent above it.
+     * The prediction is approximate: measurements are a few percent lower with shifted gossip
+     * clocks, and a few percent higher with a hop delay.
      */
     ESTIMATE,
-    /** The measurement is below: unequal gossip rates, taken at the least of them. */
+    /** The prediction is an upper bound: unequal gossip rates are replaced by the lowest. */
     UPPER_BOUND,
-    /** There is no theory for it. */
+    /** There is no prediction. */
     NONE
   }
 
@@ -52,7 +52,10 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
     };
   }
 
-  /** The mean age that theory gives, or an upper estimate of it: what burn-in and grid follow. */
+  /**
+   * Returns the predicted mean age, or an upper estimate, from which the burn-in and the sampling
+   * interval are derived.
+   */
   static double ageScale(StalenessExperiment experiment) {
     int learners = experiment.learners();
     if (learners == 1) {
@@ -157,7 +160,7 @@ public record StalenessTheory(Kind kind, StalenessFigures figures) {
             Double.NaN));
   }
 
-  /** Models that a learner sends or takes per time unit at the least, both ways of an exchange. */
+  /** Returns the lowest per-learner transmission rate, counting both directions of an exchange. */
   private static double leastGossipRate(StalenessExperiment experiment) {
     RenewalLaw gossip = experiment.gossip();
     return gossip.frequency(gossip.rate().least()) * experiment.scheme().modelsPerTick();

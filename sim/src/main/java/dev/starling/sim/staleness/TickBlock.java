@@ -3,18 +3,17 @@ package dev.starling.sim.staleness;
 import java.util.Arrays;
 
 /**
- * The next ticks of the gossip clocks with their senders and receivers, drawn some ahead. Who
- * pushes to whom does not depend on what anybody knows, so a block is drawn before it is carried
- * out, and the rows that it needs are touched meanwhile: their fetches from memory then run side by
- * side. Used by one thread.
+ * A pre-drawn batch of gossip ticks with their senders and receivers. Peer selection does not
+ * depend on the versions, so a block is drawn before it is executed and the rows it needs are
+ * prefetched, which overlaps their cache misses. Not thread-safe.
  */
 final class TickBlock {
-  /** Longer gains nothing more, shorter leaves the memory idle. */
+  /** Longer blocks gain nothing; shorter ones leave memory bandwidth unused. */
   private static final int LENGTH = 32;
 
   private final Ticks ticks;
 
-  /** Null when the scheme decides at the tick who sends to whom. */
+  /** Null if the scheme picks sender and receiver only when the tick executes. */
   private final PeerDraw peers;
 
   private final boolean pulls;
@@ -28,13 +27,12 @@ final class TickBlock {
   private int at = LENGTH;
   private long blocks = -1;
 
-  /** Written only, so that the compiler does not leave out the reads. */
+  /** Write-only sink that prevents dead-code elimination of the prefetch reads. */
   @SuppressWarnings("unused")
   private long touched;
 
   /**
-   * @param ticks of the learners' clocks; in an opportunistic scheme of the capacity that they
-   *     share
+   * @param ticks the learners' gossip clocks, or the single shared clock of an opportunistic scheme
    */
   TickBlock(Scheme scheme, Ticks ticks, PeerDraw peers, Population population) {
     this.ticks = ticks;
@@ -46,12 +44,12 @@ final class TickBlock {
     refill();
   }
 
-  /** When the next tick comes. */
+  /** Returns the time of the next tick. */
   double nextTime() {
     return times[at];
   }
 
-  /** Carries out the ticks before {@code stop}. */
+  /** Executes the ticks before {@code stop}. */
   void transmitBefore(double stop, Transmission transmission) {
     int next = at;
     while (times[next] < stop) {
@@ -64,7 +62,7 @@ final class TickBlock {
     at = next;
   }
 
-  /** Ticks carried out. */
+  /** Returns the number of ticks executed. */
   long count() {
     return blocks * LENGTH + at;
   }
@@ -92,7 +90,10 @@ final class TickBlock {
     }
   }
 
-  /** In a loop of its own, which is so short that the processor looks many ticks ahead. */
+  /**
+   * Prefetches the block's rows in a separate loop, short enough for out-of-order execution to run
+   * many ticks ahead.
+   */
   private void touch() {
     long read = 0;
     for (int i = 0; i < LENGTH; i++) {

@@ -2,7 +2,7 @@ package dev.starling.sim.staleness;
 
 import dev.starling.random.RandomStream;
 
-/** The ticks of many clocks as one sequence in time. Used by one thread. */
+/** The ticks of many clocks, merged in time order. Not thread-safe. */
 interface Ticks {
 
   /** Clocks that never tick. */
@@ -20,15 +20,15 @@ interface Ticks {
 
         @Override
         public void advance() {
-          // Never is as far as it goes.
+          // There is no next tick.
         }
       };
 
   /**
-   * One clock for each rate, all of the form of {@code law}. Poisson clocks are superposed into one
-   * process, which needs no queue; others are kept in a queue and start in their steady state.
+   * Creates one clock per rate, with the shift of {@code law}. Poisson clocks are superposed into
+   * one process, which needs no queue; other clocks are queued and start in their stationary state.
    *
-   * @param rates of the exponential parts
+   * @param rates the rates of the exponential parts
    */
   static Ticks of(RenewalLaw law, double[] rates, RandomStream random) {
     if (rates.length == 0) {
@@ -39,12 +39,12 @@ interface Ticks {
         : new RenewalTicks(rates, law.shift(), random);
   }
 
-  /** When the next tick comes, in time units. */
+  /** Returns the time of the next tick, in time units. */
   double time();
 
-  /** Which clock that is. */
+  /** Returns the index of the clock that ticks next. */
   int slot();
 
-  /** Goes on to the tick after it. */
+  /** Advances to the following tick. */
   void advance();
 }

@@ -2,23 +2,23 @@ package dev.starling.sim.staleness;
 
 import dev.starling.random.RandomStream;
 
-/** What the engine does at a tick: one for each {@link Scheme}. Used by one thread. */
+/** The action that a {@link Scheme} takes at a gossip tick. Not thread-safe. */
 interface Transmission {
 
   /**
-   * A tick at {@code time}.
+   * Executes a tick at {@code time}.
    *
-   * @param source who sends; drawn at random, and without meaning in opportunistic schemes
-   * @param target who receives; likewise
+   * @param source the randomly drawn sender; meaningless in opportunistic schemes
+   * @param target the randomly drawn receiver; meaningless in opportunistic schemes
    */
   void transmit(int source, int target, double time);
 
-  /** {@code learner} has just made an update. */
+  /** Called after {@code learner} has made an update. */
   default void onUpdate(int learner) {
-    // Uniform gossip does not look at updates.
+    // Uniform gossip ignores updates.
   }
 
-  /** The one for {@code scheme}, without a hop delay. */
+  /** Returns the delay-free transmission of {@code scheme}. */
   static Transmission of(Scheme scheme, Population population, PeerDraw peers, RandomStream turns) {
     return switch (scheme) {
       case PUSH, PULL -> population::push;

@@ -5,20 +5,20 @@ import dev.starling.version.Version;
 import java.util.Arrays;
 
 /**
- * What every learner knows of every tracked origin, and the arithmetic of gossip on it: the version
- * vectors of n learners as one matrix of counts, without models. Fed with the updates and pushes of
- * a run in their order, it holds exactly the versions that the learners of that run hold (a learner
- * that comes back with a higher incarnation is outside of it).
+ * The version vectors of n learners over the tracked origins, stored as one matrix of counters,
+ * with the gossip operations on them. Replaying a run's updates and pushes in order reproduces
+ * exactly the versions that its learners hold. Learners that rejoin with a higher incarnation are
+ * not modelled.
  *
- * <p>A push reads one of the {@link PackedRows} and raises another. At a million learners both are
- * far away in memory. Optionally each row has a second half, the births: for each origin the tick
- * at which the newest information that the row holds left the origin. They travel like versions,
- * since a clock is an origin whose version is the time.
+ * <p>A push reads one of the {@link PackedRows} and merges it into another; at a million learners
+ * both accesses miss the cache. Optionally each row has a second half of timestamps, the "births":
+ * for each origin, the tick at which the row's latest information left that origin. Timestamps
+ * propagate like versions, by maximum.
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 public final class VersionMatrix {
-  /** Most counts that one matrix holds. */
+  /** Maximum number of counters in one matrix. */
   static final int LARGEST = Integer.MAX_VALUE - 64;
 
   private final Origins origins;
@@ -28,7 +28,7 @@ public final class VersionMatrix {
   private final int[] newest;
   private final PackedRows rows;
 
-  /** Nobody has made an update yet. */
+  /** Creates a matrix with all versions at 0. */
   public VersionMatrix(Origins origins) {
     this(origins, false);
   }
@@ -51,7 +51,7 @@ public final class VersionMatrix {
     return origins;
   }
 
-  /** {@code learner} has made one more update. */
+  /** Records one update by {@code learner}. */
   public void update(int learner) {
     int column = columnOf[learner];
     if (column >= 0) {
@@ -60,18 +60,18 @@ public final class VersionMatrix {
     }
   }
 
-  /** {@code target} has mixed in the model of {@code source}. */
+  /** Records that {@code target} has mixed in the model of {@code source}. */
   public void push(int source, int target) {
     rows.raise(target, rows, source);
   }
 
-  /** Both have mixed in the other's model, as it was before. */
+  /** Records that each of two learners has mixed in the other's previous model. */
   public void exchange(int learner, int other) {
     rows.raise(learner, rows, other);
     rows.copy(other, rows, learner);
   }
 
-  /** {@code target} has heard of the work of one {@code origin} what {@code source} knows. */
+  /** Merges only the entry of {@code origin} from {@code source} into {@code target}. */
   public void push(int source, int target, int origin) {
     int column = columnOf[origin];
     if (column < 0) {
@@ -82,17 +82,22 @@ public final class VersionMatrix {
     }
   }
 
-  /** What {@code holder} has of {@code origin}, as a learner's vector says it. */
+  /**
+   * Returns {@code holder}'s version of {@code origin}, encoded as in a learner's version vector.
+   */
   public long version(int holder, int origin) {
     return Version.of(0, rows.get(holder, tracked(origin)));
   }
 
-  /** S: updates of {@code origin} that {@code holder} lacks. */
+  /** Returns the staleness S: the number of {@code origin}'s updates that {@code holder} lacks. */
   public long staleness(int origin, int holder) {
     return Version.behind(version(holder, origin), version(origin, origin));
   }
 
-  /** Mean of S over all pairs of a tracked origin and another learner; 0 for a learner alone. */
+  /**
+   * Returns the mean of S over all pairs of a tracked origin and another learner; 0 for a single
+   * learner.
+   */
   public double meanStaleness() {
     long sum = 0;
     for (int holder = 0; holder < learners(); holder++) {
@@ -111,7 +116,7 @@ public final class VersionMatrix {
     return columns;
   }
 
-  /** Counts of one row, births included. */
+  /** Returns the number of counters per row, including timestamps. */
   int width() {
     return width;
   }
@@ -120,22 +125,22 @@ public final class VersionMatrix {
     return width > columns;
   }
 
-  /** The column of {@code learner}, or −1 when it is not tracked. */
+  /** Returns the column of {@code learner}, or −1 if it is not tracked. */
   int columnOf(int learner) {
     return columnOf[learner];
   }
 
-  /** Updates that the origin in {@code column} has made. */
+  /** Returns the number of updates made by the origin in {@code column}. */
   int newest(int column) {
     return newest[column];
   }
 
-  /** By learner. */
+  /** Returns the rows, indexed by learner. */
   PackedRows rows() {
     return rows;
   }
 
-  /** The information that {@code learner} has of itself is of the time {@code tick}. */
+  /** Sets the timestamp of {@code learner}'s own entry to {@code tick}. */
   void stamp(int learner, int tick) {
     int column = columnOf[learner];
     if (column >= 0) {
@@ -144,7 +149,7 @@ public final class VersionMatrix {
   }
 
   /**
-   * Copies what {@code learner} knows of itself to a row of {@code into}, and zeros for the others.
+   * Copies {@code learner}'s own entry to a row of {@code into}, and zeroes the rest of that row.
    */
   void captureOwn(int learner, PackedRows into, int row) {
     into.clear(row);

@@ -3,19 +3,19 @@ package dev.starling.sim.staleness;
 import dev.starling.random.RandomStream;
 
 /**
- * Draws a slot with a probability in proportion to its weight, in O(1): the alias method (Walker
- * 1977, with Vose's table of 1991). Where all weights are equal there is no table. Immutable.
+ * Samples an index with probability proportional to its weight, in O(1), by the alias method
+ * (Walker 1977, with Vose's table construction of 1991). Equal weights need no table. Immutable.
  */
 final class WeightedDraw {
   private final int slots;
   private final double total;
 
-  /** Null where all weights are equal. */
+  /** Null if all weights are equal. */
   private final double[] keep;
 
   private final int[] alias;
 
-  /** Over slots 0 to {@code weights.length} − 1; weights are above 0. */
+  /** Creates a sampler of the indices 0 to {@code weights.length} − 1; weights must be above 0. */
   WeightedDraw(double[] weights) {
     slots = weights.length;
     double sum = 0;
@@ -32,7 +32,7 @@ final class WeightedDraw {
     }
   }
 
-  /** Sum of the weights. */
+  /** Returns the sum of the weights. */
   double total() {
     return total;
   }
@@ -42,7 +42,7 @@ final class WeightedDraw {
     return keep == null || random.nextDouble() < keep[slot] ? slot : alias[slot];
   }
 
-  /** Slots with less than the mean weight are filled up by ones that have more. */
+  /** Builds the alias table by topping up each below-average slot from an above-average one. */
   private void fill(double[] weights) {
     int[] pending = new int[slots];
     int small = 0;
@@ -66,7 +66,7 @@ final class WeightedDraw {
         pending[small++] = rich;
       }
     }
-    // Rounding leaves some slots a hair below or above 1.
+    // Rounding leaves some slots slightly below or above 1.
     while (small > 0) {
       keep[pending[--small]] = 1;
     }

@@ -1,14 +1,15 @@
 /**
- * The version-only engine: staleness of up to a million learners in virtual time, without models.
+ * The version-only simulator: staleness of up to a million learners in virtual time, without
+ * models.
  *
- * <p>Staleness does not depend on what is learnt, only on who made an update and who sent to whom.
- * So this engine keeps versions alone: for m origins, the newest update of each that every learner
- * has. It shares the rules of the learners of {@link dev.starling.learning} (origins, versions,
- * topology, law), and {@link dev.starling.sim.staleness.VersionMatrix}, fed with the updates and
- * pushes of a run with models, holds exactly the versions that its learners hold.
+ * <p>Staleness depends only on the sequence of updates and pushes, not on what is learnt. The
+ * simulator therefore stores only versions: each learner's latest update from each of m origins. It
+ * uses the same origins, versions, topologies and analytical predictions as the learners of {@link
+ * dev.starling.learning}. Replaying the updates and pushes of a real training run into a {@link
+ * dev.starling.sim.staleness.VersionMatrix} reproduces exactly the versions that its learners hold.
  *
- * <p>A {@link dev.starling.sim.staleness.StalenessExperiment} decides everything, one seed all that
- * is random:
+ * <p>A {@link dev.starling.sim.staleness.StalenessExperiment} fully specifies a run, and its seed
+ * determines all randomness:
  *
  * <pre>{@code
  * StalenessExperiment experiment =
@@ -20,22 +21,22 @@
  * Estimate.Agreement agreement = mean.agreementWith(sweep.theory(StalenessFigures::mean));
  * }</pre>
  *
- * <p>What can be set: the {@link dev.starling.sim.staleness.Scheme} of gossip, three uniform and
- * three opportunistic; the topology; update and gossip clocks with a shift each ({@link
- * dev.starling.sim.staleness.RenewalLaw}) and with unequal rates ({@link
- * dev.starling.sim.staleness.RateProfile}); a hop delay. What is measured, after a burn-in and on a
- * grid ({@link dev.starling.sim.staleness.MeasuringWindow}), stands in {@link
- * dev.starling.sim.staleness.StalenessFigures}, with theory beside it in the same form.
+ * <p>The parameters are the gossip {@link dev.starling.sim.staleness.Scheme} (three uniform and
+ * three opportunistic), the topology, a hop delay, and the update and gossip clocks, each with a
+ * shift ({@link dev.starling.sim.staleness.RenewalLaw}) and possibly unequal rates ({@link
+ * dev.starling.sim.staleness.RateProfile}). Samples are taken on a grid after a burn-in ({@link
+ * dev.starling.sim.staleness.MeasuringWindow}). Measurements and predictions are both reported as
+ * {@link dev.starling.sim.staleness.StalenessFigures}.
  *
- * <p>Theory as code: {@link dev.starling.gossiprate.StalenessLaw} for uniform gossip, {@link
- * dev.starling.sim.staleness.OpportunisticLaw}, {@link dev.starling.sim.staleness.HopDelayLaw}, and
- * {@link dev.starling.sim.staleness.ExactSampler}, which draws from the law of one pair without a
- * simulation. {@link dev.starling.sim.staleness.StalenessTheory} knows which of them holds for an
- * experiment.
+ * <p>The predictions come from {@link dev.starling.gossiprate.StalenessLaw} for uniform gossip,
+ * {@link dev.starling.sim.staleness.OpportunisticLaw}, {@link
+ * dev.starling.sim.staleness.HopDelayLaw}, and {@link dev.starling.sim.staleness.ExactSampler},
+ * which samples the distribution of one pair without simulation. {@link
+ * dev.starling.sim.staleness.StalenessTheory} selects those that apply to an experiment.
  *
- * <p>Times are in time units, any unit, and rates are per time unit. Memory is n rows of m bytes,
- * of 2·m once an origin has made 128 updates, of 4·m from 32,768 on, and of 8·m with ages; a hop
- * delay δ adds a row for each of the n·λ·δ models under way. A push costs what it takes to fetch
- * two rows: in cache at a thousand learners, from memory at a million.
+ * <p>Times and rates use one arbitrary time unit. Memory is n rows of m bytes each: 2·m once an
+ * origin has made 128 updates, 4·m from 32,768 updates on, and 8·m with ages. A hop delay δ adds a
+ * row for each of the n·λ·δ models in flight. The cost of a push is that of fetching two rows, from
+ * cache at a thousand learners and from main memory at a million.
  */
 package dev.starling.sim.staleness;

@@ -8,12 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which arms do best under one condition. Those within two standard errors of the best are as good
- * as it, and stand in the order of the file, where simpler ones come first. Immutable.
+ * Ranking of a sweep's arms under one condition. Arms within two standard errors of the best are
+ * tied with it, and keep the order of the experiment file, which lists simpler arms first.
+ * Immutable.
  *
- * @param condition the setting of the ranked key
- * @param figure by which they are ranked
- * @param groups the best first; of an arm without a number in every run there is none
+ * @param condition the value of the ranking key
+ * @param figure the metric by which the arms are ranked
+ * @param groups groups of tied arms, best first; an arm whose metric is NaN in any run is omitted
  */
 public record Ranking(String condition, SweptFigure figure, List<List<SweepResult>> groups) {
   private static final double STANDARD_ERRORS = 2;
@@ -22,7 +23,7 @@ public record Ranking(String condition, SweptFigure figure, List<List<SweepResul
     groups = List.copyOf(groups);
   }
 
-  /** One for each setting of {@code key}. */
+  /** Returns one ranking for each value of {@code key}. */
   public static List<Ranking> of(SweepKey key, SweptFigure figure, List<SweepResult> results) {
     return results.stream()
         .map(result -> result.point().setting(key))
@@ -55,12 +56,12 @@ public record Ranking(String condition, SweptFigure figure, List<List<SweepResul
 
   private static boolean isAsGood(Estimate one, Estimate best) {
     double error = Math.hypot(one.standardError(), best.standardError());
-    // With one run there is no error, and only what is equal is as good.
+    // A single run has no standard error, so only equal means tie.
     double tolerance = Double.isNaN(error) ? 0 : STANDARD_ERRORS * error;
     return Math.abs(one.mean() - best.mean()) <= tolerance;
   }
 
-  /** Who is best, in words. */
+  /** Returns the labels of the best arms, comma-separated; a dash if no arm is ranked. */
   public String winners() {
     return groups.isEmpty()
         ? "–"

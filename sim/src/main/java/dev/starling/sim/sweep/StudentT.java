@@ -1,10 +1,10 @@
 package dev.starling.sim.sweep;
 
 /**
- * Half the width of a 95 % confidence interval of a mean, in standard errors: the 0.975 quantile of
- * Student's t. Up to four degrees of freedom the closed forms and the table; above, the expansion
- * of Cornish and Fisher (Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.5), whose
- * error is below 0.0005 from five degrees on. Stateless.
+ * The 0.975 quantile of Student's t: the half-width of a 95 % confidence interval of a mean, in
+ * standard errors. Tabulated up to four degrees of freedom; from five on, computed by the
+ * Cornish-Fisher expansion (Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.5),
+ * whose error there is below 0.0005. Stateless.
  */
 final class StudentT {
   private static final double NORMAL = 1.959963984540054;
@@ -12,9 +12,7 @@ final class StudentT {
 
   private StudentT() {}
 
-  /**
-   * @param runs independent values, at least 2; NaN for fewer
-   */
+  /** Returns the quantile for a sample of {@code runs} independent values; NaN for fewer than 2. */
   static double halfWidth(int runs) {
     int freedom = runs - 1;
     if (freedom < 1) {

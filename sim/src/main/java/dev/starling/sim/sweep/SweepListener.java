@@ -1,14 +1,14 @@
 package dev.starling.sim.sweep;
 
-/** Hears how far a sweep is. Called by the thread that runs it. */
+/** Progress listener of a sweep. Called on the thread that runs the sweep. */
 @FunctionalInterface
 public interface SweepListener {
   /**
-   * A run has ended and its row is written; called once at the beginning too.
+   * Called once at the start, and whenever a run has finished and its row is written.
    *
-   * @param done runs with a row, those of earlier sessions among them
-   * @param total runs in all
-   * @param share of the work that this session found undone, 0 to 1
+   * @param done runs that have a row, including those from before a resume
+   * @param total total number of runs
+   * @param share completed fraction of the work that remained when this session began, 0 to 1
    */
   void onRun(int done, int total, double share);
 }

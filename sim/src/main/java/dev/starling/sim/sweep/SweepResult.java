@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One figure of one point: measured over the seeds, beside theory. Immutable.
+ * One metric at one sweep point: the estimate over seeds and the theoretical prediction. Immutable.
  *
- * @param point what was run
- * @param figure what was measured
- * @param measured over the seeds; its mean is NaN when theory alone was asked
- * @param theory mean over the seeds, which may draw rates; NaN without one
- * @param kind how the theory is to be read
+ * @param point the configuration that was run
+ * @param figure the metric
+ * @param measured estimate over the seeds; its mean is NaN for a theory-only point
+ * @param theory prediction averaged over the seeds, since a seed may draw the rates; NaN if none
+ * @param kind whether the prediction is exact, an estimate or a bound
  */
 public record SweepResult(
     SweepPoint point,
@@ -25,7 +25,7 @@ public record SweepResult(
     double theory,
     StalenessTheory.Kind kind) {
 
-  /** All results of a sweep whose rows are complete, point by point. */
+  /** Returns all results of a finished sweep, point by point. */
   public static List<SweepResult> all(Experiment experiment, SweepRows rows) {
     List<SweepResult> results = new ArrayList<>();
     for (SweepPoint point : experiment.points()) {
@@ -69,17 +69,20 @@ public record SweepResult(
     return Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(ofTheRun);
   }
 
-  /** Half of the 95 % interval; NaN with fewer than two runs. */
+  /** Returns the half-width of the 95 % confidence interval; NaN with fewer than two runs. */
   public double halfWidth() {
     return StudentT.halfWidth(measured.runs()) * measured.standardError();
   }
 
-  /** (measured − theory)/theory, or over what stands for theory near 0; NaN without either. */
+  /**
+   * Returns the relative error (measured − theory)/{@link SweptFigure#scale}; NaN if either value
+   * is missing.
+   */
   double deviation() {
     return (measured.mean() - theory) / figure.scale(theory);
   }
 
-  /** What the comparison says, in the words of the tables. */
+  /** Returns the outcome of the comparison with theory, as the tables print it. */
   public String verdict() {
     if (measured.runs() == 0) {
       return "CLOSED FORM";

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One run of a sweep, as {@code rows.csv} keeps it: what was run, and every figure beside its
- * theory. Numbers are written so that reading them gives the same bits. Immutable.
+ * One run of a sweep as a row of {@code rows.csv}: its configuration, and each metric with its
+ * theoretical prediction. Numbers round-trip bit for bit. Immutable.
  *
- * @param identity what was run: arm, settings and seed
- * @param kind how the theory is to be read
- * @param checks by those of the engine
- * @param measured by the figures of the engine; NaN when it was not measured
- * @param theory by the figures of the engine; NaN when there is none
+ * @param identity the row's key: arm, settings and seed
+ * @param kind whether the predictions are exact, estimates or bounds
+ * @param checks diagnostics, in the order of the engine's checks
+ * @param measured in the order of the engine's metrics; NaN if not measured
+ * @param theory in the order of the engine's metrics; NaN if there is no prediction
  */
 record SweepRow(
     List<String> identity,
@@ -35,7 +35,7 @@ record SweepRow(
         result.theory());
   }
 
-  /** What tells one run from all others. */
+  /** Returns the unique key of a run: arm, settings and seed. */
   static List<String> identity(Experiment experiment, SweepPoint point, long seed) {
     List<String> cells = new ArrayList<>();
     cells.add(point.arm());
@@ -58,7 +58,7 @@ record SweepRow(
     return cells;
   }
 
-  /** Name and meaning of each column. */
+  /** Returns the name and description of each column. */
   static List<List<String>> dictionary(Experiment experiment) {
     List<List<String>> lines = new ArrayList<>();
     lines.add(List.of("arm", "curve that the run belongs to"));
@@ -106,7 +106,7 @@ record SweepRow(
         theory);
   }
 
-  /** A number as it is, and nothing for one that is not known. */
+  /** Formats a number at full precision, and NaN as an empty cell. */
   static String cell(double value) {
     return Double.isNaN(value) ? "" : Double.toString(value);
   }

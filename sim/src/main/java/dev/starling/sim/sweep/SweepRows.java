@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The rows of a sweep in {@code rows.csv}. Each is appended as its run ends, so that a sweep that
- * was killed loses only the runs that were under way; a line that was cut off is taken away when
- * the sweep goes on. At the end the rows are put into the order of the plan, so that the file does
- * not tell how often it was killed. Used by one thread.
+ * The resumable result log of a sweep, {@code rows.csv}. A row is appended when its run finishes,
+ * so a killed sweep loses only the runs in progress; a truncated last line is dropped on resume. At
+ * the end the rows are sorted into plan order, so that the file does not depend on interruptions.
+ * Not thread-safe.
  */
 public final class SweepRows {
   static final String FILE = "rows.csv";
@@ -40,9 +40,9 @@ public final class SweepRows {
   }
 
   /**
-   * Opens the rows of {@code directory}.
+   * Opens or creates {@code rows.csv} in {@code directory}.
    *
-   * @throws RunConfigException when they are not of this experiment
+   * @throws RunConfigException if the stored rows belong to another experiment
    */
   public static SweepRows open(Path directory, Experiment experiment) {
     SweepRows rows = new SweepRows(directory.resolve(FILE), experiment);
@@ -54,7 +54,7 @@ public final class SweepRows {
     return rows;
   }
 
-  /** The row of one run; null when it is still to be made. */
+  /** Returns the row of one run; null if the run has not finished yet. */
   SweepRow find(SweepPoint point, long seed) {
     return rows.get(SweepRow.identity(experiment, point, seed));
   }
@@ -68,7 +68,7 @@ public final class SweepRows {
     }
   }
 
-  /** The rows of a point, in the order of their seeds; all must be there. */
+  /** Returns the rows of a point in seed order; all of them must exist. */
   List<SweepRow> of(SweepPoint point) {
     long first = point.firstSeed();
     return LongStream.range(first, first + point.seeds())
@@ -76,7 +76,7 @@ public final class SweepRows {
         .toList();
   }
 
-  /** Puts the file into the order of the plan. */
+  /** Rewrites the file in plan order. */
   public void sort() {
     StringBuilder text = new StringBuilder(CommaLine.of(SweepRow.header(experiment))).append(END);
     for (SweepPoint point : experiment.points()) {
@@ -99,7 +99,7 @@ public final class SweepRows {
     }
     String stored = whole.lines().findFirst().orElseThrow();
     if (header.startsWith(stored + ",")) {
-      // Of a version with fewer figures: the last columns are new.
+      // Written by a version with fewer metrics: pad the rows with the new trailing columns.
       String empty = header.substring(stored.length()).replaceAll("[^,]", "");
       whole =
           whole

@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Makes the runs of a sweep that have no row yet, several at a time. Every run has an engine of its
- * own, so its row does not depend on the number of threads. Used by one thread.
+ * Executes, in parallel, the runs of a sweep that have no row yet. Each run has its own engine, so
+ * results do not depend on the number of threads. Called by one thread.
  */
 public final class SweepRunner {
   private record Run(SweepPoint point, int seedIndex) {}
@@ -75,7 +75,7 @@ public final class SweepRunner {
 
   private static Thread worker(Runnable work) {
     Thread thread = new Thread(work, "sweep");
-    // A run cannot be interrupted; it must not keep a process alive whose sweep was given up.
+    // Runs are not interruptible, and must not keep the process alive after an aborted sweep.
     thread.setDaemon(true);
     return thread;
   }

@@ -5,7 +5,7 @@ import dev.starling.sim.experiment.Experiment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The results of a sweep as {@code summary.csv}. Stateless. */
+/** Formats the results of a sweep as {@code summary.csv}. Stateless. */
 public final class SweepSummary {
   private SweepSummary() {}
 
@@ -15,7 +15,7 @@ public final class SweepSummary {
     return text.toString();
   }
 
-  /** Name and meaning of the columns of both files. */
+  /** Returns the data dictionary of {@code rows.csv} and {@code summary.csv}, as CSV. */
   public static String dictionary(Experiment experiment) {
     StringBuilder text = new StringBuilder("file,column,meaning\n");
     for (List<String> line : SweepRow.dictionary(experiment)) {

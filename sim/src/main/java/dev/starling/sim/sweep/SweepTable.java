@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The results as people read them, rounded to what the interval supports. Immutable. */
+/** Human-readable table of a sweep's results, with rounded numbers. Immutable. */
 public final class SweepTable {
   private static final String ABSENT = "–";
 
@@ -22,7 +22,7 @@ public final class SweepTable {
     results.forEach(result -> cells.add(row(result)));
   }
 
-  /** The settings that tell the points apart, beside the names of their arms. */
+  /** Returns the keys needed to distinguish the points, in addition to their arm labels. */
   public static List<SweepKey> settings(Experiment experiment, List<SweepResult> results) {
     List<SweepPoint> points = results.stream().map(SweepResult::point).distinct().toList();
     return experiment.varied().stream()
@@ -31,18 +31,18 @@ public final class SweepTable {
         .toList();
   }
 
-  /** What a key is at a point, as people read it. */
+  /** Formats the value of a key at a point for display. */
   public static String setting(SweepPoint point, SweepKey key) {
     double number = point.number(key);
     return Double.isNaN(number) ? point.setting(key) : plain(number);
   }
 
-  /** Header and rows. */
+  /** Returns the header followed by the rows. */
   public List<List<String>> cells() {
     return cells;
   }
 
-  /** For a terminal: columns padded to one width each, numbers to the right. */
+  /** Renders the table for a terminal, with padded columns and right-aligned numbers. */
   public List<String> lines() {
     int columns = cells.get(0).size();
     int[] widths = new int[columns];
@@ -64,7 +64,10 @@ public final class SweepTable {
     return lines;
   }
 
-  /** What one arm never varies goes without saying: its label tells, and the CSV file has it. */
+  /**
+   * Returns whether the key is constant within every arm. Such a key needs no column: the arm's
+   * label implies it, and the CSV file records it.
+   */
   private static boolean isSaidByTheArm(SweepKey key, List<SweepPoint> points) {
     Map<String, String> settings = new HashMap<>();
     return points.stream()
@@ -105,7 +108,7 @@ public final class SweepTable {
     return row;
   }
 
-  /** A setting: whole numbers as such, others with four decimals at most. */
+  /** Formats a setting: integers without decimals, other numbers with four. */
   private static String plain(double value) {
     if (value == Math.rint(value) && Math.abs(value) < 1e15) {
       return String.format(Locale.ROOT, "%,d", (long) value);

@@ -1,7 +1,7 @@
 /**
- * Running an experiment, and what it leaves: rows, tables, figures and a page.
+ * Execution of parameter sweeps, and their results: per-run rows, summaries, tables and rankings.
  *
- * <p>{@link dev.starling.ops.report.experiment.ExperimentRun} writes a row as each run ends, and at
- * the end all that holds them against theory.
+ * <p>{@link dev.starling.ops.report.experiment.ExperimentRun} writes a row as each run finishes,
+ * and at the end the outputs that compare the rows with theory.
  */
 package dev.starling.sim.sweep;

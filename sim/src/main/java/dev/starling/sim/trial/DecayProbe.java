@@ -4,11 +4,11 @@ import dev.starling.params.ParameterVector;
 import dev.starling.sim.VirtualCluster;
 
 /**
- * The rate κ at which models that make no updates agree: V, the sum over models of the squared
- * distance to their mean, has E[V(t + Δ)] = V(t)·e^(−κΔ) whatever the models are, so the mean of
- * V(t + Δ)/V(t) over instants Δ apart is e^(−κΔ). Looking at a run ends where single precision
- * would be seen; the ratios of all runs are pooled, for a mean over runs of their own rates would
- * weigh those that agree fast too much. Used by one thread.
+ * Estimates the consensus rate κ of models that gossip without training. V, the sum of the models'
+ * squared distances to their mean, satisfies E[V(t + Δ)] = V(t)·e^(−κΔ) for any models, so the mean
+ * of V(t + Δ)/V(t) over samples Δ apart is e^(−κΔ). Sampling of a run stops before float32 rounding
+ * becomes visible. The ratios of all runs are pooled, because averaging per-run rates would
+ * overweight the runs that converge fast. Not thread-safe.
  */
 final class DecayProbe {
   private static final double RESOLVED = 1e-9;
@@ -20,7 +20,7 @@ final class DecayProbe {
   private double sum;
   private long looks;
 
-  /** The models to come are of another run. */
+  /** Starts a new run, keeping the pooled ratios. */
   void begin() {
     first = Double.NaN;
     last = Double.NaN;
@@ -39,7 +39,7 @@ final class DecayProbe {
     lastSeconds = seconds;
   }
 
-  /** κ per second; NaN without two looks. */
+  /** Returns κ per second; NaN with fewer than two samples. */
   double rate() {
     return looks == 0 ? Double.NaN : -StrictMath.log(sum / looks) / interval;
   }

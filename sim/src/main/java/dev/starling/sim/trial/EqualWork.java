@@ -12,16 +12,16 @@ import dev.starling.sim.experiment.TrialPlan;
 import java.util.stream.IntStream;
 
 /**
- * The same number of gradients for all algorithms. In rounds each learner makes {@code
- * run.updates}. Who waits for nobody makes as many as it can, and such a run ends when all learners
- * together have made that many each in the mean: held to the same number, fast learners would sit
- * idle in the end, and leave the common model to the slow ones. So do runs in rounds whose learners
- * come and go. Stateless.
+ * Gives all algorithms the same gradient budget. In a synchronous run each learner makes {@code
+ * run.updates} updates. In an asynchronous run each makes as many as it can, and the run ends when
+ * the mean per learner reaches that number: with a per-learner limit, fast learners would idle at
+ * the end and leave the shared model to the stragglers. Synchronous runs with churn also end by the
+ * mean. Stateless.
  */
 final class EqualWork {
   private EqualWork() {}
 
-  /** The configuration of a run of {@code plan}, with the end that its algorithm is to have. */
+  /** Returns the run configuration of {@code plan}, with the stopping rule for its algorithm. */
   static RunConfig config(TrialPlan plan, long seed) {
     RunConfig config = plan.config(seed);
     RunDescription run = config.describe("trial");
@@ -35,7 +35,8 @@ final class EqualWork {
     if (!churn.takesLearnersAway()) {
       return config;
     }
-    // How long rounds wait for those who are gone has no formula: a run with tiny batches tells.
+    // No formula gives the time that rounds wait for absent learners, so a pilot run with tiny
+    // batches measures it.
     double guess = seconds(run, churn);
     double made = meanUpdates(lasting(guess, plan).under("steps.batch=1").config(seed));
     return lasting(guess * run.limits().updates() / Math.max(1, made), plan).config(seed);
@@ -55,7 +56,10 @@ final class EqualWork {
     return (double) outcome.counters().updates() / run.learners();
   }
 
-  /** When learners of their own speeds have made the updates of {@code run} in the mean. */
+  /**
+   * Returns the time at which learners of unequal speed have made the updates of {@code run} on
+   * average.
+   */
   static double seconds(RunDescription run, ChurnOptions churn) {
     double speed =
         IntStream.range(0, run.learners())

@@ -5,11 +5,11 @@ import dev.starling.data.partition.Partitions;
 import dev.starling.run.RunAssembly;
 
 /**
- * The optima s of the learners' quadratic objectives ½(y − s)², by learner: the means of their
+ * The local optima s of the learners' quadratic objectives ½(y − s)², that is, the means of their
  * targets. Immutable.
  *
- * @param of by learner; not to be changed
- * @param variance of the targets about those means, over all samples
+ * @param of the optimum of each learner; must not be modified
+ * @param variance variance of the targets around those means, over all samples
  */
 record Optima(double[] of, double variance) {
   static final Optima NONE = new Optima(new double[0], Double.NaN);
@@ -34,7 +34,7 @@ record Optima(double[] of, double variance) {
     return new Optima(optima, squares / samples);
   }
 
-  /** Mean of s². */
+  /** Returns the mean of s². */
   double meanSquare() {
     double sum = 0;
     for (double optimum : of) {

@@ -4,8 +4,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.sim.VirtualCluster;
 
 /**
- * Moments of scalar models y with optima s, averaged over the instants at which it looks. The model
- * is the intercept of a linear one, its last parameter. Used by one thread.
+ * Time-averaged moments of scalar models y with local optima s. The scalar is the intercept of a
+ * linear model, which is its last parameter. Not thread-safe.
  */
 final class QuadraticProbe {
   private final double[] optima;
@@ -44,27 +44,27 @@ final class QuadraticProbe {
     looks++;
   }
 
-  /** E[y·s]/E[s²]. */
+  /** Returns E[y·s]/E[s²]. */
   double pull() {
     return pull / looks;
   }
 
-  /** Mean over learners of E[y²]. */
+  /** Returns the mean over learners of E[y²]. */
   double power() {
     return power / looks;
   }
 
-  /** E[ȳ²] of the mean model ȳ. */
+  /** Returns E[ȳ²], where ȳ is the mean model. */
   double meanPower() {
     return meanPower / looks;
   }
 
-  /** E[ȳ]. */
+  /** Returns E[ȳ]. */
   double meanModel() {
     return mean / looks;
   }
 
-  /** E[max |y|]. */
+  /** Returns E[max |y|]. */
   double worst() {
     return worst / looks;
   }

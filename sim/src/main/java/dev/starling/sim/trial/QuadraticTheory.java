@@ -21,12 +21,12 @@ final class QuadraticTheory {
   private final double product;
 
   /**
-   * How an update moves a model.
+   * The effect of one local update on a model.
    *
-   * @param stepSize η, below 1
-   * @param steps τ
+   * @param stepSize the learning rate η, below 1
+   * @param steps SGD steps per update, τ
    * @param optimaSquare s₂
-   * @param stepVariance variance of the target of one step
+   * @param stepVariance variance of the mean target of one mini-batch
    */
   record Pull(double stepSize, int steps, double optimaSquare, double stepVariance) {
     double share() {
@@ -60,17 +60,17 @@ final class QuadraticTheory {
     product = (own * repelled + spread * source) / determinant;
   }
 
-  /** th. */
+  /** Returns th, the weight of a learner's own optimum in its expected model. */
   double pull() {
     return pull;
   }
 
-  /** A. */
+  /** Returns A, the mean of E[y²]. */
   double power() {
     return power;
   }
 
-  /** E[ȳ²]. */
+  /** Returns E[ȳ²]. */
   double meanPower() {
     return (power + (learners - 1) * product) / learners;
   }

@@ -3,9 +3,9 @@ package dev.starling.sim.trial;
 import dev.starling.sim.VirtualCluster;
 
 /**
- * The longest time since a learner last mixed a whole push, averaged over the instants at which it
- * looks. With pushes at rate λ the time of one learner is exponential, so the mean of the longest
- * of n is H(n)/λ. Used by one thread.
+ * Time average of the longest time since any learner last mixed a complete push. With pushes at
+ * rate λ each learner's time is exponential, so the expected maximum of n is H(n)/λ. Not
+ * thread-safe.
  */
 final class SilenceProbe {
   private static final double NANOS = 1e9;

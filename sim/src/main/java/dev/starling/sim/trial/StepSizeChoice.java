@@ -8,13 +8,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToDoubleBiFunction;
 
 /**
- * Chooses the step size of a plan once: that with the least loss in the mean over some seeds of
- * their own. Threads may share it, and those that ask for one plan share its runs out among them.
+ * Cached grid search for a plan's learning rate: picks the rate with the lowest mean loss over
+ * dedicated tuning seeds. Thread-safe; threads that request the same plan divide its runs among
+ * themselves.
  */
 final class StepSizeChoice {
   /**
-   * By one alone a step size may be chosen that most others do not bear. Experiments count theirs
-   * from 1: what chooses a step size is not what it is judged by.
+   * Tuning seeds. A single seed could select a learning rate that is unstable on most others.
+   * Experiments count their seeds from 1, so tuning and evaluation use different seeds.
    */
   private static final List<Long> SEEDS = List.of(0L, -1L, -2L);
 
@@ -22,13 +23,13 @@ final class StepSizeChoice {
   private final ToDoubleBiFunction<TrialPlan, Long> lossOfRun;
 
   /**
-   * @param lossOfRun runs a plan with a seed; never NaN
+   * @param lossOfRun runs a plan with a seed and returns the loss, never NaN
    */
   StepSizeChoice(ToDoubleBiFunction<TrialPlan, Long> lossOfRun) {
     this.lossOfRun = lossOfRun;
   }
 
-  /** The best of the plan's step sizes, as an override; of equally good ones the first. */
+  /** Returns the plan's best learning rate as an override; the first one in case of a tie. */
   String of(TrialPlan plan) {
     List<String> sizes = plan.stepSizes().stream().map(number -> "steps.size=" + number).toList();
     if (sizes.size() == 1) {

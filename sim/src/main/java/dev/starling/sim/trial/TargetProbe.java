@@ -8,9 +8,9 @@ import dev.starling.run.Workspace;
 import dev.starling.sim.VirtualCluster;
 
 /**
- * Notes when every learner that has a model first tells {@value #ACCURACY} of the test part right.
- * One that does not is enough to say no, so a look begins with the one that failed last, and mostly
- * ends there. Used by one thread.
+ * Measures time to accuracy: when every learner that has a model first reaches a test accuracy of
+ * {@value #ACCURACY}. One learner below the target decides a check, so each check starts with the
+ * learner that failed last, and usually ends there. Not thread-safe.
  */
 final class TargetProbe implements AutoCloseable {
   private static final double ACCURACY = 0.8;
@@ -33,12 +33,12 @@ final class TargetProbe implements AutoCloseable {
     }
   }
 
-  /** Virtual time until then; NaN before. */
+  /** Returns the virtual time at which the target was reached; NaN until then. */
   double seconds() {
     return seconds;
   }
 
-  /** What all have sent until then; NaN before. */
+  /** Returns the total traffic up to reaching the target; NaN until then. */
   double megabytes() {
     return megabytes;
   }

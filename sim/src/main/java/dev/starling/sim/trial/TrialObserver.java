@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Looks at a run on its grid, and knows its figures at the end. Used by one thread. */
+/** Samples a run on its measurement grid and computes its metrics at the end. Not thread-safe. */
 final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private static final double NANOS = 1e9;
 
@@ -30,11 +30,11 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final boolean followsSettling;
   private final List<MetricsRow> rows = new ArrayList<>();
 
-  /** Null where no figure asks for it. */
+  /** Null if no metric needs it. */
   private final TargetProbe target;
 
   /**
-   * @param decay of this run and of those before it
+   * @param decay the probe shared with the earlier repeats
    */
   TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay) {
     this.plan = plan;
@@ -85,7 +85,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     }
   }
 
-  /** By the ordinals of the figures; NaN for what is not wanted. */
+  /** Returns the metrics, indexed by ordinal; NaN for those not requested. */
   double[] figures(VirtualOutcome outcome) {
     double[] figures = new double[LearnerFigure.values().length];
     Arrays.fill(figures, Double.NaN);
@@ -129,7 +129,9 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     };
   }
 
-  /** Where it did not settle, how long it was watched: less than the truth. */
+  /**
+   * Returns the settling time or, if the run did not settle, the observed time as a lower bound.
+   */
   private double settlingSeconds(VirtualOutcome outcome) {
     Settling.Change change = firstChange();
     return change.settlingSeconds() == null
@@ -141,14 +143,16 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     return SettlingAnalysis.judge(rows, run).changes().get(0);
   }
 
-  /** Ticks of the gossip clocks, whether the push arrived or not, beside the law's rate. */
+  /**
+   * Returns the rate of pushes sent, delivered or not, divided by the analytically required rate.
+   */
   private double gossipRatio(VirtualOutcome outcome) {
     double sent = outcome.network().sent() / (outcome.seconds() * run.learners());
     double law = RunLaw.of(run).requiredGossipRate(run.clock().updateRate());
     return sent / law;
   }
 
-  /** That of a learner that has diverged is what its model gives, too; who waits has none. */
+  /** Returns the test losses, including diverged learners but not those awaiting a model. */
   private static DoubleStream losses(VirtualOutcome outcome) {
     return outcome.learners().stream()
         .filter(learner -> learner.state() != LearnerState.AWAITING_MODEL)

@@ -10,8 +10,8 @@ import dev.starling.sim.experiment.LearnerFigure;
 import java.util.Arrays;
 
 /**
- * What theory gives for a run of n learners on the complete graph, with updates at rate r and
- * pushes that arrive at rate λ. Our own derivations:
+ * Theoretical predictions for n learners on the complete graph, with updates at rate r and pushes
+ * delivered at rate λ. Our own derivations:
  *
  * <pre>
  *   E[S] = r·H(n−1)/λ           half of that for exchange
@@ -19,7 +19,7 @@ import java.util.Arrays;
  *   κ = λ·(2w·n/(n−1) − 2w²)    push with weight w, no updates; λ·n/(n−1) for exchange
  * </pre>
  *
- * and the moments of {@link QuadraticTheory}. Each only where its conditions hold: NaN elsewhere.
+ * and the moments of {@link QuadraticTheory}. A prediction is NaN unless its assumptions hold.
  * Immutable.
  */
 final class TrialTheory {
@@ -29,7 +29,7 @@ final class TrialTheory {
   private final double arriving;
 
   /**
-   * @param optima of the learners; {@link Optima#NONE} where no figure needs them
+   * @param optima the learners' local optima; {@link Optima#NONE} if no metric needs them
    */
   TrialTheory(RunDescription run, VirtualOptions options, Optima optima) {
     this.run = run;
@@ -38,7 +38,7 @@ final class TrialTheory {
     arriving = (1 - run.faults().loss()) * (1 - options.network().loss());
   }
 
-  /** By the ordinals of the figures. */
+  /** Returns the predictions, indexed by metric ordinal. */
   double[] figures() {
     double[] figures = new double[LearnerFigure.values().length];
     Arrays.fill(figures, Double.NaN);
@@ -106,7 +106,10 @@ final class TrialTheory {
     set(figures, LearnerFigure.MEAN_MODEL, 0);
   }
 
-  /** Where updates of one size pull the models to: optima weighted by their learners' rates. */
+  /**
+   * Returns the mean of the local optima weighted by update rate, to which updates with a common
+   * learning rate pull the models.
+   */
   private double weightedOptimum() {
     double sum = 0;
     double weights = 0;

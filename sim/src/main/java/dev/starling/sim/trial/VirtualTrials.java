@@ -14,8 +14,8 @@ import dev.starling.sim.experiment.TrialPlan;
 import java.util.List;
 
 /**
- * The host of the runs of an experiment. Threads may share it; all that it keeps are the step sizes
- * that it has chosen.
+ * Executes the training runs of experiments in virtual time. Thread-safe; the only state is the
+ * cache of tuned learning rates.
  */
 public final class VirtualTrials implements TrialHost {
   private static final String TWO_MEANS = "synthetic:two-means";
@@ -109,7 +109,9 @@ public final class VirtualTrials implements TrialHost {
     return best.measured().figures();
   }
 
-  /** Tries all step sizes of {@code plan}. */
+  /**
+   * Runs {@code plan} with each learning rate and returns the run with the lowest validation loss.
+   */
   private static Chosen best(TrialPlan plan, long seed, DecayProbe decay) {
     Chosen best = null;
     for (String number : plan.stepSizes()) {
@@ -122,11 +124,11 @@ public final class VirtualTrials implements TrialHost {
     return best;
   }
 
-  /** A step size, as an override, and what came of it. */
+  /** A learning rate, as an override, and the result of its run. */
   private record Chosen(String size, Measured measured) {}
 
   /**
-   * @param validationLoss of the worst learner; infinite where one has diverged
+   * @param validationLoss the worst learner's loss; infinite if any learner has diverged
    */
   private record Measured(double[] figures, double validationLoss) {}
 

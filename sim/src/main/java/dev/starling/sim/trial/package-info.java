@@ -1,6 +1,6 @@
 /**
- * Runs of learners for experiments: {@link dev.starling.sim.trial.VirtualTrials} makes them in
- * virtual time, probes look at them on the grid of the staleness, and a theory stands beside each
- * figure that has one.
+ * Simulated training runs for experiments. {@link dev.starling.sim.trial.VirtualTrials} executes
+ * them in virtual time, probes sample them on the staleness measurement grid, and each metric is
+ * paired with its theoretical prediction where one exists.
  */
 package dev.starling.sim.trial;
