@@ -3,47 +3,48 @@ package dev.starling.learning;
 import java.util.Arrays;
 
 /**
- * Which of a fixed set of slots is due next: a tournament of deadlines. Each slot has at most one
- * deadline and setting it again replaces it, in O(log slots) and without allocation. Equal
- * deadlines come out in the order of their slots, so that a host that polls this queue is
- * deterministic. Both hosts keep their clocks here: a timer wheel would round deadlines to its tick
- * and lose their order inside one. Used by one thread.
+ * A priority queue of deadlines for a fixed set of slots, implemented as a tournament tree. Each
+ * slot has at most one deadline; setting it again replaces it, in O(log slots) and without
+ * allocation. Ties are broken by slot index, so a host that polls this queue is deterministic. Both
+ * the real-time and the virtual-time host keep their timers here: a timer wheel would round
+ * deadlines to its tick and lose their order within a tick. Used by one thread.
  *
  * <p>The slots are the leaves of a full binary tree, in order, and each inner node holds the
- * earlier of its two children. A new deadline is played off from its leaf to the root, along a path
- * that is known beforehand and without a branch on who wins: clocks are random, and in a heap half
- * of such branches are mispredicted. A slot that was polled leaves only when something else is
- * asked of the queue, because a clock that ticks is mostly set again at once.
+ * earlier of its two children. A new deadline is replayed from its leaf to the root, along a path
+ * known in advance and with branch-free comparisons: deadlines are random, so a heap mispredicts
+ * half of its branches. A polled slot is removed lazily, at the next operation, because a timer
+ * that fires is usually rescheduled at once.
  *
- * <p>For as long as all deadlines leave room for it, a node is one word, with the slot below the
- * deadline, and a round is one comparison. With 200 slots that is so for 104 days on either side of
- * 0, with 8,000 for three; the first deadline beyond moves the slots to an array of their own.
+ * <p>While all deadlines are small enough, a node is one 64-bit word, with the slot in the bits
+ * below the deadline, and each level costs one comparison. With 200 slots this holds for 104 days
+ * on either side of 0, with 8,000 slots for three days; the first deadline outside that range moves
+ * the slot indices to a separate array.
  */
 public final class DeadlineQueue {
   private static final int ROOT = 1;
   private static final int NOBODY = -1;
 
-  /** The deadline of a slot that has none; half of all, so that differences do not overflow. */
+  /** Marks a slot without a deadline; half the range, so that differences do not overflow. */
   private static final long NEVER = Long.MAX_VALUE / 2;
 
   private final int slots;
 
-  /** Where slot 0 is; those beyond the last slot never have a deadline. */
+  /** Node index of slot 0; leaves beyond the last slot never have a deadline. */
   private final int firstLeaf;
 
-  /** By node, of which the children of {@code i} are {@code 2i} and {@code 2i + 1}. */
+  /** Indexed by node; the children of node {@code i} are {@code 2i} and {@code 2i + 1}. */
   private final long[] keys;
 
-  /** Of a key, below its deadline; 0 once there is {@link #slotAt}. */
+  /** Number of low bits of a key that hold the slot; 0 once {@link #slotAt} is in use. */
   private int slotBits;
 
-  /** Null while the keys have the slots. */
+  /** Winning slot of each node; null while the slots are packed into the keys. */
   private int[] slotAt;
 
-  /** The slot that was polled last, until it has left or has been set again. */
+  /** The slot polled last, until it is removed or set again. */
   private int polled = NOBODY;
 
-  /** A queue for slots 0 to {@code slots} − 1, none of them due. */
+  /** Creates an empty queue for slots 0 to {@code slots} − 1. */
   public DeadlineQueue(int slots) {
     this.slots = slots;
     firstLeaf = slots <= 1 ? 1 : Integer.highestOneBit(slots - 1) << 1;
@@ -57,12 +58,12 @@ public final class DeadlineQueue {
     return keys[ROOT] == NEVER;
   }
 
-  /** Deadline of the slot that is due next; {@link Long#MAX_VALUE} when none is set. */
+  /** Returns the earliest deadline, or {@link Long#MAX_VALUE} if none is set. */
   public long nextDeadlineNs() {
     return isEmpty() ? Long.MAX_VALUE : keys[ROOT] >> slotBits;
   }
 
-  /** Takes the slot that is due next out of the queue, which must not be empty. */
+  /** Removes and returns the slot with the earliest deadline. The queue must not be empty. */
   public int poll() {
     if (isEmpty()) {
       throw new IllegalStateException("no deadline is set");
@@ -72,8 +73,8 @@ public final class DeadlineQueue {
   }
 
   /**
-   * Sets or replaces the deadline of {@code slot}; one more than 2⁶² − 1 ns away, which are 146
-   * years, takes it away.
+   * Sets or replaces the deadline of {@code slot}. A deadline of 2⁶² − 1 ns (146 years) or more
+   * clears it.
    */
   public void set(int slot, long deadlineNs) {
     if (slot < 0 || slot >= slots) {
@@ -89,22 +90,24 @@ public final class DeadlineQueue {
     playOff(slot, keyOf(deadlineNs, slot));
   }
 
-  /** Forgets the deadline of {@code slot}, if it has one. */
+  /** Removes the deadline of {@code slot}, if it has one. */
   public void clear(int slot) {
     set(slot, NEVER);
   }
 
   /**
-   * Looks ahead, and changes nothing: the slots that are due up to {@code untilNs}, in no order.
+   * Collects the slots due by {@code untilNs}, in no particular order, without removing them.
    *
-   * @param into not empty; takes as many of them as it has room for, and is overwritten beyond
-   * @return how many it took
+   * @param into receives as many slots as fit; must not be empty; entries beyond the returned count
+   *     may be overwritten
+   * @return the number of slots collected
    */
   public int dueUntil(long untilNs, int[] into) {
     long limitNs = Math.min(untilNs, (NEVER >> slotBits) - 1);
     into[0] = ROOT;
     int found = nextDeadlineNs() <= limitNs ? 1 : 0;
-    // Each entry is a subtree first. Others that are due in it lost to its winner on the way up.
+    // Each entry starts as a subtree root. The subtree's other due slots lie under the siblings on
+    // its winner's path.
     for (int i = 0; i < found; i++) {
       int top = into[i];
       into[i] = winnerOf(top);
@@ -135,7 +138,7 @@ public final class DeadlineQueue {
   private void moveSlotsOut() {
     int[] winners = new int[keys.length];
     for (int node = ROOT; node < keys.length; node++) {
-      // Of a node without a deadline nobody asks, but a leaf keeps its slot for good.
+      // The winner of a node without a deadline is never read, but a leaf always keeps its slot.
       winners[node] = node < firstLeaf ? winnerOf(node) : node - firstLeaf;
       keys[node] = keys[node] == NEVER ? NEVER : keys[node] >> slotBits;
     }
@@ -170,8 +173,8 @@ public final class DeadlineQueue {
     long earliest = deadlineNs;
     for (int node = firstLeaf + slot; node > ROOT; node >>= 1) {
       long other = keys[node ^ 1];
-      // All ones where the sibling is earlier. Of equal ones the left is, whose slots are the
-      // smaller.
+      // Mask of all ones if the sibling is earlier. Ties go to the left child, which has the lower
+      // slots.
       long lost = (other - earliest - (node & 1)) >> (Long.SIZE - 1);
       earliest ^= (earliest ^ other) & lost;
       winner ^= (winner ^ slotAt[node ^ 1]) & (int) lost;

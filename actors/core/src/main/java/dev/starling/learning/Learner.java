@@ -22,18 +22,18 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * One learner as a pure state machine: it trains its model on its own data on one clock, pushes it
- * to random peers on another, and mixes in what it receives. It decides and never acts: inputs are
- * its {@code on…} methods, each with the time in nanoseconds of whatever clock the host keeps, and
- * what it wants done it tells {@link LearnerEffects}. Same inputs, same times, same seed: the same
+ * One learner as a pure state machine: it trains its model on its local data on one clock, pushes
+ * the model to random peers on another, and mixes in the models it receives. It performs no I/O.
+ * Its inputs are the {@code on…} methods, each with the host's time in nanoseconds, and it requests
+ * side effects through {@link LearnerEffects}. The same inputs, times and seed give the same
  * effects in the same order, and the same θ. In the steady state an input allocates nothing.
  *
- * <p>After Mitra and Ulukus, "Scale-robust timely asynchronous decentralized learning" (arXiv
- * 2404.19749): an update is τ SGD steps; a push to a uniformly drawn neighbour happens at the times
- * of a Poisson process; the receiver takes θ ← (1−w)·θ + w·θ_p and N ← max(N, N_p), with N[k] the
- * newest update of learner k that its model contains. Their paper leaves open whether gossip may
- * come between the steps of an update; here it may, unless updates are set to be atomic. A push
- * that goes out between them carries them under the old count.
+ * <p>Follows Mitra and Ulukus, "Scale-robust timely asynchronous decentralized learning" (arXiv
+ * 2404.19749): an update is τ SGD steps; pushes to a uniformly drawn neighbour form a Poisson
+ * process; the receiver sets θ ← (1−w)·θ + w·θ_p and N ← max(N, N_p), where N[k] is the newest
+ * update of learner k that its model contains. The paper leaves open whether gossip may interleave
+ * with the steps of an update; here it may, unless updates are configured as atomic. A push sent in
+ * the middle of an update carries the completed steps under the old version.
  *
  * <p>Owns θ until {@link #close()}. Used by one thread.
  */
@@ -54,17 +54,18 @@ public final class Learner implements AutoCloseable {
   private final Optional<MicroBatchScheduler> passes;
   private LearnerState state = LearnerState.CREATED;
 
-  /** Whether an update is made and waits for its round to be mixed. */
+  /** Whether a completed update is waiting for its round to be mixed. */
   private boolean isInRound;
 
   /**
-   * A learner with its starting model, its clocks not yet running.
+   * Creates a learner with its initial model and its clocks stopped.
    *
-   * @param id which learner of {@code topology}
-   * @param task its data and loss; stays the caller's
-   * @param seed of the run; with {@code id} and {@code incarnation} it fixes all random streams
-   * @param incarnation 0 at first; higher each time that this learner comes back without its newest
-   *     count
+   * @param id the learner's index in {@code topology}
+   * @param task the learner's data and loss; the caller keeps ownership
+   * @param seed the run's seed; with {@code id} and {@code incarnation} it determines all random
+   *     streams
+   * @param incarnation 0 at first; increases each time the learner restarts without its latest
+   *     update count
    */
   public Learner(
       int id,
@@ -77,9 +78,10 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
-   * As above, for one of many learners of a thread.
+   * Creates one of many learners on a thread; the other parameters are those of the constructor
+   * above.
    *
-   * @param shared with the others of its thread
+   * @param shared objects shared with the thread's other learners
    */
   public Learner(
       int id,
@@ -93,7 +95,7 @@ public final class Learner implements AutoCloseable {
     this.settings = shared.like(settings);
     parts = LearnerParts.assemble(id, this.settings, task, topology, seed, incarnation, shared);
     passes = task.passes();
-    // Held here as well: what an input reads is one step nearer.
+    // Cached from the parts to save one pointer load per access.
     theta = parts.theta();
     versions = parts.versions();
     counters = parts.counters();
@@ -114,13 +116,14 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
-   * Goes on from what {@link #save} has written, with all times shifted to now: bit-equal to a
-   * learner that never stopped, if the incarnation is the same and nothing was under way. In a
-   * higher incarnation the updates in the saved model are those of the former one. What it costs to
-   * have come back {@link VersionVector#ownLost()} tells as soon as somebody else has been heard.
+   * Resumes from a state written by {@link #save}, with all times shifted to now. If the
+   * incarnation is unchanged and no message was in flight, the learner is bit-identical to one that
+   * never stopped. In a higher incarnation, the saved model's updates are attributed to the
+   * previous one. {@link VersionVector#ownLost()} reports the updates lost in the restart once a
+   * peer has been heard from.
    *
-   * @throws IllegalArgumentException when the state is of another learner, another shape of model,
-   *     a higher incarnation or another format; the learner is then of no use
+   * @throws IllegalArgumentException if the state has a different learner id, model shape or
+   *     format, or a higher incarnation; the learner is then unusable
    */
   public void onRestored(StateReader saved, long nowNs, LearnerEffects effects) {
     requireCreated();
@@ -135,22 +138,23 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
-   * After {@link #onRestored}: the run went on while the learner was away, and is {@code elapsedNs}
-   * old now. Where step sizes fall with time its own would otherwise be those of long ago, and in
-   * the end it would draw every model to its own data.
+   * Advances the learner's elapsed time to the run's age, {@code elapsedNs}; call after {@link
+   * #onRestored}. Otherwise a time-based schedule would give this learner an outdated, larger
+   * learning rate, and it would pull every model toward its local data.
    */
   public void catchUpWithRun(long elapsedNs, long nowNs) {
     updates.startBy(nowNs - elapsedNs);
   }
 
   /**
-   * Has come back with no state that could be read: its clocks start once it has received whole
-   * models, whose mean takes the place of its own; see {@link FirstModels}. If none comes within
-   * {@value FirstModels#MAX_AWAIT_NS} ns they start with its own: where nobody gossips any more it
-   * would wait for ever. Steps and limits go on from how far it had come, as far as that is known.
+   * Restarts a learner that has no readable saved state. Its clocks start once it has received
+   * complete models, whose mean replaces its own; see {@link FirstModels}. If none arrives within
+   * {@value FirstModels#MAX_AWAIT_NS} ns, it starts from its own model, since it would wait forever
+   * in a run where gossip has stopped. The learning-rate schedule and the limits continue from the
+   * learner's last known progress.
    *
-   * @param updatesMade in former incarnations
-   * @param elapsedNs since the learner's run began
+   * @param updatesMade updates made in earlier incarnations
+   * @param elapsedNs time since the learner's run began
    */
   public void awaitModel(long updatesMade, long elapsedNs, long nowNs, LearnerEffects effects) {
     requireCreated();
@@ -163,8 +167,8 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
-   * Writes all that {@link #onRestored} needs, as it is between two inputs. Pushes and exchanges
-   * under way are not part of it.
+   * Writes the state that {@link #onRestored} needs; call between two inputs. Pushes and exchanges
+   * in flight are not saved.
    */
   public void save(StateWriter out, long nowNs) {
     if (!state.isActive() && state != LearnerState.STOPPED) {
@@ -173,7 +177,7 @@ public final class Learner implements AutoCloseable {
     parts.save(out, nowNs);
   }
 
-  /** The next mini-batch is due, or a model was awaited for long enough. */
+  /** Handles the step timer: the next mini-batch is due, or the wait for a model has timed out. */
   public void onStep(long nowNs, LearnerEffects effects) {
     if (state == LearnerState.AWAITING_MODEL) {
       endAwaiting(nowNs, effects);
@@ -203,7 +207,7 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** The next push is due, or in rounds a look at what is missing. */
+  /** Handles the gossip timer: the next push is due, or the protocol's own timeout has fired. */
   public void onGossipTick(long nowNs, LearnerEffects effects) {
     if (protocol.keepsOwnTime()) {
       if (state != LearnerState.STOPPED && state != LearnerState.CLOSED && !isOut()) {
@@ -226,7 +230,7 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** A frame has come; it is borrowed for the length of this call. */
+  /** Handles a received frame, which is borrowed for the duration of this call. */
   public void onFrame(FrameView frame, long nowNs, LearnerEffects effects) {
     if (refuses(frame)) {
       return;
@@ -234,14 +238,15 @@ public final class Learner implements AutoCloseable {
     boolean isAwaiting = state == LearnerState.AWAITING_MODEL;
     boolean replacing =
         state == LearnerState.QUARANTINED || (isAwaiting && parts.firstModels().isEmpty());
-    // Otherwise what the others have done meanwhile shows in their counts.
+    // If the learner already knew of peers, their progress during its absence shows in their
+    // version counts.
     boolean knewNobody = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
     GossipProtocol.Mixed mixed = protocol.onFrame(frame, replacing, nowNs, effects);
     if (!replacing) {
       updates.onMixed(theta);
     }
     if (mixed == GossipProtocol.Mixed.NOTHING) {
-      // There is more to come, or it was refused and counted.
+      // The model is still incomplete, or the frame was rejected and counted.
       endRound(nowNs, effects);
       return;
     }
@@ -260,12 +265,12 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** What is about to be told as sent has still so far to go; 0 where nobody tells. */
+  /** Records the remaining network delay of the push about to be reported as sent; 0 if unknown. */
   public void noteTransit(long transitNs) {
     gossip.noteTransit(transitNs);
   }
 
-  /** What was asked to be sent last has been dealt with; comes exactly once for each. */
+  /** Reports the outcome of the last send request. Called exactly once per request. */
   public void onPushSent(Offer outcome, long nowNs, LearnerEffects effects) {
     protocol.onSent(outcome, nowNs, effects);
     endRound(nowNs, effects);
@@ -274,7 +279,7 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** From now on these learners can be reached; {@code changed} is copied. */
+  /** Replaces the set of reachable learners; {@code changed} is copied. */
   public void onPeersChanged(BitSet changed, long nowNs, LearnerEffects effects) {
     peers.change(changed);
     protocol.onPeersChanged(peers, nowNs, effects);
@@ -283,7 +288,7 @@ public final class Learner implements AutoCloseable {
     armGossip(nowNs, effects);
   }
 
-  /** Stops the clocks; the model no longer changes, and every frame is refused. */
+  /** Stops the clocks. The model no longer changes, and every frame is rejected. */
   public void stop(long nowNs) {
     if (state != LearnerState.CLOSED) {
       protocol.abandonAll();
@@ -299,63 +304,72 @@ public final class Learner implements AutoCloseable {
     return state;
   }
 
-  /** θ, which stays this learner's; not to be kept beyond {@link #close()}. */
+  /** Returns θ. The learner keeps ownership; do not use it after {@link #close()}. */
   public ParameterVector parameters() {
     return theta;
   }
 
   /**
-   * Whether θ is within its bound for certain: it was when it was looked at last, and no step has
-   * been made since. Then no part of it needs a look before it is sent.
+   * Whether θ passed its last divergence check and no step has been taken since. If so, its frames
+   * need no check before they are sent.
    */
   public boolean isKnownSane() {
     return check.isKnownSane();
   }
 
-  /** What θ contains; it changes with the learner. */
+  /** Returns the version vector of θ, as a live view. */
   public VersionVector versions() {
     return versions;
   }
 
-  /** I, which travels with each push. */
+  /** Returns the integral term I of the gossip-rate controller, piggybacked on each push. */
   public double capacityIntegral() {
     return gossip.trim();
   }
 
-  /** λ in pushes per second as asked for last; 0 before the first decision. */
+  /**
+   * Returns the last requested gossip rate λ, in pushes per second; 0 before the first decision.
+   */
   public double gossipRate() {
     return gossip.gossipRate();
   }
 
-  /** What links carry of it, and the staleness that this will give. */
+  /** Returns the gossip process, which reports the achieved rate and the predicted staleness. */
   public GossipProcess gossip() {
     return gossip;
   }
 
-  /** r̂ in updates per second of one learner, as estimated last; 0 before the first estimate. */
+  /**
+   * Returns the last estimate r̂ of updates per second per learner; 0 before the first estimate.
+   */
   public double networkUpdateRate() {
     return gossip.updateRate();
   }
 
   /**
-   * Number of the push or exchange begun last: the incarnation in the upper bits, as in {@link
-   * Version}.
+   * Returns the sequence number of the last push or exchange started, with the incarnation in the
+   * upper bits as in {@link Version}.
    */
   public long pushSequence() {
     return protocol.sequence();
   }
 
-  /** The passes of a learner that holds one stage of a model; empty for one that holds all. */
+  /**
+   * Returns the micro-batch scheduler of a pipeline stage; empty if the learner holds a whole
+   * model.
+   */
   public Optional<MicroBatchScheduler> passes() {
     return passes;
   }
 
-  /** Own updates that θ was made with, those of earlier incarnations included. */
+  /** Returns the number of the learner's own updates in θ, across all incarnations. */
   public long updatesMade() {
     return updates.updatesMade();
   }
 
-  /** The peer that gave the last of the models that it came back with; −1 when nobody did. */
+  /**
+   * Returns the peer that supplied the last model during a restart without state; −1 if none did.
+   */
   public int modelGiver() {
     return parts.firstModels().giver();
   }
@@ -364,12 +378,14 @@ public final class Learner implements AutoCloseable {
     return counters;
   }
 
-  /** What the seed has decided for this learner so far, for comparison with another run. */
+  /**
+   * Returns hashes of the learner's seeded random draws so far, for comparison with another run.
+   */
   public SeededDraws draws() {
     return parts.draws();
   }
 
-  /** Frees θ and everything beside it; a second call does nothing. */
+  /** Frees θ and all other native memory. Idempotent. */
   @Override
   public void close() {
     state = LearnerState.CLOSED;
@@ -422,7 +438,7 @@ public final class Learner implements AutoCloseable {
     return true;
   }
 
-  /** Whether it has diverged, and takes nobody's model in place of its own. */
+  /** Whether the learner has diverged and is configured not to restart from a peer's model. */
   private boolean isOut() {
     return state == LearnerState.QUARANTINED && !settings.divergence().restartsFromPush();
   }
@@ -439,7 +455,7 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** The update is made; the next begins when what comes of it is mixed. */
+  /** Hands a completed update to the protocol; the next update starts when the round is mixed. */
   private void mixRound(long nowNs, LearnerEffects effects) {
     if (check.isSane()) {
       isInRound = true;
@@ -450,7 +466,7 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** Goes on to the next update, if one has waited for a round that is over. */
+  /** Starts the next update if it was waiting for a round that has now ended. */
   private void endRound(long nowNs, LearnerEffects effects) {
     if (protocol.isBroken()) {
       quarantine("what it would send is no longer finite", nowNs, effects);
@@ -472,7 +488,7 @@ public final class Learner implements AutoCloseable {
   }
 
   private void takeFirstModel(int source, long nowNs, LearnerEffects effects) {
-    // The next one tells of advances, which are judged by the number of origins known till then.
+    // The next model's version advances are divided by the number of origins known before it.
     countHeard();
     long deadlineNs = parts.firstModels().take(source, peers.count() - 1, nowNs);
     if (deadlineNs == nowNs) {

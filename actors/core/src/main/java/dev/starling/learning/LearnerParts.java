@@ -38,9 +38,9 @@ import dev.starling.version.VersionVector;
 import java.util.function.Function;
 
 /**
- * What a learner is made of, put together and saved: θ and what it contains, the two processes with
- * their clocks, whom it can reach, and how it speaks to them. Owned by its learner; used by one
- * thread.
+ * The components of a learner, with their wiring and serialization: θ and its version vector, the
+ * update and gossip processes with their clocks, the live peers, and the protocol. Owned by the
+ * learner; used by one thread.
  */
 record LearnerParts(
     ParameterVector theta,
@@ -55,9 +55,10 @@ record LearnerParts(
     GossipProtocol protocol) {
 
   /**
-   * The parts of a learner that has done nothing yet; what they mean is told where it is made.
+   * Creates the components of a new learner. {@link Learner}'s constructors describe the
+   * parameters.
    *
-   * @throws IllegalArgumentException when {@code id} is not of {@code topology}
+   * @throws IllegalArgumentException if {@code id} is not in {@code topology}
    */
   static LearnerParts assemble(
       int id,
@@ -154,9 +155,9 @@ record LearnerParts(
   }
 
   /**
-   * Restores what was saved, with all times shifted to now.
+   * Restores a saved state, with all times shifted to now.
    *
-   * @throws IllegalArgumentException when the state is not of this learner
+   * @throws IllegalArgumentException if the state does not belong to this learner
    */
   void restore(StateReader saved, long nowNs) {
     LearnerStateFormat.requireHeader(saved, versions.owner(), theta.length());
@@ -170,7 +171,7 @@ record LearnerParts(
     counters.restore(saved);
   }
 
-  /** What the seed has decided so far. */
+  /** Returns hashes of the seeded random draws so far. */
   SeededDraws draws() {
     boolean isFirstLife = Version.incarnation(versions.own()) == 0;
     return SeededDraws.of(
@@ -181,7 +182,7 @@ record LearnerParts(
         peers.first());
   }
 
-  /** Frees θ and everything beside it. */
+  /** Frees θ and all other native memory. */
   void close() {
     protocol.close();
     updates.close();
@@ -276,9 +277,10 @@ record LearnerParts(
   }
 
   /**
-   * How a learner steps and communicates.
+   * A learner's optimizer and communication protocol.
    *
-   * @param isFairToSpeeds whether no step has to make up for the speed of its learner
+   * @param isFairToSpeeds whether the algorithm needs no learning-rate correction for unequal
+   *     learner speeds
    */
   private record Method(
       Optimizer optimizer, boolean isFairToSpeeds, Function<MixedModel, GossipProtocol> protocol) {}

@@ -1,21 +1,21 @@
 package dev.starling.learning;
 
 /**
- * Brings learners into the processor's cache, shortly before their inputs. Thousands of them lie in
- * far memory, and an input finds each part only through the one before it: it waits some twenty
- * times, one after the other. Read for a dozen learners at once, and level by level, the waits
- * overlap. Java has no other way to ask for memory than to read it.
+ * Software prefetcher that loads learners into the CPU cache shortly before their inputs. Thousands
+ * of learners do not fit in the cache, and an input chases pointers through some twenty dependent
+ * cache misses. Reading a dozen learners at once, level by level, overlaps those misses. Java has
+ * no prefetch instruction, so the memory is simply read.
  *
- * <p>It changes nothing, so a wrong guess costs time alone, as does a part that is left out. The
- * parts help by methods named {@code prefetch…}: they read a field in each line of the cache that
- * an input needs, and return a sum that means nothing, but keeps the compiler from dropping the
- * reads. Used by the learners' thread.
+ * <p>Prefetching changes no state, so a wrong guess or an omitted component costs only time.
+ * Components take part through methods named {@code prefetch…}, which read one field in each cache
+ * line that an input needs. They return a meaningless sum that keeps the compiler from eliminating
+ * the reads. Used by the learners' thread.
  */
 public final class LearnerPrefetcher {
   @SuppressWarnings("UnusedVariable")
   private long sum;
 
-  /** The first {@code count} of {@code learners} are about to make a step. */
+  /** Prefetches the first {@code count} of {@code learners} for a training step. */
   public void ofSteps(Learner[] learners, int count) {
     long read = ofHeads(learners, count);
     for (int i = 0; i < count; i++) {
@@ -28,9 +28,9 @@ public final class LearnerPrefetcher {
   }
 
   /**
-   * They are about to push.
+   * Prefetches the first {@code count} of {@code learners} for a gossip tick.
    *
-   * @param peers receives for each to whom it most likely will; −1 where that is not known
+   * @param peers receives each learner's most likely push target; −1 if unknown
    */
   public void ofTicks(Learner[] learners, int count, int[] peers) {
     long read = ofHeads(learners, count);
@@ -45,7 +45,7 @@ public final class LearnerPrefetcher {
     sum += read;
   }
 
-  /** A push is about to come to each. */
+  /** Prefetches the first {@code count} of {@code learners} for an incoming push. */
   public void ofPushes(Learner[] learners, int count) {
     long read = ofHeads(learners, count);
     for (int i = 0; i < count; i++) {

@@ -1,23 +1,23 @@
 package dev.starling.learning;
 
-/** Where a learner is in its life. */
+/** The lifecycle state of a learner. */
 public enum LearnerState {
-  /** It has its model and mixes what it receives, but its clocks have not been started. */
+  /** The learner has its model and mixes what it receives, but its clocks have not started. */
   CREATED,
-  /** It trains, pushes and mixes. */
+  /** The learner trains, pushes and mixes. */
   RUNNING,
-  /** It has made all the updates it was asked for, and goes on pushing and mixing. */
+  /** The learner has made all its updates, and keeps pushing and mixing. */
   FINISHED,
-  /** Its model has diverged: it neither trains nor pushes until a push replaces the model. */
+  /** The model has diverged: the learner neither trains nor pushes until a push replaces it. */
   QUARANTINED,
   /**
-   * It has come back without a model of its own, and waits a while for the next that it receives
-   * whole.
+   * The learner has restarted without a model, and waits a bounded time for a complete one from a
+   * peer.
    */
   AWAITING_MODEL,
-  /** Its clocks are stopped and its model no longer changes. */
+  /** The clocks are stopped and the model no longer changes. */
   STOPPED,
-  /** Its memory is freed. */
+  /** The learner's memory is freed. */
   CLOSED;
 
   /** Whether the learner pushes. */

@@ -3,10 +3,11 @@ package dev.starling.learning;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
-/** The first values of a learner's saved state, by which it is known. */
+/** The header that identifies a learner's saved state. */
 public final class LearnerStateFormat {
   /**
-   * "SLRN" and the version of the format. Change the version with every change of what is saved.
+   * The magic number "SLRN" and the format version. Raise the version whenever the saved state
+   * changes.
    */
   static final long FORMAT = 0x4E524C5300000003L;
 

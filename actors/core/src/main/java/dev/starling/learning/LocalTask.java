@@ -9,78 +9,80 @@ import dev.starling.random.RandomStream;
 import java.util.Optional;
 
 /**
- * The private side of a learner: its partition of the data and its loss on it. The gradient's
- * memory belongs to the task (learners on one thread may share it), so it is valid until the next
- * call on that thread.
+ * A learner's local objective: its data partition and the loss on it. The task owns the gradient's
+ * memory, which learners on one thread may share, so a gradient is valid only until the next call
+ * on that thread.
  */
 public interface LocalTask {
 
-  /** Length of θ. */
+  /** Returns the length of θ. */
   int parameters();
 
-  /** Samples in the partition, at least 1. */
+  /** Returns the number of samples in the partition, at least 1. */
   int samples();
 
-  /** Fills θ with the model's starting point. */
+  /** Fills θ with the model's initial parameters. */
   void initialise(ParameterVector theta, RandomStream random);
 
   /**
-   * Takes the next mini-batch, with {@code order} deciding which samples come next, and computes
-   * the mean loss at θ and its gradient.
+   * Draws the next mini-batch, sampled with {@code order}, and computes the mean loss at θ and its
+   * gradient.
    *
    * @return the mean loss, which may be infinite or NaN when θ has diverged
    */
   double nextBatch(ParameterVector theta, RandomStream order);
 
   /**
-   * Announces the step that {@link #nextBatch} begins; does nothing unless overridden.
+   * Announces the step that {@link #nextBatch} begins; does nothing by default.
    *
-   * @param step mini-batches that the learner has trained on before
+   * @param step number of mini-batches that the learner has trained on so far
    * @param decouplesDecay whether a model's own weight decay must stay out of the gradient
    */
   default void beforeStep(long step, boolean decouplesDecay) {}
 
-  /** Completes the optimizer's step on θ; does nothing unless overridden. */
+  /** Completes the optimizer's step on θ; does nothing by default. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 
-  /** For {@link LearnerPrefetcher}: what the next batch begins with. Nothing, unless overridden. */
+  /** Prefetches the start of the next batch; see {@link LearnerPrefetcher}. No-op by default. */
   default long prefetchSamples() {
     return 0;
   }
 
-  /** A hash of which samples the partition has; 0 unless overridden. */
+  /** Returns a hash that identifies the partition's samples; 0 by default. */
   default long partitionHash() {
     return 0;
   }
 
-  /** Which samples the first batches had; those of no batch unless overridden. */
+  /** Returns a hash of the samples in the first batches; that of no batches by default. */
   default FirstDraws firstBatches() {
     return new FirstDraws();
   }
 
-  /** The passes of a learner that holds one stage of a model; empty unless overridden. */
+  /** Returns the micro-batch scheduler if the learner is a pipeline stage; empty by default. */
   default Optional<MicroBatchScheduler> passes() {
     return Optional.empty();
   }
 
-  /** Gradient of the last batch, without weight decay; not to be kept. */
+  /** Returns the gradient of the last batch, without weight decay. Callers must not keep it. */
   ParameterVector gradient();
 
   /**
-   * Others' models were mixed into θ: puts back what of it is this learner's alone. Nothing, unless
-   * overridden.
+   * Restores the learner's local (unshared) parameters after peers' models were mixed into θ. Does
+   * nothing by default.
    */
   default void putBackOwn(ParameterVector theta) {}
 
-  /** All of θ is this learner's own, as after a batch; nothing, unless overridden. */
+  /**
+   * Signals that θ was restored and is all the learner's own, as after a batch. No-op by default.
+   */
   default void onRestored(ParameterVector theta) {}
 
-  /** θ is another's from now on, as a whole; nothing, unless overridden. */
+  /** Signals that a peer's model has replaced all of θ. Does nothing by default. */
   default void onReplaced() {}
 
   /**
-   * Writes what decides which samples come next, apart from the stream of the order; nothing unless
-   * overridden.
+   * Writes the sampler's state, apart from the random stream that orders the samples. Writes
+   * nothing by default.
    */
   default void save(StateWriter out) {}
 

@@ -11,8 +11,9 @@ import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
 
 /**
- * The mini-batches of one learner: gradient from its task, step by its optimizer, the step size
- * fixed at the start of each update as schedule × objective scale. Used by one thread.
+ * The local training step of one learner: the task computes the gradient and the optimizer applies
+ * it. The learning rate is fixed at the start of each update as schedule × objective scale. Used by
+ * one thread.
  */
 final class LocalTraining implements AutoCloseable {
   private final LocalTask task;
@@ -33,7 +34,7 @@ final class LocalTraining implements AutoCloseable {
   private double lastLoss;
 
   /**
-   * @param optimizer becomes this object's
+   * @param optimizer owned by this object from now on
    */
   LocalTraining(
       LocalTask task,
@@ -52,18 +53,19 @@ final class LocalTraining implements AutoCloseable {
   }
 
   /**
-   * Fixes the step size of the update that begins.
+   * Fixes the learning rate for the update that is starting.
    *
-   * @param updates that the learners have made in the mean
+   * @param updates mean number of updates made per learner
    */
   void beginUpdate(double updates, long elapsedNs) {
     stepSize = schedule.rateAt(updates, elapsedNs) * scale.next();
   }
 
   /**
-   * One mini-batch. When its loss shows that the model has diverged, the step is not taken.
+   * Trains on one mini-batch. Skips the optimizer step if the loss shows that the model has
+   * diverged.
    *
-   * @param step mini-batches that the learner has trained on before
+   * @param step number of mini-batches that the learner has trained on so far
    * @return the loss before the step
    */
   double step(ParameterVector theta, long step) {
@@ -81,7 +83,7 @@ final class LocalTraining implements AutoCloseable {
     return loss;
   }
 
-  /** For {@link LearnerPrefetcher}. */
+  /** Prefetch hook for {@link LearnerPrefetcher}. */
   long prefetch() {
     return task.samples() + scale.prefetch();
   }
@@ -90,7 +92,7 @@ final class LocalTraining implements AutoCloseable {
     return task;
   }
 
-  /** Forgets what belongs to a model that is gone. */
+  /** Discards the optimizer and task state of a model that was replaced. */
   void reset() {
     optimizer.reset();
     task.onReplaced();

@@ -5,16 +5,17 @@ import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.Objective;
 
 /**
- * The factor of a learner's step size that makes all learners together minimise the pooled loss, in
- * which each sample counts the same: its share of the samples over its share of the updates,
+ * The learning-rate multiplier that makes the learners jointly minimise the pooled loss, in which
+ * all samples have equal weight. It is a learner's share of the samples divided by its share of the
+ * updates,
  *
  * <pre>  scale = min(cap, (m/m̄)·(r̄/r))</pre>
  *
- * <p>with m its samples, m̄ the mean over learners, and r̄/r as {@link UpdateRateEstimator} sees
- * it. Without it, fast learners and small partitions pull the common model to themselves: two
- * groups at rates 0.5 and 1.5 with optima −1 and +1 settle at 0.5 instead of 0 (our derivation,
- * simulated). A learner that hears nobody and has no m̄ of others has scale 1 exactly. Used by one
- * thread.
+ * <p>where m is the learner's sample count, m̄ the mean over learners, and r̄/r the estimate of
+ * {@link UpdateRateEstimator}. Without it, fast learners and small partitions bias the consensus
+ * model toward their data: two groups at rates 0.5 and 1.5 with optima −1 and +1 settle at 0.5
+ * instead of 0 (our derivation, simulated). A learner that hears from no peer and is given no m̄
+ * has a scale of exactly 1. Used by one thread.
  */
 public final class ObjectiveScale {
   private final boolean pooled;
@@ -25,7 +26,7 @@ public final class ObjectiveScale {
   private final LearnerCounters counters;
 
   /**
-   * @param hasBursts whether learners make updates as the machine lets them, and not at even rates
+   * @param hasBursts whether learners run in bursts, as the CPU allows, rather than at steady rates
    */
   ObjectiveScale(
       Objective settings,
@@ -41,12 +42,12 @@ public final class ObjectiveScale {
     this.counters = counters;
   }
 
-  /** For {@link LearnerPrefetcher}. */
+  /** Prefetch hook for {@link LearnerPrefetcher}. */
   long prefetch() {
     return pooled ? 1 : 0;
   }
 
-  /** The factor for the next update; counts when it is cut to the cap. */
+  /** Returns the multiplier for the next update, and counts each time it is capped. */
   double next() {
     if (!pooled) {
       return 1;

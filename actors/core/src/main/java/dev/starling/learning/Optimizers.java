@@ -6,13 +6,13 @@ import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.SgdOptimizer;
 import dev.starling.learning.settings.OptimizerSettings;
 
-/** Makes the optimizer that a learner's settings ask for. */
+/** Creates the optimizer named in a learner's settings. */
 public final class Optimizers {
   private Optimizers() {}
 
   /**
    * @param parameters length of θ
-   * @return to be closed by the caller
+   * @return a new optimizer, which the caller must close
    */
   public static Optimizer of(OptimizerSettings settings, int parameters) {
     return switch (settings.rule()) {

@@ -3,16 +3,17 @@ package dev.starling.learning;
 import dev.starling.learning.mixing.FirstDraws;
 
 /**
- * What the seed of a run has decided for one learner, wherever it lives and however fast: its
- * partition, the samples of its first batches, and whom it turned to first. Each is a hash in which
- * the learner's id is folded in, so that sums over learners tell runs apart. As long as all
- * learners stay where they are, two runs of one seed have the same.
+ * A fingerprint of one learner's seeded random draws: its partition, the samples of its first
+ * batches, and its first peers. None depends on the learner's placement or speed. Each hash
+ * includes the learner's id, so that sums over learners distinguish runs. Two runs with the same
+ * seed have equal fingerprints as long as no learner moves.
  *
- * @param partition of the samples that are the learner's
- * @param batches of the first {@value FirstDraws#COMPARED} batches, in parts as they were read
- * @param peers of the first {@value FirstDraws#COMPARED} peers
- * @param isComplete whether there have been as many, and the learner has not come back meanwhile,
- *     which changes its draws
+ * @param partition hash of the learner's samples
+ * @param batches hash of the first {@value FirstDraws#COMPARED} batches, in the chunks in which
+ *     they were read
+ * @param peers hash of the first {@value FirstDraws#COMPARED} peers
+ * @param isComplete whether that many draws were made and the learner has not restarted, which
+ *     changes its draws
  */
 public record SeededDraws(long partition, long batches, long peers, boolean isComplete) {
 

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the learners of one thread have in common. One of each stays in the cache, where one for
- * each of thousands of learners would be fetched from far memory with every input. Used by one
+ * Objects shared by the learners of one thread. A single instance stays in the CPU cache, whereas a
+ * copy for each of thousands of learners would cost a cache miss on every input. Used by one
  * thread.
  */
 public final class SharedParts {
@@ -21,7 +21,7 @@ public final class SharedParts {
     return pushBlocks;
   }
 
-  /** The first that were equal to {@code own}. */
+  /** Interns {@code own}: returns the first equal instance seen. */
   LearnerSettings like(LearnerSettings own) {
     return settings.computeIfAbsent(own, first -> first);
   }

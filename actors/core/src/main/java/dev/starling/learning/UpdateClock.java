@@ -7,9 +7,10 @@ import dev.starling.random.ExponentialDraws;
 import dev.starling.random.RandomStream;
 
 /**
- * When the next update is due. Natural: now. Paced: a renewal process of shifted exponentials c +
- * Exp(μ) with mean 1/r, counted from the <em>scheduled</em> end of the previous update, so that
- * computing time and a busy host do not slow it down; what they cost is the lateness. At r = 2 per
+ * Schedules a learner's updates. In natural (free-running) mode the next update is due at once. In
+ * paced (rate-limited) mode updates form a renewal process with shifted exponential intervals c +
+ * Exp(μ) of mean 1/r. Each interval counts from the <em>scheduled</em> end of the previous update,
+ * so compute time and a busy host do not lower the rate; they show up as lateness. At r = 2 per
  * second and c = 0.1 s the exponential part has a mean of 0.4 s. Used by one thread.
  */
 final class UpdateClock {
@@ -22,7 +23,7 @@ final class UpdateClock {
 
   private long scheduledEndNs;
 
-  /** Goes on from where {@code random} is, which stays there. */
+  /** Starts from the current state of {@code random}, without advancing that stream. */
   UpdateClock(UpdatePace pace, RandomStream random) {
     this.paced = pace.isPaced();
     this.computeDelayNs = pace.computeDelayNs();
@@ -34,12 +35,12 @@ final class UpdateClock {
     return paced;
   }
 
-  /** Counts from now on. */
+  /** Restarts the schedule at {@code nowNs}. */
   void start(long nowNs) {
     scheduledEndNs = nowNs;
   }
 
-  /** The time of the next update after the one that ended {@code nowNs}. */
+  /** Returns the time of the next update, given that the previous one ended at {@code nowNs}. */
   long next(long nowNs) {
     if (!paced) {
       return nowNs;
@@ -48,12 +49,12 @@ final class UpdateClock {
     return scheduledEndNs;
   }
 
-  /** By how much an update that ends now is behind its schedule. */
+  /** Returns how far an update that ends now is behind its schedule. */
   long latenessNs(long nowNs) {
     return nowNs - scheduledEndNs;
   }
 
-  /** For {@link LearnerPrefetcher}. */
+  /** Prefetch hook for {@link LearnerPrefetcher}. */
   long prefetch() {
     return computeDelayNs + random.state();
   }

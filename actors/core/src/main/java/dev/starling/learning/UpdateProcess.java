@@ -16,29 +16,30 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
 /**
- * When a learner makes its updates, and what they are: τ mini-batches each, one per input unless
- * updates are atomic, at the times of its update clock. Beside {@link GossipProcess} the other of a
- * learner's two processes. Used by one thread.
+ * Schedules and runs a learner's updates, at the times of its update clock. An update is τ
+ * mini-batches, one per input unless updates are atomic. The learner's other process is {@link
+ * GossipProcess}. Used by one thread.
  */
 final class UpdateProcess implements AutoCloseable {
   /**
-   * For how long a natural clock waits for a push that is held back. With natural clocks learners
-   * and gossip share the CPU: a learner that trained on while its pushes cannot leave would take
-   * from the others the very time in which they could make room. Bounded, so that a peer that has
-   * died stops nobody.
+   * Longest time that a free-running learner waits for a back-pressured push. Training and gossip
+   * share the CPU, so a learner that kept training while its pushes are blocked would take the CPU
+   * time that the receivers need to drain them. The wait is bounded so that a dead peer blocks
+   * nobody.
    */
   static final long MAX_HOLD_NS = 20_000_000;
 
   /**
-   * For how long a learner waits for news of those whom it has left behind. Half of the above:
-   * where they are on a slower machine of their own, waiting does not make them faster.
+   * Initial wait for stragglers when a learner exceeds its lead (the staleness bound, as in SSP).
+   * Only half of {@link #MAX_HOLD_NS}, because waiting does not speed up stragglers on a separate,
+   * slower machine.
    */
   static final long MIN_WAIT_NS = 10_000_000;
 
   /**
-   * In a run of so many updates it waits twice as long each time that it is twice as far ahead, but
-   * no longer than this: the run lasts until the slowest learner is through anyway, and who trained
-   * on alone in the end would draw the common model to its own data.
+   * Longest wait for stragglers. In a run with an update limit, the wait doubles each time the
+   * learner's lead doubles: the run lasts until the slowest learner finishes anyway, and stragglers
+   * left to train alone at the end would pull the consensus model toward their local data.
    */
   static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
 
@@ -51,24 +52,24 @@ final class UpdateProcess implements AutoCloseable {
   private final UpdateRateEstimator rates;
   private final LearnerCounters counters;
 
-  /** Of the task, which is three objects further away for each frame. */
+  /** Cached from the task to save three pointer loads per frame. */
   private final boolean hasOwnParameters;
 
   private long startedNs;
   private long wakeAtNs;
 
-  /** Before it the link allows no update. */
+  /** Earliest time at which the link's bandwidth allows the next update. */
   private long earliestNs = Long.MIN_VALUE;
 
   private int stepsDone;
   private boolean held;
 
-  /** Whether the learner waits for news of others, whom it has left behind. */
+  /** Whether the learner is waiting for stragglers to catch up. */
   private boolean isAhead;
 
   private long updatesBefore;
 
-  /** What the others had made more when this learner came back with no state. */
+  /** How many updates the peers were ahead when this learner restarted without state. */
   private long lead;
 
   UpdateProcess(
@@ -91,63 +92,63 @@ final class UpdateProcess implements AutoCloseable {
     hasOwnParameters = training.task().hasOwnParameters();
   }
 
-  /** The run of this learner begins now. */
+  /** Records that this learner's run starts now. */
   void start(long nowNs) {
     startedNs = nowNs;
   }
 
-  /** The run of this learner began at {@code startedAtNs}, and it has made updates since. */
+  /** Resumes a run that began at {@code startedAtNs}, after {@code updatesMade} updates. */
   void startAfter(long updatesMade, long startedAtNs) {
     updatesBefore = updatesMade;
     startedNs = startedAtNs;
   }
 
-  /** The run began at {@code startedAtNs} at the latest. */
+  /** Moves the run's start time back to {@code startedAtNs}, if that is earlier. */
   void startBy(long startedAtNs) {
     startedNs = Math.min(startedNs, startedAtNs);
   }
 
   /**
-   * The learner has come back with no state, and others are at {@code updates}: its step size goes
-   * on from there. It still makes as many updates as it was asked for, but if it made what it
-   * missed with the large steps of long ago while the others have come to rest, it would draw every
-   * model to its own data. A lead is never lost: where a whole run comes back, the counts of others
-   * begin anew.
+   * Advances the learning-rate schedule to the peers' progress, {@code updates}, after a restart
+   * without state. The learner still makes all its updates, but making the missed ones at the
+   * early, large learning rate after the peers have converged would pull every model toward its
+   * local data. The offset never decreases, because the peers' counts start again from 0 when a
+   * whole run restarts.
    */
   void catchUpWith(long updates) {
     lead = Math.max(lead, updates - updatesMade() - Math.round(rates.ahead()));
   }
 
-  /** Sets the clock going, from now on. */
+  /** Starts the update clock at {@code nowNs}. */
   void begin(long nowNs, LearnerEffects effects) {
     clock.start(nowNs);
     wake(clock.next(nowNs), effects);
   }
 
-  /** Updates that the model was made with, in all incarnations. */
+  /** Returns the number of the learner's own updates in the model, across all incarnations. */
   long updatesMade() {
     return updatesBefore + Version.count(versions.own());
   }
 
   /**
-   * Updates that the learners have made in the mean, as far as this one knows. The step size goes
-   * by it and not by the learner's own count: towards the end of a run those who are behind would
-   * otherwise step many times as far as the others, and draw every model to their own data.
+   * Estimates the mean number of updates per learner. The learning-rate schedule follows this
+   * rather than the learner's own count: otherwise, late in a run, stragglers would take much
+   * larger steps than the rest and pull every model toward their local data.
    */
   private double progress() {
     return updatesMade() + lead + rates.ahead();
   }
 
-  /** Whether the learner has made all that it was asked for. */
+  /** Whether the learner has reached its update limit. */
   boolean isFinished() {
     return settings.isLast(updatesMade());
   }
 
   /**
-   * Runs the mini-batches of one input and asks for the next, unless they complete an update or the
-   * model has diverged.
+   * Runs the mini-batches of one input and schedules the next, unless they complete an update or
+   * the model has diverged.
    *
-   * @return the loss of the last one
+   * @return the loss of the last mini-batch
    */
   double step(ParameterVector theta, long nowNs, LearnerEffects effects) {
     held = false;
@@ -169,12 +170,12 @@ final class UpdateProcess implements AutoCloseable {
     return loss;
   }
 
-  /** Whether the τ mini-batches of the update under way are done. */
+  /** Whether the current update's τ mini-batches are done. */
   boolean isUpdateComplete() {
     return stepsDone == settings.stepsPerUpdate();
   }
 
-  /** Counts the update whose mini-batches are done. */
+  /** Counts the update that has just completed. */
   void countUpdate(long nowNs, LearnerEffects effects) {
     stepsDone = 0;
     versions.advanceOwn();
@@ -185,9 +186,11 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /**
-   * Asks for the next update, not before {@code allowedNs}; {@code sending}: whether a push is
-   * being held back. A learner far ahead of many others waits too: lanes that share cores run in
-   * bursts, and one that trained on alone would draw the common model to its own data.
+   * Schedules the next update, no earlier than {@code allowedNs}. A learner far ahead of many
+   * others also waits: lanes that share cores run in bursts, and a learner training alone would
+   * pull the consensus model toward its local data.
+   *
+   * @param sending whether a push is blocked by back-pressure
    */
   void next(boolean sending, long allowedNs, long nowNs, LearnerEffects effects) {
     held = sending && !clock.isPaced();
@@ -201,7 +204,7 @@ final class UpdateProcess implements AutoCloseable {
     wake(dueNs, effects);
   }
 
-  /** A model was mixed, with what it tells of others. */
+  /** Ends the wait for stragglers if a newly mixed model shows that they have caught up. */
   void onNews(long nowNs, LearnerEffects effects) {
     if (isAhead && !leads()) {
       isAhead = false;
@@ -231,7 +234,7 @@ final class UpdateProcess implements AutoCloseable {
     return times * MIN_WAIT_NS;
   }
 
-  /** Nothing is held back any more. */
+  /** Ends the wait for a back-pressured push. */
   void release(long nowNs, LearnerEffects effects) {
     if (held) {
       held = false;
@@ -241,17 +244,17 @@ final class UpdateProcess implements AutoCloseable {
     }
   }
 
-  /** For {@link LearnerPrefetcher}: what any input reads. */
+  /** Prefetches the fields that every input reads; see {@link LearnerPrefetcher}. */
   long prefetch() {
     return stepsDone + (held ? 1L : 0L);
   }
 
-  /** What a step reads beside that. */
+  /** Prefetches the additional fields that a step reads. */
   long prefetchTraining() {
     return clock.prefetch() + training.prefetch() + peers.count();
   }
 
-  /** The samples of that step. */
+  /** Prefetches the samples of the next step. */
   long prefetchSamples() {
     return training.task().prefetchSamples();
   }
@@ -264,19 +267,19 @@ final class UpdateProcess implements AutoCloseable {
     return training.task().firstBatches();
   }
 
-  /** To be called when θ is as it was saved. */
+  /** Must be called after θ is restored from a saved state. */
   void onRestored(ParameterVector theta) {
     training.task().onRestored(theta);
   }
 
-  /** To be called when others' models were mixed into θ. */
+  /** Must be called after peers' models are mixed into θ. */
   void onMixed(ParameterVector theta) {
     if (hasOwnParameters) {
       training.task().putBackOwn(theta);
     }
   }
 
-  /** Forgets what belongs to a model that is gone. */
+  /** Discards the state of a model that was replaced. */
   void reset() {
     training.reset();
     stepsDone = 0;
@@ -294,7 +297,7 @@ final class UpdateProcess implements AutoCloseable {
     training.save(out);
   }
 
-  /** Restores what was saved, after {@link #versions} were. */
+  /** Restores the saved state. {@link #versions} must be restored first. */
   void restore(StateReader in, long nowNs) {
     startedNs = nowNs + in.getLong();
     wakeAtNs = nowNs + in.getLong();
@@ -305,7 +308,7 @@ final class UpdateProcess implements AutoCloseable {
     training.restore(in);
   }
 
-  /** Asks for the mini-batch that was due next as the state was saved. */
+  /** Schedules the mini-batch that was due next when the state was saved. */
   void resume(long nowNs, LearnerEffects effects) {
     wake(Math.max(nowNs, wakeAtNs), effects);
   }

@@ -11,9 +11,9 @@ import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * One slot of the answering side of {@link ExchangeProtocol}: the ticket of one exchange, and the
- * difference that was added to θ under it, kept until its receipt comes. Owns memory of the size of
- * θ from its first use on. Used by one thread.
+ * One responder slot of {@link ExchangeProtocol}: the ticket of one exchange, and the difference
+ * added to θ under that ticket, kept until it is acknowledged. Allocates a buffer the size of θ on
+ * first use, and owns it. Used by one thread.
  */
 final class AnsweredExchange implements AutoCloseable {
   private final ParameterView slice = new ParameterView();
@@ -46,7 +46,7 @@ final class AnsweredExchange implements AutoCloseable {
     received = 0;
   }
 
-  /** Free for the next one. */
+  /** Frees the slot for the next exchange. */
   void release() {
     open = false;
   }
@@ -67,7 +67,7 @@ final class AnsweredExchange implements AutoCloseable {
     return initiator;
   }
 
-  /** Number of the request. */
+  /** Returns the sequence number of the request. */
   long id() {
     return id;
   }
@@ -76,7 +76,7 @@ final class AnsweredExchange implements AutoCloseable {
     return ticket;
   }
 
-  /** When it last saw or sent something. */
+  /** Returns the time at which the slot last received or sent a frame. */
   long usedNs() {
     return usedNs;
   }
@@ -93,12 +93,12 @@ final class AnsweredExchange implements AutoCloseable {
     return replacing;
   }
 
-  /** Whether θ, where the peer's slice would go, is fit to be added to. */
+  /** Whether the slice of θ that {@code frame} would be mixed into passes the divergence check. */
   boolean isSaneUnder(FrameView frame, MixedModel model) {
     return model.guard().isSane(slice.wrap(model.theta(), received, frame.length()));
   }
 
-  /** Whether no more of the peer's model is taken. */
+  /** Whether the slot has stopped accepting slices of the peer's model. */
   boolean isSettled() {
     return settled;
   }
@@ -107,22 +107,22 @@ final class AnsweredExchange implements AutoCloseable {
     settled = true;
   }
 
-  /** How many parameters of the difference were added to θ, from the first on. */
+  /** Returns the length of the prefix of the difference that was added to θ. */
   int added() {
     return replacing ? 0 : received;
   }
 
-  /** Whether all {@code parameters} of the peer's model were taken. */
+  /** Whether all {@code parameters} of the peer's model were received. */
   boolean isWhole(int parameters) {
     return received == parameters;
   }
 
-  /** Whether a slice would be added to what earlier slices have replaced, or the reverse. */
+  /** Whether this slice would be mixed while earlier ones replaced θ, or the reverse. */
   boolean isAtOddsWith(boolean nowReplacing) {
     return received > 0 && replacing != nowReplacing;
   }
 
-  /** Whether {@code frame} is beyond the one that follows: one between was lost. */
+  /** Whether {@code frame} skips ahead, which means that an earlier frame was lost. */
   boolean misses(FrameView frame) {
     return frame.kind() == FrameKind.MODEL_PARAMETERS && frame.offset() > received;
   }
@@ -139,7 +139,7 @@ final class AnsweredExchange implements AutoCloseable {
     return hasMetadata && news.isComplete() && frame.offset() == received;
   }
 
-  /** Adds half of what the peer's slice is above θ's to θ, and keeps it. */
+  /** Adds half the difference between the peer's slice and θ to θ, and stores that amount. */
   void add(FrameView frame, MixedModel model) {
     if (received == 0) {
       capture(model);
@@ -154,7 +154,7 @@ final class AnsweredExchange implements AutoCloseable {
     received += length;
   }
 
-  /** Takes the peer's slice in the place of θ's, which has diverged. */
+  /** Overwrites a slice of the diverged θ with the peer's slice. */
   void replace(FrameView frame, MixedModel model) {
     replacing = true;
     Kernels.clear(model.theta(), received, frame.length());
@@ -162,7 +162,7 @@ final class AnsweredExchange implements AutoCloseable {
     received += frame.length();
   }
 
-  /** Puts the difference from parameter {@code from} on into {@code peerMessage}. */
+  /** Attaches the difference, starting at parameter {@code from}, to {@code peerMessage}. */
   void fill(PeerMessage peerMessage, int from) {
     peerMessage.changeValue(received);
     if (from < received) {
@@ -181,7 +181,7 @@ final class AnsweredExchange implements AutoCloseable {
     }
   }
 
-  /** Before anything is added: what the difference will have been made with at least. */
+  /** Snapshots the versions before the first slice: a lower bound for those in the difference. */
   private void capture(MixedModel model) {
     if (difference == null) {
       difference = ParameterVector.allocate(model.parameters());

@@ -14,10 +14,10 @@ import dev.starling.learning.settings.GossipSettings;
 import dev.starling.version.Version;
 
 /**
- * The answering side of {@link ExchangeProtocol}: a bounded table of tickets. A request that finds
- * no free slot is refused. A slot is freed by the receipt of its difference, by a newer request of
- * the same peer (who has one exchange at a time, so the older one is over), by the peer's
- * departure, or, when nothing was added under it, by time. Used by one thread.
+ * The responder side of {@link ExchangeProtocol}: a bounded table of tickets. A request that finds
+ * no free slot is refused. A slot is freed when its difference is acknowledged, when the same peer
+ * sends a newer request (a peer runs one exchange at a time, so the older one is over), when the
+ * peer leaves, or on timeout if nothing was added to θ. Used by one thread.
  */
 final class AnsweredExchanges implements AutoCloseable {
   private final MixedModel model;
@@ -28,7 +28,7 @@ final class AnsweredExchanges implements AutoCloseable {
   private final AnsweredExchange[] slots;
   private long lastTicket;
 
-  /** The slot that the host still reads from: not to be used anew before it is through. */
+  /** The slot that the host is still sending from; must not be reused until the send ends. */
   private AnsweredExchange reading;
 
   AnsweredExchanges(
@@ -53,7 +53,7 @@ final class AnsweredExchanges implements AutoCloseable {
     return lastTicket;
   }
 
-  /** Goes on above {@code saved}, unless this incarnation is above it already. */
+  /** Continues ticket numbers above {@code saved}, unless this incarnation's are already higher. */
   void restoreTicket(long saved) {
     lastTicket = Math.max(lastTicket, saved);
   }
@@ -129,7 +129,7 @@ final class AnsweredExchanges implements AutoCloseable {
     }
   }
 
-  /** Reminds peers of differences whose receipt does not come. */
+  /** Sends a reminder for each difference whose acknowledgement has timed out. */
   void onTick(long nowNs) {
     for (AnsweredExchange slot : slots) {
       if (slot.isOpen() && slot.isSettled() && nowNs - slot.usedNs() > timeoutNs) {
@@ -141,9 +141,9 @@ final class AnsweredExchanges implements AutoCloseable {
   }
 
   /**
-   * Puts the difference that {@code peerMessage} names into it.
+   * Attaches to {@code peerMessage} the difference for its ticket.
    *
-   * @return false when its receipt has come meanwhile
+   * @return false if the difference has been acknowledged in the meantime
    */
   boolean fill(PeerMessage peerMessage) {
     for (AnsweredExchange slot : slots) {
@@ -156,12 +156,12 @@ final class AnsweredExchanges implements AutoCloseable {
     return false;
   }
 
-  /** The host has no more use for the message filled last. */
+  /** Signals that the host has finished with the message filled last. */
   void onSent() {
     reading = null;
   }
 
-  /** Ends all whose peer is not among {@code peers}. */
+  /** Abandons every exchange whose initiator is not in {@code peers}. */
   void keepOnly(LivePeers peers) {
     for (AnsweredExchange slot : slots) {
       if (slot.isOpen() && !peers.contains(slot.initiator())) {
@@ -221,7 +221,7 @@ final class AnsweredExchanges implements AutoCloseable {
     settle(slot);
   }
 
-  /** Takes no more, and lets the peer know what there is to take from its own model. */
+  /** Stops accepting slices, and tells the initiator the difference to subtract from its model. */
   private void settle(AnsweredExchange slot) {
     slot.settle();
     if (slot.added() == 0) {
@@ -232,7 +232,7 @@ final class AnsweredExchanges implements AutoCloseable {
     }
   }
 
-  /** The peer is done with it. */
+  /** Closes an exchange that the initiator has finished with. */
   private void end(AnsweredExchange slot) {
     if (slot.isSettled()) {
       counters.answered++;
@@ -258,7 +258,7 @@ final class AnsweredExchanges implements AutoCloseable {
     return null;
   }
 
-  /** A slot for a new exchange, or null. */
+  /** Returns a slot for a new exchange, or null if none is available. */
   private AnsweredExchange free(long nowNs) {
     for (AnsweredExchange slot : slots) {
       if (!slot.isOpen() && slot != reading) {

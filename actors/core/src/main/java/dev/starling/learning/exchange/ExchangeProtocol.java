@@ -16,40 +16,42 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * The difference exchange: two learners average their models so that the sum of all models stays
- * what it is, to rounding, whatever happens between the messages. The asker i sends x_i, and keeps
- * nothing; the answerer j takes each slice as it comes,
+ * The difference exchange: pairwise averaging that conserves the sum of all models, up to rounding,
+ * whatever happens between the messages. The initiator i sends x_i and keeps no copy; the responder
+ * j processes each slice as it arrives,
  *
  * <pre>  e = (x_i − x_j)/2      x_j ← x_j + e      and returns e:      x_i ← x_i − e</pre>
  *
- * <p>Local steps and other exchanges may change both models meanwhile: they add to them, and so do
- * ±e, so all orders give one sum. What remains is that each slice of e is added once and taken once
- * although messages are lost, delayed, doubled and overtake each other:
+ * <p>Local steps and other exchanges may change both models meanwhile. They are additive, as is ±e,
+ * so every ordering gives the same sum. It remains to add and subtract each slice of e exactly once
+ * although messages are lost, delayed, duplicated and reordered:
  *
  * <ol>
- *   <li>i asks (REQUEST, numbered by i). Nothing has changed yet, so a lost request costs nothing.
- *   <li>j grants with a ticket that it has never used (GRANT), or refuses, its slots being taken.
- *       The ticket is why an old frame can do no harm: it names a ticket that is no more.
- *   <li>i sends its versions and x_i under the ticket. j takes slices in order, each once, and adds
- *       up e in the slot. At a gap it settles: e then ends where x_i did.
- *   <li>j settles once all is taken, tells how much e there is (DIFFERENCE) and sends it with its
- *       versions. i takes slices in order, each once.
- *   <li>i acknowledges (RECEIPT), and only then j forgets e.
+ *   <li>i sends a REQUEST, numbered by i. Nothing has changed yet, so a lost request costs nothing.
+ *   <li>j sends a GRANT with a fresh ticket, or refuses if its slots are full. Tickets make old
+ *       frames harmless: they name a ticket that no longer exists.
+ *   <li>i sends its versions and x_i under the ticket. j applies slices in order, each once, and
+ *       accumulates e in the slot. At a gap it settles (accepts no more slices), so e ends where
+ *       the received part of x_i ended.
+ *   <li>j settles once it has all slices, announces the length of e (DIFFERENCE) and sends e with
+ *       its versions. i applies slices in order, each once.
+ *   <li>i acknowledges (RECEIPT), and only then does j discard e.
  * </ol>
  *
- * <p>Whatever is missing is asked for: i asks from where on e is missing (QUERY), j reminds i of a
- * difference without a receipt. Both do so at ticks of their own gossip clock once a timeout has
- * passed. If nothing was added under a ticket, j says so (GONE) and both are free. Only where a
- * peer has left for good, or one of the two models has diverged, is an exchange given up half-way,
- * and counted as abandoned.
+ * <p>Losses are repaired by retransmission: i requests e from the first missing parameter (QUERY),
+ * and j reminds i of an unacknowledged difference. Each does so at a tick of its own gossip clock,
+ * after a timeout. If nothing was added under a ticket, j says so (GONE) and both are free. An
+ * exchange is aborted midway, and counted as abandoned, only if a peer has left permanently or one
+ * of the two models has diverged.
  *
- * <p>N ← max on both sides, where both models were taken whole; N of the other is as it was before
- * its first slice was read, a lower bound. Each event informs both, so staleness is r·H(n−1)/(2λ),
- * and models contract at κ = λn/(n−1) (both our derivations). Memory: one model per slot, from its
- * first use on, and {@value MessageOutbox#CAPACITY} short messages. Used by one thread.
+ * <p>N ← max on both sides if both models were transferred completely; the peer's N is a snapshot
+ * from before its first slice was read, and so a lower bound. Each event informs both learners, so
+ * staleness is r·H(n−1)/(2λ), and models contract at κ = λn/(n−1) (both our derivations). Memory:
+ * one model per slot, allocated on first use, and {@value MessageOutbox#CAPACITY} short messages.
+ * Used by one thread.
  */
 public final class ExchangeProtocol implements GossipProtocol {
-  /** What each side takes of the other. */
+  /** Mixing weight of the peer's model, on both sides. */
   static final float WEIGHT = 0.5f;
 
   private final MixedModel model;
@@ -91,7 +93,7 @@ public final class ExchangeProtocol implements GossipProtocol {
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     if (!sending) {
-      // With one message held back there is no use in asking for more.
+      // While a send is blocked, retransmission requests would only queue up.
       started.onTick(nowNs);
       answered.onTick(nowNs);
       sendNext(effects);
@@ -149,7 +151,7 @@ public final class ExchangeProtocol implements GossipProtocol {
     } else if (peerMessage.type() == PeerMessage.Type.MODEL) {
       started.onModelSent(nowNs);
     }
-    // A push is what stands for it: of an exchange, the asker's model.
+    // The initiator's model is the message of an exchange that counts as a push.
     if (outcome != Offer.SENT || peerMessage.type() == PeerMessage.Type.MODEL) {
       counters.count(outcome);
     }
@@ -196,7 +198,7 @@ public final class ExchangeProtocol implements GossipProtocol {
     }
   }
 
-  /** Completes the message with what is so now, unless that has come to nothing. */
+  /** Fills the message with the current state; returns false if the message is obsolete. */
   private boolean isStillDue() {
     switch (peerMessage.type()) {
       case MODEL -> {
@@ -212,7 +214,7 @@ public final class ExchangeProtocol implements GossipProtocol {
         return answered.fill(peerMessage);
       }
       case REQUEST -> {
-        // Whoever asks is judged by which of its lives it is in.
+        // The responder needs the version to reject requests of an old incarnation.
         peerMessage.carryVersions(null, model.versions().own(), 0);
         return true;
       }

@@ -15,9 +15,9 @@ import dev.starling.params.Kernels;
 import dev.starling.version.Version;
 
 /**
- * The asking side of {@link ExchangeProtocol}: at most one exchange at a time. It keeps no model of
- * its own, only how much of the difference it has taken from θ, so that every part is taken once.
- * Used by one thread.
+ * The initiator side of {@link ExchangeProtocol}, with at most one exchange at a time. It keeps no
+ * copy of the model, only how much of the difference it has subtracted from θ, so that each slice
+ * is applied once. Used by one thread.
  */
 final class StartedExchange {
   private static final int UNKNOWN = -1;
@@ -57,12 +57,14 @@ final class StartedExchange {
     return phase != Phase.IDLE;
   }
 
-  /** Number of the exchange begun last; higher each time, over all incarnations. */
+  /** Returns the number of the last exchange started; it increases across incarnations. */
   long id() {
     return id;
   }
 
-  /** Goes on above {@code saved}, unless this incarnation is above it already. */
+  /**
+   * Continues exchange numbers above {@code saved}, unless this incarnation's are already higher.
+   */
   void restoreId(long saved) {
     id = Math.max(id, saved);
   }
@@ -77,7 +79,7 @@ final class StartedExchange {
     outbox.add(PeerMessage.Type.REQUEST, peer, id, 0);
   }
 
-  /** Gives up a request, asks again for a difference. */
+  /** On timeout, abandons an unanswered request or requests the missing difference again. */
   void onTick(long nowNs) {
     if (nowNs - heardNs <= timeoutNs) {
       return;
@@ -104,7 +106,7 @@ final class StartedExchange {
     } else {
       counters.stale++;
       if (!holds(frame.source(), frame.value())) {
-        // It was granted too late, and the slot is better given to another.
+        // The grant came too late: release the responder's slot for another exchange.
         outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.value(), 0);
       }
     }
@@ -128,12 +130,12 @@ final class StartedExchange {
     }
   }
 
-  /** The model left, or could not. */
+  /** Restarts the timeout after the model was sent, or failed to be sent. */
   void onModelSent(long nowNs) {
     heardNs = nowNs;
   }
 
-  /** The request could not be sent. */
+  /** Ends an exchange whose request could not be sent. */
   void onRequestUnsent() {
     if (phase == Phase.ASKING) {
       counters.unanswered++;
@@ -145,7 +147,7 @@ final class StartedExchange {
     if (!holds(frame.source(), frame.pushSequence())) {
       counters.stale++;
       if (frame.kind() == FrameKind.DIFFERENCE) {
-        // Ours it was once, or it would not be: its end has not reached the peer.
+        // The ticket belongs to a finished exchange whose receipt did not reach the peer.
         outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.pushSequence(), 0);
       }
       return GossipProtocol.Mixed.NOTHING;
@@ -159,7 +161,7 @@ final class StartedExchange {
     return taken == end ? finish(nowNs, effects) : GossipProtocol.Mixed.NOTHING;
   }
 
-  /** Gives up what is under way unless its peer is among {@code peers}. */
+  /** Abandons the current exchange unless its peer is in {@code peers}. */
   void keepOnly(LivePeers peers) {
     if (isOpen() && !peers.contains(peer)) {
       abandon();
@@ -173,7 +175,7 @@ final class StartedExchange {
     phase = Phase.IDLE;
   }
 
-  /** Whether {@code peerMessage}, the model, is still wanted. */
+  /** Whether the queued model message {@code peerMessage} still needs to be sent. */
   boolean isStillOffered(PeerMessage peerMessage) {
     return holds(peerMessage.target(), peerMessage.sequence()) && end == UNKNOWN && taken == 0;
   }
@@ -210,7 +212,7 @@ final class StartedExchange {
 
   private void takeParameters(FrameView frame) {
     if (frame.offset() != taken) {
-      // Seen before, or one before it was lost, which is asked for again.
+      // A duplicate, or an earlier frame was lost and will be requested again.
       counters.stale++;
     } else if (!model.guard().isSane(frame.parameters())) {
       model.counters().framesInsane++;
@@ -235,11 +237,11 @@ final class StartedExchange {
   }
 
   private enum Phase {
-    /** Nothing is under way. */
+    /** No exchange is in progress. */
     IDLE,
-    /** A request is out; nothing has changed anywhere. */
+    /** The request is pending; neither model has changed. */
     ASKING,
-    /** The model is out or on its way, and the peer may have added a difference to its own. */
+    /** The model is queued or sent, and the peer may have added a difference to its own. */
     GRANTED
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Exchange: two learners average their models, so that the sum of all models is kept. One starts
- * it, the other answers, and both know whether it came to an end.
+ * Pairwise averaging that conserves the sum of all models. One learner initiates an exchange, the
+ * other responds, and both learn whether it completed.
  */
 package dev.starling.learning.exchange;

@@ -6,10 +6,10 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
 /**
- * Tells a model that has diverged from one that has not: every value finite, and the mean absolute
- * parameter and the loss within their bounds. The mean costs one vectorized pass (some 0.5 µs per
- * 64 KiB) and, unlike a sum, one bound for it fits models and frames of every size; a single large
- * value among many small ones passes until it has spread, an infinite one or a NaN does not.
+ * Detects divergence. A model is sane if every value is finite and both the mean absolute parameter
+ * and the loss are within their bounds. The mean costs one vectorized pass (about 0.5 µs per 64
+ * KiB) and, unlike a sum, needs only one bound for models and frames of every size. A single large
+ * value among many small ones passes until it has spread; an infinity or a NaN never does.
  * Stateless.
  */
 public final class DivergenceGuard {

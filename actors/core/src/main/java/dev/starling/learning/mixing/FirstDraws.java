@@ -1,13 +1,13 @@
 package dev.starling.learning.mixing;
 
 /**
- * A hash of the first {@value #COMPARED} draws of a sequence, so that two runs can be held against
- * each other without keeping what they drew. Later draws do not change it: how many there are in
- * real time is chance. Words are folded in by multiplication and shift, in the manner of FNV-1a.
+ * A hash of the first {@value #COMPARED} draws of a random sequence, so that two runs can be
+ * compared without storing their draws. Later draws are ignored, because their number depends on
+ * timing in a real-time run. Values are folded in by multiply and shift, in the manner of FNV-1a.
  * Used by one thread.
  */
 public final class FirstDraws {
-  /** Draws that are compared. */
+  /** Number of draws that the hash covers. */
   public static final int COMPARED = 100;
 
   private static final long OFFSET_BASIS = 0xCBF29CE484222325L;
@@ -16,12 +16,12 @@ public final class FirstDraws {
   private long hash = OFFSET_BASIS;
   private int count;
 
-  /** Whether as many have been drawn as are compared. */
+  /** Whether all {@value #COMPARED} draws have been added. */
   public boolean isComplete() {
     return count == COMPARED;
   }
 
-  /** One more draw. */
+  /** Adds one draw. */
   public void add(long word) {
     if (!isComplete()) {
       hash = fold(hash, word);
@@ -29,19 +29,19 @@ public final class FirstDraws {
     }
   }
 
-  /** One more draw, of several numbers: {@code values[from]} and those after it. */
+  /** Adds one draw that consists of {@code numbers} values, starting at {@code values[from]}. */
   public void add(int[] values, int from, int numbers) {
     if (!isComplete()) {
       add(hashOf(values, from, numbers));
     }
   }
 
-  /** The hash of the draws so far, which depends on their order. */
+  /** Returns the order-dependent hash of the draws so far. */
   public long value() {
     return hash;
   }
 
-  /** A hash of {@code numbers} values in their order. */
+  /** Returns an order-dependent hash of {@code numbers} values. */
   public static long hashOf(int[] values, int from, int numbers) {
     long all = OFFSET_BASIS;
     for (int i = from; i < from + numbers; i++) {

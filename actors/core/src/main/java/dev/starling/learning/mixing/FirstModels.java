@@ -3,20 +3,20 @@ package dev.starling.learning.mixing;
 import dev.starling.learning.settings.GossipSettings;
 
 /**
- * What a learner begins with that has come back and lost its model: the mean of the first {@value
- * #WANTED} models that peers push to it, or of as many as there are peers. One model alone has just
- * been trained on one peer's data, and where data are uneven it may be worse by many points than
- * the learner's own was. Gathering ends {@value #MAX_GATHERING_NS} ns after the first. A proposal
- * of this project. Used by one thread.
+ * Bootstraps a learner that restarted without its model, from the mean of the first {@value
+ * #WANTED} models pushed to it (or one per peer, if there are fewer). A single model has just been
+ * trained on one peer's data, and with non-IID data it may be many points worse than the lost one.
+ * Gathering ends {@value #MAX_GATHERING_NS} ns after the first model. A proposal of this project.
+ * Used by one thread.
  */
 public final class FirstModels {
-  /** For how long a learner without a model waits for one. */
+  /** Timeout for the first model. */
   public static final long MAX_AWAIT_NS = 30_000_000_000L;
 
   public static final int WANTED = 8;
   public static final long MAX_GATHERING_NS = 2_000_000_000;
 
-  /** {@link #giver()} of a learner that no peer has given a model. */
+  /** Value of {@link #giver()} if no peer has supplied a model. */
   public static final int NOBODY = -1;
 
   private final int wanted;
@@ -26,15 +26,15 @@ public final class FirstModels {
   private int giver = NOBODY;
 
   public FirstModels(GossipSettings gossip) {
-    // An exchange keeps the sum of two models: what it takes is not the learner's to choose. In
-    // rounds all models are near each other.
+    // An exchange conserves the sum of two models, so the learner cannot choose its weights. In
+    // synchronous rounds all models are close, so one is enough.
     wanted = gossip.protocol() == GossipSettings.Protocol.PUSH ? WANTED : 1;
   }
 
   /**
-   * Nothing has been taken yet.
+   * Starts gathering.
    *
-   * @return until when the first is waited for
+   * @return the deadline for the first model
    */
   public long begin(long nowNs) {
     gathering = true;
@@ -42,26 +42,26 @@ public final class FirstModels {
     return deadlineNs;
   }
 
-  /** Whether the next model is one of those of which the mean is taken. */
+  /** Whether the next model counts toward the mean. */
   boolean isGathering() {
     return gathering;
   }
 
-  /** Whether θ holds none of them yet. */
+  /** Whether no model has been gathered yet. */
   public boolean isEmpty() {
     return taken == 0;
   }
 
-  /** w of the next model, as it is to weigh as much as each before it. */
+  /** Returns the mixing weight w that gives the next model the same share as each earlier one. */
   double nextWeight() {
     return 1.0 / (taken + 1);
   }
 
   /**
-   * One more has been mixed in whole.
+   * Records that one more complete model was mixed in.
    *
-   * @param peers learners that can be reached
-   * @return until when the next is waited for; {@code nowNs} when there are enough
+   * @param peers number of reachable peers
+   * @return the deadline for the next model; {@code nowNs} if there are enough
    */
   public long take(int source, int peers, long nowNs) {
     giver = source;
@@ -72,12 +72,12 @@ public final class FirstModels {
     return taken >= Math.min(wanted, peers) ? nowNs : deadlineNs;
   }
 
-  /** No more is waited for. */
+  /** Stops gathering. */
   public void end() {
     gathering = false;
   }
 
-  /** The peer that gave the last of them. */
+  /** Returns the peer that supplied the last model. */
   public int giver() {
     return giver;
   }

@@ -6,17 +6,17 @@ import dev.starling.random.ExponentialDraws;
 import dev.starling.random.RandomStream;
 
 /**
- * A Poisson clock of rate λ, in pushes per second. Each deadline follows from the deadline before
- * it, never from the time at which that was served, so that the rate holds however late the host
- * is. When λ changes within an interval, what is left of it is stretched by the ratio of the rates,
- * which is exact for a Poisson process; otherwise an interval drawn while λ was still low, such as
- * at the start, would keep a learner silent long after. At λ = 0 the clock disarms. Used by one
- * thread.
+ * A Poisson clock of rate λ, in pushes per second. Each deadline is computed from the previous
+ * deadline, never from the time at which that one was served, so the rate holds however late the
+ * host runs. When λ changes within an interval, the remaining time is scaled by the ratio of the
+ * rates, which is exact for a Poisson process. Otherwise an interval drawn while λ was still low,
+ * as at the start, would keep a learner silent long afterwards. At λ = 0 the clock disarms. Used by
+ * one thread.
  */
 public final class GossipClock {
   private static final double NS_PER_SECOND = 1e9;
 
-  /** Thirty years: as good as never, and far from overflow. */
+  /** About thirty years: effectively never, and far from overflow. */
   private static final double LONGEST_NS = 1e18;
 
   private static final double WORTH_RETIMING = 0.1;
@@ -26,7 +26,7 @@ public final class GossipClock {
   private long deadlineNs;
   private double rate;
 
-  /** Goes on from where {@code random} is, which stays there. */
+  /** Starts from the current state of {@code random}, without advancing that stream. */
   public GossipClock(RandomStream random) {
     this.random = new ExponentialDraws(random.state());
   }
@@ -35,18 +35,18 @@ public final class GossipClock {
     return armed;
   }
 
-  /** When the next push is due; only where {@link #isArmed()}. */
+  /** Returns the time of the next push; valid only if {@link #isArmed()}. */
   long deadlineNs() {
     return deadlineNs;
   }
 
-  /** Begins to tick from {@code nowNs} on, if {@code rate} is above 0. */
+  /** Starts the clock at {@code nowNs}, if {@code rate} is above 0. */
   void arm(long nowNs, double rate) {
     deadlineNs = nowNs;
     advance(rate);
   }
 
-  /** Goes on to the next deadline. */
+  /** Draws the next deadline. */
   void advance(double newRate) {
     rate = newRate;
     armed = rate > 0;
@@ -57,9 +57,9 @@ public final class GossipClock {
   }
 
   /**
-   * λ is {@code newRate} from {@code nowNs} on.
+   * Changes λ to {@code newRate} as of {@code nowNs}. Small changes wait for the next interval.
    *
-   * @return whether the deadline has moved; small changes wait for the next interval
+   * @return whether the deadline has moved
    */
   boolean retime(long nowNs, double newRate) {
     boolean matters = Math.abs(newRate - rate) > WORTH_RETIMING * rate;
@@ -75,7 +75,7 @@ public final class GossipClock {
     armed = false;
   }
 
-  /** For {@code LearnerPrefetcher}. */
+  /** Prefetch hook for {@code LearnerPrefetcher}. */
   long prefetch() {
     return random.state();
   }

@@ -11,14 +11,14 @@ import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
 
 /**
- * When a learner pushes: its Poisson clock, whose rate λ the capacity controller decides anew for
- * each interval from the estimated update rate and the number of live learners, and which is
- * clamped to what link and lane carry. Used by one thread.
+ * Schedules a learner's pushes on a Poisson clock. For each interval, the gossip-rate controller
+ * chooses the rate λ from the estimated update rate and the number of live learners; back-pressure
+ * then limits λ to what the link and the lane sustain. Used by one thread.
  */
 public final class GossipProcess {
   private static final double NS_PER_SECOND = 1e9;
 
-  /** As good as never. */
+  /** Effectively never. */
   private static final double LONGEST_NS = 1e18;
 
   private final GossipClock clock;
@@ -36,9 +36,9 @@ public final class GossipProcess {
   private double gossipRate;
 
   /**
-   * @param windows the stream from which windows are drawn, where the capacity has them
-   * @param lawful whether the graph is one on which the law of staleness holds
-   * @param readersPerEvent how many learners read a model at each tick: 1 or 2
+   * @param windows random stream for the gossip windows, if the rate policy uses windows
+   * @param lawful whether the staleness law holds on this topology
+   * @param readersPerEvent number of learners that receive a model per tick: 1 or 2
    */
   public GossipProcess(
       GossipClock clock,
@@ -59,12 +59,12 @@ public final class GossipProcess {
     this.readersPerEvent = readersPerEvent;
   }
 
-  /** Whether a next push is due at some time. */
+  /** Whether a push is scheduled. */
   public boolean isArmed() {
     return clock.isArmed();
   }
 
-  /** Lets the clock tick from now on, unless it does already, waits for a window, or λ is 0. */
+  /** Starts the clock, unless it is already running, the policy uses windows, or λ is 0. */
   public void arm(long nowNs, LearnerEffects effects) {
     if (!clock.isArmed() && !capacity.isWindowed()) {
       clock.arm(nowNs, decide(nowNs));
@@ -72,7 +72,9 @@ public final class GossipProcess {
     }
   }
 
-  /** The learner has made an update: a window begins, where there are windows. */
+  /**
+   * Adjusts the rate after a local update, and opens a gossip window if the policy uses windows.
+   */
   public void onOwnUpdate(long nowNs, LearnerEffects effects) {
     if (!capacity.isWindowed()) {
       if (clock.isArmed() && clock.retime(nowNs, decide(nowNs))) {
@@ -88,7 +90,7 @@ public final class GossipProcess {
     wake(nowNs, effects);
   }
 
-  /** A tick is being served; {@code busy} when its push is skipped. */
+  /** Records a tick; {@code busy} means that its push is skipped. */
   public void onTick(boolean busy, long nowNs) {
     counters.gossipTicks++;
     if (busy) {
@@ -98,26 +100,27 @@ public final class GossipProcess {
   }
 
   /**
-   * A model was mixed; see {@link CapacityController#onMixed}. While the clamp holds, its staleness
-   * is not that of the rate asked for and says nothing.
+   * Reports a mixed model to {@link CapacityController#onMixed}. Under back-pressure the staleness
+   * is withheld, because it does not reflect the requested rate.
    */
   void onMixed(double staleness, double weight, double sourceIntegral) {
     capacity.onMixed(clamp.isHolding() ? Double.NaN : staleness, weight, sourceIntegral);
   }
 
-  /** A push left whole, {@code tookNs} after it was asked for. */
+  /** Records that a push was sent completely, {@code tookNs} after it was requested. */
   public void onSent(long tookNs) {
     clamp.onSent(tookNs);
   }
 
   /**
-   * What left last is on its way for so much longer: see {@link BackPressureLimiter#delaySeconds}.
+   * Records the remaining network delay of the last push; see {@link
+   * BackPressureLimiter#delaySeconds}.
    */
   public void noteTransit(long transitNs) {
     clamp.onTransit(transitNs);
   }
 
-  /** Goes on from a tick to the next one. */
+  /** Schedules the next tick. */
   public void next(long nowNs, LearnerEffects effects) {
     clock.advance(decide(nowNs));
     wake(nowNs, effects);
@@ -127,25 +130,25 @@ public final class GossipProcess {
     clock.disarm();
   }
 
-  /** λ in pushes per second, as asked for last. */
+  /** Returns the last requested λ, in pushes per second. */
   public double gossipRate() {
     return gossipRate;
   }
 
-  /** Whether link or lane carry less than that: see {@link BackPressureLimiter}. */
+  /** Whether the link or the lane sustains less than λ; see {@link BackPressureLimiter}. */
   public boolean isClamped() {
     return clamp.isHolding();
   }
 
-  /** The part of λ that is carried, in pushes per second. */
+  /** Returns the achieved gossip rate, at most λ, in pushes per second. */
   public double clampedRate() {
     return clamp.isHolding() ? Math.min(gossipRate, clamp.carriedRate()) : gossipRate;
   }
 
   /**
-   * Mean staleness in updates that the law gives at once for {@link #clampedRate()} and the time
-   * that pushes take, if all learners fare like this one. It knows nothing of lost pushes. NaN on
-   * graphs other than the complete one.
+   * Returns the mean staleness in updates that the staleness law predicts from the current {@link
+   * #clampedRate()} and push delay, assuming that all learners behave like this one. Ignores lost
+   * pushes. NaN unless the graph is complete.
    */
   public double predictedStaleness() {
     double rate = readersPerEvent * clampedRate();
@@ -157,22 +160,22 @@ public final class GossipProcess {
         : StalenessLaw.meanFirstHand(updateRate, peers.count(), rate);
   }
 
-  /** Whether a model tells of all origins in it; else of its source alone. */
+  /** Whether a push carries the versions of all origins, rather than only the sender's. */
   boolean relaysVersions() {
     return capacity.relaysVersions();
   }
 
-  /** I, which travels with each model. */
+  /** Returns the rate controller's integral term I, piggybacked on each model. */
   public double trim() {
     return capacity.trim();
   }
 
-  /** r̂ in updates per second of one learner, as estimated last. */
+  /** Returns the last estimate r̂ of updates per second per learner. */
   public double updateRate() {
     return updateRate;
   }
 
-  /** For {@code LearnerPrefetcher}: what any input reads. */
+  /** Prefetches the fields that every input reads; see {@code LearnerPrefetcher}. */
   public long prefetch() {
     return windowEndNs
         + clock.deadlineNs()
@@ -180,12 +183,12 @@ public final class GossipProcess {
         + (capacity.isWindowed() ? 1 : 0);
   }
 
-  /** What a tick reads beside that. */
+  /** Prefetches the additional fields that a tick reads. */
   public long prefetchClock() {
     return clock.prefetch() + clamp.prefetch();
   }
 
-  /** Saves the clock and the trim; a restarted learner finds out anew what its link carries. */
+  /** Saves the clock and the integral term. A restarted learner measures its link again. */
   public void save(StateWriter out, long nowNs) {
     clock.save(out, nowNs);
     out.putLong(windows.state());
@@ -195,7 +198,7 @@ public final class GossipProcess {
     out.putDouble(capacity.trim());
   }
 
-  /** Restores what was saved; the next tick is asked for by {@link #resume}. */
+  /** Restores the saved state; {@link #resume} then schedules the next tick. */
   public void restore(StateReader in, long nowNs) {
     clock.restore(in, nowNs);
     windows = RandomStream.restored(in.getLong());
@@ -205,7 +208,7 @@ public final class GossipProcess {
     capacity.restoreIntegral(in.getDouble());
   }
 
-  /** Asks for the tick that is due next, if one is. */
+  /** Schedules the next tick, if one is due. */
   public void resume(long nowNs, LearnerEffects effects) {
     if (clock.isArmed()) {
       wake(nowNs, effects);

@@ -8,32 +8,32 @@ import dev.starling.params.StateWriter;
 import dev.starling.version.VersionVector;
 
 /**
- * What a learner says to a peer when its gossip clock ticks, and what it does with what peers say:
- * the part of a learner that can be replaced. The learner keeps the clocks and the life cycle; a
- * protocol decides what is sent, mixes what comes into a {@link MixedModel}, and keeps what it
- * needs to know of conversations under way, in bounded memory. Used by one thread.
+ * The pluggable communication strategy of a learner: what it sends when its gossip clock ticks, and
+ * how it handles its peers' messages. The learner keeps the clocks and the lifecycle. The protocol
+ * decides what to send, mixes received models into a {@link MixedModel}, and tracks interactions in
+ * progress in bounded memory. Used by one thread.
  */
 public interface GossipProtocol extends AutoCloseable {
 
-  /** Whether the next conversation has to wait, because the last one is not over. */
+  /** Whether the previous push or exchange is still in progress, so that no new one can start. */
   boolean isBusy();
 
-  /** Whether the host is sending something for this learner. */
+  /** Whether the host is sending a message for this learner. */
   boolean isSending();
 
-  /** Number of the conversation begun last. */
+  /** Returns the sequence number of the last push or exchange started. */
   long sequence();
 
-  /** A tick of the gossip clock, before {@link #isBusy()} is asked: time passes. */
+  /** Handles timeouts on a tick of the gossip clock. Called before {@link #isBusy()}. */
   void onTick(long nowNs, LearnerEffects effects);
 
-  /** Turns to {@code peer}; only when not busy. */
+  /** Starts a push or exchange with {@code peer}. Must not be called while busy. */
   void begin(int peer, long nowNs, LearnerEffects effects);
 
   /**
-   * A frame for this learner has come.
+   * Handles a frame addressed to this learner.
    *
-   * @param replacing whether θ has diverged and is to be replaced, not mixed
+   * @param replacing whether θ has diverged and is to be replaced rather than mixed
    */
   Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects);
 
@@ -52,103 +52,103 @@ public interface GossipProtocol extends AutoCloseable {
     rates.heard(peers.countHeard(versions));
   }
 
-  /** Whether the learner turns to others after each update, and not when its gossip clock ticks. */
+  /** Whether the learner communicates after each update, rather than on its gossip clock. */
   default boolean isByUpdates() {
     return false;
   }
 
-  /** Whether ticks come when the protocol asks for them, and not by the gossip clock. */
+  /** Whether the protocol schedules its own ticks instead of using the gossip clock. */
   default boolean keepsOwnTime() {
     return isByUpdates();
   }
 
   /**
-   * Asked once after each update: when the link allows the next; at most {@code nowNs} for any
-   * time.
+   * Returns the earliest time at which the link allows the next update; at most {@code nowNs} if
+   * there is no limit. Called once after each update.
    */
   default long nextUpdateNs(long nowNs) {
     return nowNs;
   }
 
-  /** Whether the next update waits, because what comes of the last one is not mixed yet. */
+  /** Whether the next update must wait until the previous round is mixed. */
   default boolean isWaiting() {
     return false;
   }
 
-  /** Whether the learner has diverged in what it would send, if not in its model. */
+  /** Whether the data to be sent has diverged, even if the model has not. */
   default boolean isBroken() {
     return false;
   }
 
   /**
-   * The learner trains from now on, with the model that it has.
+   * Signals that the learner starts training from its current model.
    *
-   * @param isFinished whether it has made all its updates already
+   * @param isFinished whether the learner has already made all its updates
    */
   default void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {}
 
   /**
-   * A mini-batch is due.
+   * Decides whether the mini-batch that is due may run.
    *
-   * @param isFinished whether the learner has made all its updates, and makes no more
-   * @return whether it can be made now; else the protocol asks for another {@code Wake.STEP}
+   * @param isFinished whether the learner has made all its updates
+   * @return true to run it now; if false, the protocol schedules another {@code Wake.STEP}
    */
   default boolean mayStep(boolean isFinished, long nowNs, LearnerEffects effects) {
     return true;
   }
 
-  /** A mini-batch has been made, and its step taken. */
+  /** Signals that a mini-batch and its optimizer step are done. */
   default void onStepped(long nowNs, LearnerEffects effects) {}
 
-  /** The learner has made an update; {@code isLast}: it makes no more. */
+  /** Signals that an update is complete; {@code isLast} marks the learner's final one. */
   default void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {}
 
-  /** The learner has just ended its last update, and asks for no further step. */
+  /** Signals that the learner has ended its final update and schedules no further step. */
   default void onFinished(long nowNs, LearnerEffects effects) {}
 
-  /** The learner has no model, or one that has diverged, and waits for another's. */
+  /** Signals that the learner's model is missing or has diverged, and that it awaits a peer's. */
   default void onModelLost(long nowNs, LearnerEffects effects) {}
 
-  /** What the host was asked to send last has been dealt with. */
+  /** Reports the outcome of the last send request. */
   void onSent(Offer outcome, long nowNs, LearnerEffects effects);
 
-  /** Who can be reached has changed. */
+  /** Signals that the set of reachable learners has changed. */
   void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects);
 
-  /** For {@code LearnerPrefetcher}: what any input reads. */
+  /** Prefetches the fields that every input reads; see {@code LearnerPrefetcher}. */
   default long prefetch() {
     return 0;
   }
 
-  /** What a frame reads beside that. */
+  /** Prefetches the additional fields that handling a frame reads. */
   default long prefetchIncoming() {
     return 0;
   }
 
-  /** What it finds through that: who has sent lately. */
+  /** Prefetches the table of recent senders, which those fields point to. */
   default long prefetchSources() {
     return 0;
   }
 
-  /** Gives up all that is under way, because θ is gone or changes no more. */
+  /** Abandons all transfers in progress, because θ is lost or no longer changes. */
   void abandonAll();
 
-  /** Saves what keeps numbers unique; conversations under way are lost with their learner. */
+  /** Saves the counters that keep sequence numbers unique, but no transfer in progress. */
   void save(StateWriter out);
 
-  /** Goes on above the numbers saved, which may be those of an earlier incarnation. */
+  /** Continues above the saved sequence numbers, which may be of an earlier incarnation. */
   void restore(StateReader in);
 
   @Override
   void close();
 
-  /** What a frame brought about. */
+  /** The result of handling a frame. */
   enum Mixed {
-    /** Nothing that is whole. */
+    /** No model was completed. */
     NOTHING,
-    /** A model was mixed in whole. */
+    /** A complete model was mixed in. */
     MODEL,
-    /** A model has replaced one that had diverged. */
+    /** A received model replaced the diverged one. */
     REPLACEMENT
   }
 }

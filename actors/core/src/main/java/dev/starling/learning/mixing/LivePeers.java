@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Which learners can be reached now, and the draw of one neighbour among them. As long as all can
- * be, a learner holds no set of them: it would be n bits for each of n learners.
+ * The set of reachable learners, with uniform sampling of a live neighbour. No set is stored while
+ * all learners are live, since it would cost n bits for each of n learners.
  */
 public final class LivePeers {
   private final int self;
@@ -21,15 +21,15 @@ public final class LivePeers {
   private final FirstDraws first = new FirstDraws();
   private RandomStream random;
 
-  /** Null while all are. */
+  /** Null while all learners are live. */
   private BitSet live;
 
   private int count;
 
-  /** Null for all. */
+  /** The learners that this one may mix with; null for all. */
   private BitSet among;
 
-  /** All of {@code topology} as seen by {@code self}, every learner live. */
+  /** Creates the view that {@code self} has of {@code topology}, with every learner live. */
   public LivePeers(int self, Topology topology, RandomStream random) {
     this.self = self;
     this.selector = new PeerSelector(topology);
@@ -39,9 +39,9 @@ public final class LivePeers {
   }
 
   /**
-   * As above, of whom this learner mixes with some alone.
+   * Creates a view restricted to a subset of the learners.
    *
-   * @param among whom, itself included; all where it is empty
+   * @param among the learners to mix with, including {@code self}; an empty optional means all
    */
   public LivePeers(int self, Topology topology, Optional<BitSet> among, RandomStream random) {
     this(self, topology, random);
@@ -49,7 +49,7 @@ public final class LivePeers {
     among.ifPresent(this::change);
   }
 
-  /** From now on the live learners are those in {@code changed}, which is copied, and this one. */
+  /** Sets the live learners to this one plus those in {@code changed}, which is copied. */
   public void change(BitSet changed) {
     if (live == null) {
       live = new BitSet(size);
@@ -66,12 +66,12 @@ public final class LivePeers {
     }
   }
 
-  /** n: live learners, this one included. */
+  /** Returns n, the number of live learners, including this one. */
   public int count() {
     return count;
   }
 
-  /** The live learners, this one included, in rising order. */
+  /** Returns the live learners, including this one, in ascending order. */
   public int[] learners() {
     return live == null ? IntStream.range(0, size).toArray() : live.stream().toArray();
   }
@@ -81,39 +81,38 @@ public final class LivePeers {
     return live == null;
   }
 
-  /** Whether {@code learner} is live. */
   public boolean contains(int learner) {
     return live == null || live.get(learner);
   }
 
-  /** How many origins in {@code versions} are live and were ever heard of. */
+  /** Counts the origins in {@code versions} that are live and have been heard from. */
   public int countHeard(VersionVector versions) {
     return versions.countHeard(this::contains);
   }
 
-  /** A uniformly drawn live neighbour, or −1 when there is none. */
+  /** Draws a live neighbour uniformly; returns −1 if there is none. */
   public int draw() {
     int peer = live == null ? selector.select(self, random) : selector.select(self, live, random);
     first.add(peer);
     return peer;
   }
 
-  /** Whom the next {@link #draw} most likely names; −1 where that is not known. Draws nothing. */
+  /** Predicts the next {@link #draw} without advancing the random stream; −1 if unknown. */
   public int likelyDraw() {
     return selector.likely(self, random);
   }
 
-  /** For {@code LearnerPrefetcher}. */
+  /** Prefetch hook for {@code LearnerPrefetcher}. */
   public long prefetch() {
     return self + random.state() + first.value();
   }
 
-  /** Whom the first draws named. */
+  /** Returns the hash of the first peers drawn. */
   public FirstDraws first() {
     return first;
   }
 
-  /** Saves the stream of draws; who is live the host knows better. */
+  /** Saves the random stream. The live set is not saved, because the host supplies it. */
   public void save(StateWriter out) {
     out.putLong(random.state());
   }

@@ -8,8 +8,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
 
 /**
- * θ, and what is known of it and decided by it, as far as gossip goes: what a {@link
- * GossipProtocol} works on. Owns nothing; used by one thread.
+ * The learner state that a {@link GossipProtocol} operates on: θ, its version vector, the mixing
+ * rule, the divergence checks and the rate control. Owns nothing; used by one thread.
  */
 public final class MixedModel {
   private final ParameterVector theta;
@@ -71,17 +71,17 @@ public final class MixedModel {
     return counters;
   }
 
-  /** r̂, as {@link UpdateRateEstimator} has it. */
+  /** Returns the estimate r̂ of {@link UpdateRateEstimator}. */
   public double updatesPerSecond(long nowNs) {
     return rates.perSecond(nowNs);
   }
 
-  /** For {@code LearnerPrefetcher}. */
+  /** Prefetch hook for {@code LearnerPrefetcher}. */
   public long prefetch() {
     return firstModels.isGathering() ? 1 : 0;
   }
 
-  /** w of a model of which {@code news} tells. */
+  /** Returns the mixing weight w for the model that {@code news} describes. */
   public double weightOf(SourceMetadata news) {
     return firstModels.isGathering()
         ? firstModels.nextWeight()
@@ -89,10 +89,11 @@ public final class MixedModel {
   }
 
   /**
-   * A model was mixed in whole.
+   * Updates the versions, rate estimates and counters after a complete model was mixed in.
    *
-   * @param weight w with which it was
-   * @param replaced whether it took the place of θ, with the versions of the others
+   * @param weight the mixing weight w that was used
+   * @param replaced whether the model replaced θ, in which case its versions replace the peers'
+   *     entries too
    */
   public void learn(SourceMetadata news, double weight, boolean replaced, LearnerEffects effects) {
     counters.pushesMixed++;
@@ -105,7 +106,8 @@ public final class MixedModel {
     if (isSample) {
       effects.record(LearnerEffects.Measure.STALENESS_SAMPLE, (double) news.staleness());
     }
-    // Of a source never heard before all of its past counts: no measure of the gossip rate.
+    // On first contact the source's whole history counts as staleness, which says nothing about
+    // the gossip rate.
     boolean isTelling = isSample && news.wasHeardBefore();
     gossip.onMixed(isTelling ? news.staleness() : Double.NaN, weight, news.trim());
     if (replaced) {

@@ -3,12 +3,11 @@ package dev.starling.learning.mixing;
 import dev.starling.params.ParameterVector;
 
 /**
- * Whether a learner has diverged. The whole of θ is looked at only where it may have ceased to be
- * sane: a pass over a model that fits no cache takes as long as sending a good part of it, and
- * between two steps a learner may push many times, while all that happens to θ is that sane slices
- * are mixed into it. A mean of finite values is finite; where only parts of pushes came, cut
- * elsewhere by each sender, the mean absolute parameter may pass its bound until θ is looked at
- * again. Used by one thread.
+ * A cached divergence check of θ. The full scan runs only if θ may have become invalid: scanning a
+ * model that fits no cache costs as much as sending a good part of it, and between two steps a
+ * learner may push many times while θ changes only by mixing in validated slices. A mean of finite
+ * values is finite. After partial pushes that are cut at different offsets, however, the mean
+ * absolute parameter may exceed its bound until the next scan. Used by one thread.
  */
 public final class ModelCheck {
   private final ParameterVector theta;
@@ -20,23 +19,25 @@ public final class ModelCheck {
     this.guard = guard;
   }
 
-  /** θ is about to change, or has, and not only by mixing sane slices into it. */
+  /**
+   * Invalidates the cached result. Call when θ changes other than by mixing in validated slices.
+   */
   public void forget() {
     passed = false;
   }
 
-  /** Whether a loss is one of a model that has not diverged. */
+  /** Whether {@code loss} is finite and within its bound. */
   public boolean isSane(double loss) {
     return guard.isSane(loss);
   }
 
-  /** Whether θ is that of one; looks at the whole of it, unless that was done since it changed. */
+  /** Whether θ has not diverged. Scans all of θ unless the cached result is still valid. */
   public boolean isSane() {
     passed = passed || guard.isSane(theta);
     return passed;
   }
 
-  /** Whether θ is known to be sane without a look at it. */
+  /** Whether the cached result shows that θ has not diverged; never scans. */
   public boolean isKnownSane() {
     return passed;
   }

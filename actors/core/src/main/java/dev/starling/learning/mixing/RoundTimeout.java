@@ -1,10 +1,10 @@
 package dev.starling.learning.mixing;
 
 /**
- * For how long a learner in rounds waits before it asks again: twice as long each time that nothing
- * comes, and then as long as usual. That grows when something came twice, since the link was only
- * slow and would carry all twice; where frames are lost it stays short. Little by little it is less
- * again. Used by one thread.
+ * An adaptive retransmission timeout with exponential backoff. The timeout doubles each time it
+ * expires, and returns to its base value on progress. The base value grows when a duplicate
+ * arrives, because the link was merely slow and would otherwise carry everything twice; it stays
+ * short when frames are really lost, and it decays gradually. Used by one thread.
  */
 public final class RoundTimeout {
   private static final long SHORTEST_NS = 50_000_000;
@@ -14,25 +14,25 @@ public final class RoundTimeout {
   private long timeoutNs = SHORTEST_NS;
   private long heardNs;
 
-  /** How long it was at the end of the last exchange in which somebody was asked again; else 0. */
+  /** The timeout reached at the last retransmission; 0 once a duplicate has accounted for it. */
   private long reachedNs;
 
   public RoundTimeout(long longestNs) {
     this.longestNs = Math.max(SHORTEST_NS, longestNs);
   }
 
-  /** The wait begins, or somebody has been heard. */
+  /** Restarts the timer, at the start of a wait or on hearing from a peer. */
   public void hear(long nowNs) {
     heardNs = nowNs;
   }
 
-  /** Some of what is waited for came, so that the next loss is another one. */
+  /** Restarts the timer and resets the backoff: expected data arrived, so any next loss is new. */
   public void hearNext(long nowNs) {
     heardNs = nowNs;
     timeoutNs = usualNs;
   }
 
-  /** Whether nothing has come for long enough; the next wait then begins, and is longer. */
+  /** Whether the timeout has expired. If so, doubles it and restarts the timer. */
   public boolean endsWait(long nowNs) {
     if (nowNs - heardNs < timeoutNs) {
       return false;
@@ -43,20 +43,20 @@ public final class RoundTimeout {
     return true;
   }
 
-  /** Something came that was there already: perhaps it was asked for again too soon. */
+  /** Raises the base timeout after a duplicate, which suggests a premature retransmission. */
   public void hearAgain() {
     usualNs = Math.max(usualNs, reachedNs);
     timeoutNs = Math.max(timeoutNs, usualNs);
     reachedNs = 0;
   }
 
-  /** An exchange has been made. */
+  /** Decays the base timeout after a completed exchange. */
   public void ease() {
     usualNs = Math.max(SHORTEST_NS, usualNs - usualNs / 8);
     timeoutNs = usualNs;
   }
 
-  /** When to look again. */
+  /** Returns the time of the next timeout check. */
   public long nextNs(long nowNs) {
     return nowNs + timeoutNs;
   }

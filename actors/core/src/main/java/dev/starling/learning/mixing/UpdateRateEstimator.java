@@ -5,20 +5,19 @@ import dev.starling.params.StateWriter;
 import dev.starling.version.VersionVector;
 
 /**
- * How many updates the network has made, and how fast it makes them, judged from one learner's own
- * version vector alone.
+ * Estimates the network's progress and update rate from one learner's version vector alone.
  *
- * <p>The learner keeps a progress P, the mean number of updates made by the origins that it has
- * heard of, itself included: P grows by Δ/heard, where Δ is by how many updates the counts of
- * origins heard before advance. (The first count heard of an origin is where its advance is
- * measured from.) News comes late, but in the steady state equally late at both ends of a window,
- * so the slope of P is the network's mean update rate r̂. A learner that hears nothing has P equal
- * to its own count N, exactly.
+ * <p>The learner tracks a progress P, the mean number of updates made by the origins it has heard
+ * from, including itself. P grows by Δ/heard, where Δ is the total advance in the counts of already
+ * known origins; an origin's first count only sets its baseline. Versions arrive with a delay, but
+ * in the steady state the delay is equal at both ends of a window, so the slope of P is the
+ * network's mean update rate r̂. For a learner that hears from no peer, P equals its own count N
+ * exactly.
  *
  * <p>Slopes are taken over a sliding window that spans the last {@value #WINDOW_UPDATES} to {@code
- * 2·}{@value #WINDOW_UPDATES} own updates, held by two anchors. Over the same window, ΔP/ΔN is the
- * ratio r̄/r of the network's rate to the learner's own; counted at own updates it is free of bias.
- * Used by one thread.
+ * 2·}{@value #WINDOW_UPDATES} local updates, stored as two anchor points. Over the same window,
+ * ΔP/ΔN is the ratio r̄/r of the network's rate to the learner's own; it is unbiased when sampled
+ * at local updates. Used by one thread.
  */
 public final class UpdateRateEstimator {
   public static final int WINDOW_UPDATES = 16;
@@ -38,10 +37,10 @@ public final class UpdateRateEstimator {
   private long newerOwn;
 
   /**
-   * Begins the window.
+   * Starts the window.
    *
-   * @param nominalRate updates per second that the network is expected to make, believed for the
-   *     first window as if one had passed at that rate already; 0 when nothing is expected
+   * @param nominalRate expected updates per second, used as a prior as if one window had already
+   *     passed at that rate; 0 for no prior
    */
   public void start(long nowNs, double nominalRate) {
     newerNs = nowNs;
@@ -55,7 +54,7 @@ public final class UpdateRateEstimator {
     }
   }
 
-  /** One more update of the learner itself. */
+  /** Records a local update. */
   public void onOwnUpdate(long nowNs) {
     own++;
     progress += 1.0 / heard;
@@ -64,15 +63,15 @@ public final class UpdateRateEstimator {
     }
   }
 
-  /** A push has just raised {@code known}. */
+  /** Records the version advances that a push has just merged into {@code known}. */
   public void onMixed(VersionVector known) {
     progress += (double) known.advances() / heard;
     heard += known.newlyHeard();
   }
 
   /**
-   * The same of the first push after the learner has come back: P grows by what it has missed, but
-   * that was not made within the window.
+   * Records the first push after a restart. P grows by the missed updates, but they do not count
+   * toward the window's slope.
    */
   public void onCaughtUp(VersionVector known) {
     double missed = (double) known.advances() / heard;
@@ -82,38 +81,38 @@ public final class UpdateRateEstimator {
     heard += known.newlyHeard();
   }
 
-  /** From now on the mean is over so many origins, the learner itself included. */
+  /** Sets the number of origins that the mean is taken over, including this learner. */
   public void heard(int origins) {
     heard = origins;
   }
 
-  /** By how many updates P is ahead of the learner's own count; below 0 when it is behind. */
+  /** Returns P minus the learner's own count, in updates; negative if the learner is ahead. */
   public double ahead() {
     return progress - own;
   }
 
-  /** r̂ in updates per second of one learner; 0 while nothing is known. */
+  /** Returns r̂, in updates per second per learner; 0 while nothing is known. */
   public double perSecond(long nowNs) {
     long elapsedNs = nowNs - olderNs;
     return elapsedNs <= 0 ? 0 : (progress - olderProgress) * NS_PER_SECOND / elapsedNs;
   }
 
-  /** r̄/r: the network's rate over the learner's own; 1 until a window is full. */
+  /** Returns r̄/r, the network's rate over the learner's own; 1 until a window is full. */
   public double ratio() {
     long made = own - olderOwn;
     return made < WINDOW_UPDATES ? 1 : (progress - olderProgress) / made;
   }
 
   /**
-   * The same over the whole run, as if all had made {@value #EVEN_UPDATES} updates at one rate
-   * before it: learners that run in bursts have other ratios in each window, and would step as
-   * unevenly.
+   * Returns r̄/r over the whole run, with a prior of {@value #EVEN_UPDATES} updates at equal rates.
+   * For learners that run in bursts, the windowed ratio would fluctuate, and the learning rate with
+   * it.
    */
   public double ratioOfAll() {
     return (EVEN_UPDATES + Math.max(0, progress)) / (EVEN_UPDATES + own);
   }
 
-  /** For {@code LearnerPrefetcher}. */
+  /** Prefetch hook for {@code LearnerPrefetcher}. */
   public long prefetch() {
     return heard + newerOwn;
   }

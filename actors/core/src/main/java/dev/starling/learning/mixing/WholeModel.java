@@ -8,8 +8,8 @@ import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 
 /**
- * A whole model that one learner gives another which has lost its own. Frames are taken in order;
- * the giver may train on meanwhile, as with a push. Used by one thread.
+ * State transfer of a complete model to a learner that has lost its own. Frames are accepted in
+ * order; the sender may keep training meanwhile, as with a push. Used by one thread.
  */
 public final class WholeModel {
   private static final int NOBODY = -1;
@@ -23,8 +23,8 @@ public final class WholeModel {
   private int taken;
 
   /**
-   * @param arriving as long as θ, and free as long as the learner has no model: θ changes only when
-   *     all is there
+   * @param arriving staging buffer of θ's length, otherwise unused while the learner has no model;
+   *     θ changes only when the transfer is complete
    */
   public WholeModel(MixedModel model, ParameterVector arriving) {
     this.model = model;
@@ -32,14 +32,14 @@ public final class WholeModel {
     versions = new long[model.versions().count()];
   }
 
-  /** From now on it is taken from {@code learner}, from the first frame on. */
+  /** Starts a new transfer from {@code learner}, beginning with the first frame. */
   public void expectFrom(int learner) {
     giver = learner;
     hasMetadata = false;
     taken = 0;
   }
 
-  /** Whether frames of {@code learner} are what is waited for. */
+  /** Whether {@code learner} is the expected sender. */
   public boolean isFrom(int learner) {
     return learner == giver;
   }
@@ -49,9 +49,9 @@ public final class WholeModel {
   }
 
   /**
-   * Takes a frame.
+   * Accepts a frame of the transfer.
    *
-   * @return whether θ is now whole
+   * @return whether the transfer is complete and θ has been replaced
    */
   public boolean take(FrameView frame, LearnerEffects effects) {
     if (frame.source() != giver) {
@@ -82,7 +82,7 @@ public final class WholeModel {
     return true;
   }
 
-  /** Puts θ as it is now into {@code peerMessage}. */
+  /** Attaches the current θ and its versions to {@code peerMessage}. */
   public void fill(PeerMessage peerMessage) {
     model.versions().copyTo(versions);
     peerMessage.carryVersions(versions, model.versions().own(), 0);

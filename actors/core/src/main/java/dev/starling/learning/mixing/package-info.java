@@ -1,7 +1,7 @@
 /**
- * What every way to gossip works with: the {@link dev.starling.learning.mixing.MixedModel} that
- * others' models are mixed into, the {@link dev.starling.learning.mixing.LivePeers} to talk to, the
- * {@link dev.starling.learning.mixing.GossipProcess} that says when, and the guards that keep a
- * diverged model out. A {@link dev.starling.learning.mixing.GossipProtocol} puts them to use.
+ * Components shared by all gossip protocols: the {@link dev.starling.learning.mixing.MixedModel}
+ * that peers' models are mixed into, the reachable {@link dev.starling.learning.mixing.LivePeers},
+ * the {@link dev.starling.learning.mixing.GossipProcess} that schedules gossip, and the guards that
+ * reject diverged models. Each {@link dev.starling.learning.mixing.GossipProtocol} builds on them.
  */
 package dev.starling.learning.mixing;

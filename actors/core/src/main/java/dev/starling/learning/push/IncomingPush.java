@@ -6,8 +6,8 @@ import dev.starling.learning.message.SourceMetadata;
 import dev.starling.version.VersionVector;
 
 /**
- * One push on its way in: what its first frames said, and how far it has come. Frames of a push
- * come in order, all versions before the first parameter. Reused for push after push; used by one
+ * The receive state of one push: its metadata and how much of it has arrived. The frames of a push
+ * arrive in order, with all versions before the first parameter. Instances are reused; used by one
  * thread.
  */
 final class IncomingPush {
@@ -18,9 +18,9 @@ final class IncomingPush {
   private int nextParameter;
 
   /**
-   * Begins with a push's first frame, which arrives at a learner that knows {@code known}.
+   * Starts a push from its first frame; {@code known} is the receiver's version vector.
    *
-   * @param length of θ
+   * @param length the length of θ
    */
   void begin(FrameView frame, VersionVector known, int length) {
     news.begin(frame, known);
@@ -44,12 +44,12 @@ final class IncomingPush {
     return news.isComplete() && nextParameter == parameters;
   }
 
-  /** What it says of its source. */
+  /** Returns the sender's metadata. */
   SourceMetadata news() {
     return news;
   }
 
-  /** w of this push, fixed once its versions are known. */
+  /** Returns the mixing weight w, which is fixed once the push's versions are known. */
   double weight() {
     return weight;
   }

@@ -8,20 +8,20 @@ import dev.starling.version.VersionVector;
 import java.util.Arrays;
 
 /**
- * The pushes under way to one learner: a bounded table by (session, source), since a source has one
- * push under way at a time and a session keeps its frames in order. It takes the versions of a push
- * itself and lets its parameter frames through to be mixed, each exactly once and in order. A push
- * of which a frame is missing or refused is given up and counts as partial, as does the one that
- * was quiet for longest when the table is full and another push begins. A slot keeps the number of
- * its push after the push has ended, so that frames that come twice are known.
+ * The pushes that one learner is receiving, in a bounded LRU table keyed by (session, source). The
+ * key suffices because a source sends one push at a time and a session delivers frames in order.
+ * The table consumes version frames itself, and passes parameter frames on for mixing, each exactly
+ * once and in order. A push with a missing or rejected frame is abandoned and counted as partial,
+ * as is the least recently used push when a new one finds the table full. A slot keeps its sequence
+ * number after the push ends, to detect duplicate frames.
  *
- * <p>The table is read for each push, and a host of thousands of learners finds it in far memory
- * each time: so it is a ring in one array, in the order of last use, where a new source takes the
- * place of the quietest and nothing moves. What a push says is needed only while it is under way,
- * and lies in one of the {@link PushBlocks}. Used by one thread.
+ * <p>Every push reads the table, which is a cache miss on a host with thousands of learners. It is
+ * therefore a ring in a single array, in order of last use, where a new source overwrites the
+ * oldest entry and nothing moves. A push's metadata is needed only while the push is in progress,
+ * and is borrowed from the {@link PushBlocks} pool. Used by one thread.
  */
 final class IncomingPushes {
-  /** No source is negative. */
+  /** Marks an empty slot; no source id is negative. */
   private static final long UNUSED = -1;
 
   private final VersionVector known;
@@ -31,16 +31,16 @@ final class IncomingPushes {
 
   private final int slots;
 
-  /** Session and source of each slot, and behind all of those the number of each one's push. */
+  /** The (session, source) key of every slot, followed by the sequence number of every slot. */
   private final long[] table;
 
-  /** Null in slots whose push has ended, and in the front one. */
+  /** Unfinished pushes by slot; null for the front slot and for slots whose push has ended. */
   private final IncomingPush[] interrupted;
 
   private final PushBlocks blocks;
   private int interruptedCount;
 
-  /** The slot used last; the one after it was quiet for longest. */
+  /** The most recently used slot; the next one in the ring is the least recently used. */
   private int front;
 
   /** The push of the front slot; null when it has ended. */
@@ -64,9 +64,10 @@ final class IncomingPushes {
   }
 
   /**
-   * The push that {@code frame} carries on, its versions taken. A refused frame is counted.
+   * Finds the push that {@code frame} continues, and consumes the frame's versions, if any. Counts
+   * rejected frames.
    *
-   * @return the push, valid until it ends, or null when the frame is refused
+   * @return the push, valid until it ends, or null if the frame is rejected
    */
   IncomingPush accept(FrameView frame) {
     if (!isOfPush(frame) || !judge.isWellFormed(frame)) {
@@ -95,15 +96,15 @@ final class IncomingPushes {
     return push;
   }
 
-  /** The push that was accepted last is mixed whole. */
+  /** Releases the last accepted push, which has been mixed completely. */
   void finish() {
     blocks.giveBack(current);
     current = null;
   }
 
   /**
-   * Gives up the push that a frame came for last, unless it has ended; what was mixed of it stays,
-   * and it counts as partial.
+   * Abandons the push of the last frame, unless it has ended. Slices already mixed stay in θ, and
+   * the push counts as partial.
    */
   void abandon() {
     if (current != null) {
@@ -112,7 +113,7 @@ final class IncomingPushes {
     }
   }
 
-  /** Gives up all that is under way. */
+  /** Abandons all pushes in progress. */
   void abandonAll() {
     abandon();
     for (int slot = 0; slot < slots; slot++) {
@@ -121,17 +122,17 @@ final class IncomingPushes {
     }
   }
 
-  /** For {@code LearnerPrefetcher}: where the table begins. */
+  /** Prefetches the start of the table; see {@code LearnerPrefetcher}. */
   long prefetch() {
     return (long) parameters + table.length;
   }
 
-  /** The rest of it, as far as a new source reads it. */
+  /** Prefetches the rest of the table that a push from a new source reads. */
   long prefetchTable() {
     return table[slots / 2] + table[slots - 1] + table[slots + after(front)];
   }
 
-  /** The push of {@code frame}, in front from now on; null when it has ended. */
+  /** Moves the push of {@code frame} to the front and returns it; null if it has ended. */
   private IncomingPush pushOf(FrameView frame) {
     long key = (long) frame.session() << Integer.SIZE | frame.source();
     boolean isKnown = table[front] == key || turnTo(key);
@@ -144,7 +145,7 @@ final class IncomingPushes {
     return current;
   }
 
-  /** Brings the slot of {@code key} to the front; returns whether it had one. */
+  /** Moves the slot of {@code key} to the front; returns whether the key already had a slot. */
   private boolean turnTo(long key) {
     putInterrupted(front, current);
     int slot = find(key);

@@ -3,12 +3,12 @@ package dev.starling.learning.push;
 import java.util.Arrays;
 
 /**
- * What pushes on their way in are kept in, shared by the learners of one thread: a learner takes a
- * block as a push begins and gives it back as it ends, and the block that was given back last is
- * taken next. Where pushes arrive whole, as they do in virtual time, thousands of learners thus
- * write to one block that stays in the cache, instead of each to its own in far memory. There are
- * never more blocks than pushes have been under way at once, which each learner bounds. The
- * learners may differ in shape. Used by one thread.
+ * An object pool for the state of incoming pushes, shared by the learners of one thread. A learner
+ * takes a block when a push begins and returns it when the push ends. The pool is LIFO, so when
+ * pushes arrive in one piece, as in virtual time, thousands of learners reuse one cached block
+ * instead of each missing the cache on its own. The pool never exceeds the peak number of
+ * concurrent pushes, which each learner bounds. The learners' shapes may differ. Used by one
+ * thread.
  */
 public final class PushBlocks {
   private static final int FIRST_CAPACITY = 16;

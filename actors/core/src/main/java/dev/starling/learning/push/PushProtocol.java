@@ -15,10 +15,11 @@ import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
 
 /**
- * Push gossip, after Mitra and Ulukus (arXiv 2404.19749): the whole model goes to a peer, who takes
- * θ ← (1−w)·θ + w·θ_p and, once all of it is mixed, N ← max(N, N_p); the sender stays as it is and
- * hears nothing back. A lost frame makes a push partial: what was mixed of it stays, its versions
- * do not count. The mean of all models is kept on average only. Used by one thread.
+ * Push gossip, after Mitra and Ulukus (arXiv 2404.19749). The whole model is sent to a peer, which
+ * sets θ ← (1−w)·θ + w·θ_p and, once all of it is mixed, N ← max(N, N_p). The sender is unchanged
+ * and gets no reply. A lost frame makes a push partial: the slices already mixed stay, but its
+ * versions are not merged. The mean of all models is preserved only in expectation. Used by one
+ * thread.
  */
 public final class PushProtocol implements GossipProtocol {
   private final MixedModel model;
@@ -34,7 +35,8 @@ public final class PushProtocol implements GossipProtocol {
     this.counters = model.counters();
     this.incoming =
         new IncomingPushes(slotCount, blocks, model.versions(), model.parameters(), counters);
-    // Unique per source over its incarnations too: a receiver takes an old number for a duplicate.
+    // Unique across a source's incarnations, because a receiver treats a reused number as a
+    // duplicate.
     this.sequence = Version.of(incarnation, 0);
   }
 
@@ -78,7 +80,7 @@ public final class PushProtocol implements GossipProtocol {
         // A diverged model has nothing worth keeping: it is replaced.
         push.fixWeight(replacing ? 1 : model.weightOf(push.news()));
         ParameterView lent = frame.lentParameters();
-        // What is not fit is left to its own frame, and counted there.
+        // Invalid parameters are rejected and counted when their own frame arrives.
         if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
           mix(push, 0, lent, replacing);
         }
@@ -113,7 +115,7 @@ public final class PushProtocol implements GossipProtocol {
 
   @Override
   public void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects) {
-    // A push from a learner that has left is as good as any.
+    // A push from a learner that has left is still valid.
   }
 
   @Override

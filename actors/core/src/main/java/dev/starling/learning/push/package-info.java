@@ -1,2 +1,2 @@
-/** Push gossip, the default: a model goes one way, and is mixed frame by frame as it comes. */
+/** Push gossip, the default: a model is sent one way, and is mixed frame by frame on arrival. */
 package dev.starling.learning.push;

@@ -3,9 +3,10 @@ package dev.starling.learning.round;
 import dev.starling.learning.message.FrameView;
 
 /**
- * The epoch that a learner is in: rounds counted from 0 among those who are there, until some come
- * or go. Frames name the exchange that they are about with its epoch, and questions also who is
- * thought to be there. Used by one thread.
+ * A learner's current membership epoch: a period with a fixed set of members, in which rounds are
+ * counted from 0. It ends when a learner joins or leaves. Frames carry a label made of the epoch
+ * and the exchange number; requests and queries also carry a hash of the sender's membership view.
+ * Used by one thread.
  */
 final class MembershipEpoch {
   private static final int EXCHANGE_BITS = 40;
@@ -13,7 +14,9 @@ final class MembershipEpoch {
   private long number;
   private RoundMembers members;
 
-  /** Counted from 1; 0 where the learner has been in none, and knows of none. */
+  /**
+   * Returns the epoch number, counted from 1; 0 if the learner has neither joined nor heard of one.
+   */
   long number() {
     return number;
   }
@@ -23,7 +26,7 @@ final class MembershipEpoch {
     members = among;
   }
 
-  /** Others are in an epoch at least as late as that of {@code label}. */
+  /** Raises the epoch number to that of a peer's {@code label}, if that is higher. */
   void hearOf(long label) {
     number = Math.max(number, numberIn(label));
   }
@@ -36,17 +39,17 @@ final class MembershipEpoch {
     return members;
   }
 
-  /** What frames call an exchange of this epoch. */
+  /** Returns the label that identifies an exchange of this epoch in frames. */
   long label(long exchange) {
     return number << EXCHANGE_BITS | exchange;
   }
 
-  /** What a question carries: who is there, and the element from which on something is missing. */
+  /** Encodes a request's value: the membership hash and the index of the first missing element. */
   long value(int from) {
     return (long) members.hash() << Integer.SIZE | from;
   }
 
-  /** Whether the source of a question thinks the same of who is there. */
+  /** Whether the sender of a request or query has the same membership view. */
   boolean hasMembersOf(FrameView question) {
     return question.value() >>> Integer.SIZE == members.hash();
   }

@@ -5,8 +5,8 @@ import dev.starling.learning.mixing.MixedModel;
 import dev.starling.params.Kernels;
 
 /**
- * The next exchange: a learner offers what it has, and makes the exchange when all that it reads is
- * there too. Used by one thread.
+ * The current exchange of a synchronous round. The learner publishes its vector, and completes the
+ * exchange once the vectors of all its in-neighbours have arrived. Used by one thread.
  */
 final class RoundExchange {
   private final MixedModel model;
@@ -39,43 +39,44 @@ final class RoundExchange {
     this.post = post;
   }
 
-  /** What frames call it. */
+  /** Returns the label that identifies this exchange in frames. */
   long label() {
     return epoch.label(plan.exchange());
   }
 
-  /** Whether what the learner would offer is not finite. */
+  /** Whether the vector to be published is not finite. */
   boolean isBroken() {
     return isBroken;
   }
 
-  /** Whether the learner offers its part. */
+  /** Whether the learner has published its vector. */
   boolean isOffered() {
     return isOffered;
   }
 
-  /** Whether all is there, the learner's own part too. */
+  /** Whether all vectors have been added, including the learner's own. */
   boolean isComplete() {
     return sum.isComplete();
   }
 
-  /** An epoch begins, and nothing of the one before counts. */
+  /** Discards all state of the previous membership epoch. */
   void beginEpoch() {
     offer.withdraw();
     isOffered = false;
     reading.beginEpoch();
   }
 
-  /** The model is gone, and with it what was offered of it. */
+  /** Withdraws the published vector after the model was lost. */
   void abandon() {
     offer.withdraw();
     isBroken = false;
   }
 
   /**
-   * Offers what the learner has now.
+   * Publishes the learner's current vector.
    *
-   * @return false where it cannot yet, since not all have what it offered before, or never will
+   * @return false if the previous vector is still unacknowledged or being sent, or if this one is
+   *     not finite
    */
   boolean offerOwn() {
     if (!offer.isFree() || post.isOfferLeaving()) {
@@ -86,7 +87,7 @@ final class RoundExchange {
     } else {
       offer.vector().copyFrom(sum.vector());
     }
-    // Words may look like anything; there, the model tells.
+    // Compressed words can hold any bit pattern, so check the model instead.
     boolean isPacked = plan.mixing().isPacked();
     if (!Kernels.isSane(isPacked ? model.theta() : offer.vector(), Float.MAX_VALUE)) {
       isBroken = true;
@@ -109,7 +110,7 @@ final class RoundExchange {
     return true;
   }
 
-  /** Makes the exchange, and goes on to the next one. */
+  /** Applies the result of the exchange and advances to the next one. */
   void finish() {
     sum.finish();
     if (plan.isLastStage()) {

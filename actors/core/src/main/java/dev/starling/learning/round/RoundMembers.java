@@ -9,14 +9,14 @@ import dev.starling.topology.Topology;
 import java.util.Arrays;
 
 /**
- * Who takes part in the rounds of one epoch, and the graphs between them. While all learners of the
- * run are there that is the run's graph. Those who are left when some are away are numbered anew
- * and mix along a Base-2 graph, which keeps the mean for any number of them; with a robust rule,
- * which needs several models at a time, along an exponential one. Every learner works this out for
- * itself. Immutable.
+ * The members of one membership epoch and their communication graphs. While all learners are live,
+ * the graph is the run's topology. Otherwise the remaining learners are renumbered and mix along a
+ * Base-2 graph, which preserves the mean for any number of learners. A Byzantine-robust rule needs
+ * several models at a time, so it uses an exponential graph instead. Each learner computes this
+ * locally. Immutable.
  */
 final class RoundMembers {
-  /** Null while all learners of the run are there: it would be n numbers for each of n learners. */
+  /** Null while all learners are live, since it would cost n ints for each of n learners. */
   private final int[] learners;
 
   private final int place;
@@ -38,29 +38,29 @@ final class RoundMembers {
     return algorithm.isRobust() ? Topologies.parse("exponential", count, 0).rounds() : everybody;
   }
 
-  /** Whether they are those whom {@code peers} has as live. */
+  /** Whether the members are exactly the live learners in {@code peers}. */
   boolean areAllOf(LivePeers peers) {
     return learners == null
         ? peers.count() == everybody.size()
         : Arrays.equals(learners, peers.learners());
   }
 
-  /** The same for learners who agree on who is there, and hardly ever for others; at least 0. */
+  /** Returns a non-negative hash of the members; different views rarely collide. */
   int hash() {
     return hash;
   }
 
-  /** Rounds after which all have the exact mean, at least 1. */
+  /** Returns the number of rounds that exact averaging takes, at least 1. */
   int roundsToMean() {
     return everybody.period();
   }
 
-  /** Whom this learner reads, numbered by their places: see {@link #learner}. */
+  /** Returns this learner's in-neighbours and weights, by member rank; see {@link #learner}. */
   MixingRow row(boolean amongAll, long round) {
     return graph(amongAll).row(place, round);
   }
 
-  /** The learners who read this one. */
+  /** Returns the ids of this learner's out-neighbours. */
   int[] readers(boolean amongAll, long round) {
     int[] readers = graph(amongAll).readers(place, round).clone();
     for (int at = 0; at < readers.length; at++) {
@@ -69,7 +69,7 @@ final class RoundMembers {
     return readers;
   }
 
-  /** Who is at a place. */
+  /** Returns the id of the member with rank {@code at}. */
   int learner(int at) {
     return learners == null ? at : learners[at];
   }

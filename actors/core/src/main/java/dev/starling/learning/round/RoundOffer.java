@@ -6,8 +6,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
 
 /**
- * What a learner offers in one exchange: a vector that stays as it is until all who read it have
- * said that they have it, and the versions in it. Used by one thread.
+ * The vector that a learner publishes in one exchange, with its versions. It must not change until
+ * all readers (out-neighbours) have acknowledged it. Used by one thread.
  */
 final class RoundOffer implements AutoCloseable {
   static final long NONE = -1;
@@ -26,25 +26,25 @@ final class RoundOffer implements AutoCloseable {
     versions = new long[origins];
   }
 
-  /** The vector, to be written only while {@link #isFree()}. */
+  /** Returns the vector, which may be written only while {@link #isFree()}. */
   ParameterVector vector() {
     return vector;
   }
 
-  /** Of which exchange it is; {@link #NONE} for none. */
+  /** Returns the label of the exchange that the vector belongs to, or {@link #NONE}. */
   long label() {
     return label;
   }
 
-  /** Whether all readers have the last one. */
+  /** Whether all readers have acknowledged the last vector. */
   boolean isFree() {
     return missing == 0;
   }
 
   /**
-   * The vector has been written: from now on it can be read.
+   * Publishes the vector, which the caller has written.
    *
-   * @param known what the learner's own model contains
+   * @param known the version vector of the learner's model
    */
   void publish(long newLabel, int[] newReaders, RoundMixing newMixing, VersionVector known) {
     known.copyTo(versions);
@@ -53,10 +53,10 @@ final class RoundOffer implements AutoCloseable {
   }
 
   /**
-   * The same for a mean under way. The learner may have made updates since it began, which are not
-   * in it.
+   * Publishes an intermediate result of a multi-step average. Local updates made since the average
+   * began are not part of it.
    *
-   * @param mixed what others have brought into it
+   * @param mixed the versions that peers have contributed
    */
   void publish(long newLabel, int[] newReaders, RoundMixing newMixing, long[] mixed) {
     raise(versions, mixed);
@@ -71,12 +71,12 @@ final class RoundOffer implements AutoCloseable {
     missing = readers.length;
   }
 
-  /** The versions that are in it, too, are now in {@code mixed}. */
+  /** Merges the published versions into {@code mixed}. */
   void addVersionsTo(long[] mixed) {
     raise(mixed, versions);
   }
 
-  /** {@code reader} has it. */
+  /** Records an acknowledgement from {@code reader}. */
   void onReceipt(int reader, long itsLabel) {
     int at = itsLabel == label ? indexOf(reader) : -1;
     if (at >= 0 && !done[at]) {
@@ -85,7 +85,7 @@ final class RoundOffer implements AutoCloseable {
     }
   }
 
-  /** Whether {@code learner} is to have what is offered, and does not yet. */
+  /** Whether {@code learner} is a reader that has not acknowledged the vector yet. */
   boolean isFor(int learner) {
     int at = indexOf(learner);
     return at >= 0 && !done[at];
@@ -95,7 +95,7 @@ final class RoundOffer implements AutoCloseable {
     return readers;
   }
 
-  /** Puts what is offered from element {@code from} on into {@code peerMessage}. */
+  /** Attaches the published vector, starting at element {@code from}, to {@code peerMessage}. */
   void fill(PeerMessage peerMessage, int from) {
     peerMessage.vouch();
     peerMessage.carryVersions(versions, ownVersion, 0);
@@ -106,7 +106,7 @@ final class RoundOffer implements AutoCloseable {
     }
   }
 
-  /** Nobody is to read it any more. */
+  /** Withdraws the vector from all readers. */
   void withdraw() {
     label = NONE;
     readers = new int[0];
@@ -118,7 +118,7 @@ final class RoundOffer implements AutoCloseable {
     vector.close();
   }
 
-  /** No element of {@code low} stays below that of {@code by}. */
+  /** Sets {@code low} to the element-wise maximum of {@code low} and {@code by}. */
   static void raise(long[] low, long[] by) {
     for (int i = 0; i < low.length; i++) {
       low[i] = Math.max(low[i], by[i]);

@@ -6,9 +6,10 @@ import dev.starling.topology.MixingRow;
 import java.util.List;
 
 /**
- * Which exchange of models comes next in an epoch. Exchanges are counted from 0 on, the same for
- * all learners: after the update of a round come the mixings that the algorithm asks for; one with
- * neighbours is one exchange, one among all is as many as their mean takes. Used by one thread.
+ * The schedule of exchanges in a membership epoch. All learners number exchanges alike, from 0. A
+ * round's update is followed by the mixing steps that the algorithm requests. Mixing with
+ * neighbours takes one exchange; a global average takes as many as exact averaging needs. Used by
+ * one thread.
  */
 final class RoundPlan {
   private final RoundAlgorithm algorithm;
@@ -26,9 +27,9 @@ final class RoundPlan {
   }
 
   /**
-   * An epoch begins among {@code those}.
+   * Starts a membership epoch with the members {@code those}.
    *
-   * @param isUpdated whether the update of round 0 is made
+   * @param isUpdated whether the update of round 0 is already done
    */
   void begin(RoundMembers those, boolean isUpdated) {
     members = those;
@@ -37,52 +38,56 @@ final class RoundPlan {
     enter(0);
   }
 
-  /** One more own update is made. */
+  /** Records a local update. */
   void onUpdate() {
     updates++;
   }
 
-  /** Whether the next exchange is due: the update before it is made. */
+  /** Whether the update that precedes the next exchange is done. */
   boolean isDue() {
     return updates > round;
   }
 
-  /** Whether enough updates are made since then to take what comes of it. */
+  /** Whether the updates that overlap the exchange are done, so that its result can be applied. */
   boolean isTakeDue() {
     return updates > round + algorithm.overlap();
   }
 
-  /** Number of the next exchange. */
+  /** Returns the number of the next exchange. */
   long exchange() {
     return exchange;
   }
 
-  /** What is mixed next. */
+  /** Returns the mixing step that the next exchange belongs to. */
   RoundMixing mixing() {
     return mixings.get(mixing);
   }
 
-  /** Whether the next exchange is the first of its mixing: what is offered is the learner's own. */
+  /**
+   * Whether the next exchange begins its mixing step, and so publishes the learner's own vector.
+   */
   boolean isFirstStage() {
     return stage == 0;
   }
 
-  /** Whether the mixing is done with the next exchange. */
+  /** Whether the next exchange completes its mixing step. */
   boolean isLastStage() {
     return !isAmongAll() || stage == members.roundsToMean() - 1;
   }
 
-  /** Whom the learner reads next, by places: see {@link RoundMembers#learner}. */
+  /**
+   * Returns the next exchange's in-neighbours, by member rank; see {@link RoundMembers#learner}.
+   */
   MixingRow row() {
     return members.row(isAmongAll(), isAmongAll() ? stage : round);
   }
 
-  /** The learners who read this one next. */
+  /** Returns the ids of the next exchange's out-neighbours. */
   int[] readers() {
     return members.readers(isAmongAll(), isAmongAll() ? stage : round);
   }
 
-  /** The next exchange has been made. */
+  /** Advances past a completed exchange. */
   void advance() {
     exchange++;
     if (!isLastStage()) {
@@ -96,7 +101,7 @@ final class RoundPlan {
     }
   }
 
-  /** A learner that has no update to make takes part in the next round all the same. */
+  /** Lets a finished learner take part in the next round without an update. */
   void skipUpdate() {
     updates = round + 1;
   }
@@ -105,7 +110,7 @@ final class RoundPlan {
     return mixing().among() == RoundMixing.Among.EVERYBODY;
   }
 
-  /** Goes on to the first round from {@code next} on in which anything is mixed. */
+  /** Advances to the first round, starting at {@code next}, that has a mixing step. */
   private void enter(long next) {
     round = next;
     mixing = 0;

@@ -5,17 +5,17 @@ import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.PeerMessage;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** Those who read this learner: what they ask of it, and what it answers. Used by one thread. */
+/** Serves the requests of a learner's readers (its out-neighbours). Used by one thread. */
 final class RoundReaders {
   private final ExchangeCounters rounds;
   private final MembershipEpoch epoch;
   private final RoundOffer offer;
   private final RoundSender post;
 
-  /** By reader: the exchange for which it waits, which is not offered yet. */
+  /** Maps a reader to the label of the unpublished exchange that it is waiting for. */
   private final Int2ObjectHashMap<Long> waiting = new Int2ObjectHashMap<>();
 
-  /** The newest exchange that somebody wants of this learner. */
+  /** Label of the latest exchange that a peer needs from this learner. */
   private long wanted = RoundOffer.NONE;
 
   RoundReaders(ExchangeCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender post) {
@@ -25,32 +25,32 @@ final class RoundReaders {
     this.post = post;
   }
 
-  /** Nobody waits any more. */
+  /** Drops all pending requests. */
   void forget() {
     waiting.clear();
   }
 
-  /** An epoch begins. */
+  /** Resets the state for a new membership epoch. */
   void beginEpoch() {
     waiting.clear();
     wanted = RoundOffer.NONE;
   }
 
-  /** Whether somebody needs this learner in the exchange of that label, or in a later one. */
+  /** Whether a peer needs this learner in exchange {@code label} or a later one. */
   boolean need(long label) {
     return wanted >= label;
   }
 
-  /** Somebody needs this learner up to the exchange of that label. */
+  /** Records that a peer needs this learner up to exchange {@code label}. */
   void want(long label) {
     wanted = Math.max(wanted, label);
   }
 
   /**
-   * A reader asks for this learner's part of an exchange.
+   * Handles a reader's request for this learner's vector in an exchange.
    *
-   * @param next label of the exchange that this learner makes next
-   * @param isResting whether this learner has made its last update
+   * @param next label of this learner's next exchange
+   * @param isResting whether this learner has finished training
    */
   void onRequest(FrameView frame, long next, boolean isResting) {
     int reader = frame.source();
@@ -63,14 +63,14 @@ final class RoundReaders {
         post.addOnce(PeerMessage.Type.GONE, reader, asked, epoch.value(0));
       }
     } else if (asked < offer.label()) {
-      // It has had that, unless it was away for a while that nobody noticed.
+      // The reader already received that vector, unless it restarted unnoticed.
       post.addOnce(PeerMessage.Type.GONE, reader, next, epoch.value(0));
     } else if (offer.isFor(reader)) {
       answer(reader, (int) (frame.value() & ~RoundReading.EARLY));
     }
   }
 
-  /** What is offered now goes to all who wait for it. */
+  /** Sends the published vector to all readers that are waiting for it. */
   void answerWaiting() {
     for (int reader : offer.readers()) {
       Long asked = waiting.get(reader);
@@ -81,7 +81,7 @@ final class RoundReaders {
     }
   }
 
-  /** Asks those who have not said that they have what was offered last. */
+  /** Queries the readers that have not acknowledged the last published vector. */
   void remind() {
     for (int reader : offer.readers()) {
       if (offer.isFor(reader)) {

@@ -5,11 +5,11 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 
 /**
- * What a learner reads in the next exchange: it asks for it, perhaps while it still makes the
- * update before, and adds what comes. Used by one thread.
+ * The receiving side of the next exchange. Requests the in-neighbours' vectors, possibly while the
+ * preceding update is still running, and accumulates them. Used by one thread.
  */
 final class RoundReading {
-  /** In the value of a question: the asker still makes the update before that exchange. */
+  /** Flag in a request's value: the requester is still running the update before that exchange. */
   static final long EARLY = 1L << (Integer.SIZE - 1);
 
   private final LearnerCounters counters;
@@ -19,7 +19,7 @@ final class RoundReading {
   private final RoundSender post;
   private boolean isAsked;
 
-  /** Whether some of those who are read are through, and mix on only for who needs it. */
+  /** True if an in-neighbour has finished training and serves models only on request. */
   private boolean hasResting;
 
   RoundReading(
@@ -43,17 +43,17 @@ final class RoundReading {
     return isAsked;
   }
 
-  /** Whether there is nobody to read. */
+  /** Whether the learner has no in-neighbours in this exchange. */
   boolean isAlone() {
     return sum.sources().length == 0;
   }
 
-  /** Another exchange comes next, and nobody has been asked yet. */
+  /** Advances to the next exchange, for which no request has been sent yet. */
   void next() {
     isAsked = false;
   }
 
-  /** An epoch begins, and nothing of the one before counts. */
+  /** Discards all state of the previous membership epoch. */
   void beginEpoch() {
     hasResting = false;
     isAsked = false;
@@ -69,16 +69,16 @@ final class RoundReading {
     }
   }
 
-  /** Whether what is in a frame has been added before. */
+  /** Whether {@code frame} duplicates data that was already added. */
   boolean has(FrameView frame) {
     return frame.pushSequence() < label()
         || (isAsked && frame.pushSequence() == label() && sum.has(frame));
   }
 
   /**
-   * Adds a frame of what was asked for, and says so to its source when all of it is there.
+   * Adds a requested frame, and acknowledges the source once its vector is complete.
    *
-   * @return whether it was the next one
+   * @return whether the frame was the next one expected
    */
   boolean add(FrameView frame) {
     if (!isAsked || frame.pushSequence() != label() || !sum.add(frame)) {
@@ -93,7 +93,7 @@ final class RoundReading {
     return true;
   }
 
-  /** Asks again for what is missing. */
+  /** Requests retransmission of all missing data. */
   void remind() {
     for (int source : sum.sources()) {
       if (isAsked && !sum.has(source)) {
@@ -103,7 +103,7 @@ final class RoundReading {
     }
   }
 
-  /** The learner needs the exchange now: those who are through have to know. */
+  /** Tells finished in-neighbours that the learner needs the exchange now. */
   void askResting() {
     if (hasResting) {
       for (int source : sum.sources()) {
@@ -113,9 +113,9 @@ final class RoundReading {
   }
 
   /**
-   * A source is through.
+   * Handles the notice that an in-neighbour has finished training.
    *
-   * @param isNeeded whether the learner needs the next exchange already
+   * @param isNeeded whether the learner already needs the next exchange
    */
   void onResting(FrameView frame, boolean isNeeded) {
     hasResting = true;
@@ -124,7 +124,7 @@ final class RoundReading {
     }
   }
 
-  /** A source asks what became of its part. */
+  /** Answers an in-neighbour's query with an acknowledgement or a retransmission request. */
   void onQuery(FrameView frame) {
     int source = frame.source();
     long asked = frame.pushSequence();

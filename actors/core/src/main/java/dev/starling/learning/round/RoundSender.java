@@ -8,11 +8,12 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.WholeModel;
 
 /**
- * What a learner in rounds sends, one message at a time, as a host takes them. Models are filled in
- * as they leave, and left out where nobody wants them any more. Used by one thread.
+ * The send queue of a synchronous learner; the host takes one message at a time. A model is
+ * attached when its message leaves, and the message is dropped if the model is no longer needed.
+ * Used by one thread.
  */
 final class RoundSender {
-  /** Stands for an exchange where a whole model is asked for. */
+  /** The label reserved for a state transfer of the whole model. */
   static final long WHOLE_MODEL = 0;
 
   private final MessageOutbox outbox;
@@ -30,7 +31,7 @@ final class RoundSender {
     this.counters = counters;
   }
 
-  /** Whether the host reads what is offered, or was offered last. */
+  /** Whether the host is still reading the published vector. */
   boolean isOfferLeaving() {
     return isOfferLeaving;
   }
@@ -39,12 +40,12 @@ final class RoundSender {
     outbox.add(type, target, label, value);
   }
 
-  /** As {@link #add}, unless the same waits already. */
+  /** Queues a message like {@link #add}, unless an equal one is already queued. */
   void addOnce(PeerMessage.Type type, int target, long label, long value) {
     outbox.addOnce(type, target, label, value);
   }
 
-  /** Sends what waits, unless something is under way. */
+  /** Sends the next queued message, unless one is in flight. */
   void sendNext(LearnerEffects effects) {
     while (!isSending && !outbox.isEmpty()) {
       outbox.poll(peerMessage);
@@ -55,7 +56,7 @@ final class RoundSender {
     }
   }
 
-  /** What was under way has been dealt with. */
+  /** Records the outcome of the message in flight. */
   void onSent(Offer outcome) {
     if (!isSending) {
       throw new IllegalStateException("no parcel is under way");
@@ -67,7 +68,7 @@ final class RoundSender {
     }
   }
 
-  /** Forgets what waits; what is under way goes on. */
+  /** Drops the queued messages; the one in flight is unaffected. */
   void clear() {
     outbox.clear();
   }

@@ -9,8 +9,8 @@ import dev.starling.learning.mixing.RoundTimeout;
 import dev.starling.topology.Topology;
 
 /**
- * Where a learner is in the rounds: when it makes which exchange, and when all begin an epoch. Used
- * by one thread.
+ * The state machine of a synchronous learner: decides when each exchange runs and when a new
+ * membership epoch begins. Used by one thread.
  */
 final class RoundStateMachine {
   private final MixedModel model;
@@ -26,10 +26,10 @@ final class RoundStateMachine {
   private final RoundExchange exchange;
   private final RoundReaders readers;
 
-  /** Whether the learner has made its last update; it mixes on for those who have not. */
+  /** Whether the learner has finished training; it keeps mixing for peers that have not. */
   private boolean isResting;
 
-  /** Whether the learner was there before, and has mixed with nobody since it came back. */
+  /** Whether the learner has restarted and has not mixed with any peer since. */
   private boolean isBack;
 
   private boolean isUpdateOpen;
@@ -56,17 +56,17 @@ final class RoundStateMachine {
     readers = new RoundReaders(model.counters().exchanges(), epoch, offer, post);
   }
 
-  /** What frames call the next exchange; 0 before the first one. */
+  /** Returns the label of the next exchange; 0 before the first membership epoch. */
   long label() {
     return epoch.number() == 0 ? 0 : exchange.label();
   }
 
-  /** Whether the next update waits until what belongs to the last one is mixed. */
+  /** Whether the next update must wait until the previous round is mixed. */
   boolean isUpdateOpen() {
     return isUpdateOpen;
   }
 
-  /** Whether the update before the next exchange is made. */
+  /** Whether the update that precedes the next exchange is done. */
   boolean isUpdated() {
     return plan.isDue();
   }
@@ -75,7 +75,7 @@ final class RoundStateMachine {
     return exchange.isBroken();
   }
 
-  /** The learner makes no more updates, or does. */
+  /** Sets whether the learner has finished training. */
   void rest(boolean isFinished) {
     isResting = isFinished;
   }
@@ -86,15 +86,15 @@ final class RoundStateMachine {
   }
 
   /**
-   * The learner takes part from now on. Others may wait for one that is new in the first round. One
-   * that was there before cannot go on where they are.
+   * Joins the rounds. A new learner enters the first round, where its peers can wait for it. A
+   * restarted learner cannot enter an epoch in progress, so it starts a new one.
    */
   void join() {
     isBack = model.versions().own() != 0;
     beginEpoch(isBack ? epoch.number() + 1 : Math.max(1, epoch.number()));
   }
 
-  /** Begins an epoch if others are there now; whether it did. */
+  /** Starts a new epoch if the membership has changed, and returns whether it did. */
   boolean regroup() {
     if (epoch.members().areAllOf(peers)) {
       return false;
@@ -103,12 +103,12 @@ final class RoundStateMachine {
     return true;
   }
 
-  /** Others are in an epoch at least as late as that of {@code label}. */
+  /** Raises the epoch number to that of a peer's {@code label}, if that is higher. */
   void hearOf(long label) {
     epoch.hearOf(label);
   }
 
-  /** The learner takes no part any more. */
+  /** Leaves the rounds. */
   void abandon() {
     isUpdateOpen = false;
     exchange.abandon();
@@ -128,7 +128,7 @@ final class RoundStateMachine {
     }
   }
 
-  /** Goes as far as it can without waiting. */
+  /** Completes as many exchanges as possible without waiting. */
   void advance() {
     while (isDue() && isOffering() && exchange.isComplete() && isUseful()) {
       patience.ease();
@@ -141,7 +141,7 @@ final class RoundStateMachine {
     isUpdateOpen = isUpdateOpen && isHeld();
   }
 
-  /** Whether what comes of the exchange is for now, and not for after some more updates. */
+  /** Whether the exchange's result is needed now, rather than after further overlapping updates. */
   private boolean isUseful() {
     return !plan.isLastStage() || isTakeDue();
   }
@@ -150,13 +150,13 @@ final class RoundStateMachine {
     return isResting || plan.isTakeDue();
   }
 
-  /** What is offered is the model as it was at that update, so it is written before the next. */
+  /** Whether the next update must wait, as it must until the previous one's model is published. */
   private boolean isHeld() {
     boolean isYetToOffer = plan.isFirstStage() && !exchange.isOffered();
     return plan.isDue() && (isYetToOffer || isTakeDue());
   }
 
-  /** A learner that is through takes part for as long as somebody needs it. */
+  /** Whether the next exchange is due. A finished learner takes part as long as a peer needs it. */
   private boolean isDue() {
     if (isResting && !plan.isDue() && readers.need(exchange.label())) {
       plan.skipUpdate();
@@ -171,7 +171,7 @@ final class RoundStateMachine {
     return exchange.isOffered();
   }
 
-  /** Asks again for what is missing, or those who have not said that they have all. */
+  /** Requests missing data again, and queries readers that have not acknowledged. */
   void remind() {
     reading.remind();
     if (!exchange.isOffered()) {
@@ -179,7 +179,7 @@ final class RoundStateMachine {
     }
   }
 
-  /** A frame of another learner in rounds, which is well formed. */
+  /** Handles a peer's frame, which the caller has validated. */
   void onFrame(FrameView frame, long nowNs) {
     switch (frame.kind()) {
       case REQUEST -> {
@@ -202,7 +202,7 @@ final class RoundStateMachine {
           reading.onQuery(frame);
         }
       }
-      // The source is through, or further on than this learner; agrees looks at the latter.
+      // The source has finished training or is ahead of this learner; agrees() handles the latter.
       case GONE -> {
         if (agrees(frame)) {
           reading.onResting(frame, exchange.isOffered());
@@ -213,7 +213,8 @@ final class RoundStateMachine {
   }
 
   /**
-   * Whether both think the same of who is there, and are in one epoch, which this may bring about.
+   * Whether the sender has the same membership view and epoch. Adopts the sender's epoch if that is
+   * higher.
    */
   private boolean agrees(FrameView frame) {
     if (!epoch.hasMembersOf(frame)) {
@@ -227,7 +228,8 @@ final class RoundStateMachine {
       post.addOnce(PeerMessage.Type.QUERY, frame.source(), exchange.label(), epoch.value(0));
     }
     if (isBack && its == epoch.number() && frame.pushSequence() > exchange.label()) {
-      // The others never saw it go, and are in the middle of an epoch that it cannot enter.
+      // The peers missed this learner's restart, and are in the middle of an epoch that it cannot
+      // enter.
       isBack = false;
       beginEpoch(epoch.number() + 1);
     }

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The weighted sum of what a learner reads in one exchange. Frames are added as they lie in the
- * transport's memory, those of one source in order and each once. A robust rule needs all models at
- * once: with one, a vector is kept for each neighbour, and mixed at the end. Used by one thread.
+ * The weighted sum of the vectors that a learner receives in one exchange. Frames are added
+ * directly from the transport's buffer, each once and in order per source. A Byzantine-robust rule
+ * needs all models at once, so with such a rule one vector is buffered per neighbour and all are
+ * aggregated at the end. Used by one thread.
  */
 final class RoundSum implements AutoCloseable {
   private final ParameterVector sum;
@@ -36,8 +37,8 @@ final class RoundSum implements AutoCloseable {
   private boolean hasOwn;
 
   /**
-   * @param attack is told of all that comes
-   * @param rule mixes models of neighbours; without one they are added by their weights
+   * @param attack observes every received frame of parameters
+   * @param rule aggregates the neighbours' models; if empty, the graph's weights are used
    */
   RoundSum(int parameters, int origins, Attack attack, Optional<RobustRule> rule) {
     this.attack = attack;
@@ -47,9 +48,9 @@ final class RoundSum implements AutoCloseable {
   }
 
   /**
-   * Begins with nothing, for what {@code row} names.
+   * Resets the sum for the in-neighbours in {@code row}.
    *
-   * @param mixing says which elements are sent
+   * @param mixing determines the range of elements that is sent
    */
   void begin(MixingRow row, RoundMembers members, RoundMixing mixing) {
     int degree = row.degree();
@@ -63,7 +64,8 @@ final class RoundSum implements AutoCloseable {
       sources[index] = members.learner(row.neighbour(index));
       weights[index] = (float) row.weight(index);
     }
-    // What float32 leaves of 1, so that no round makes all models larger or smaller.
+    // The own weight is 1 minus the float32 weights, so that rounding does not scale all models in
+    // each round.
     double others = 0;
     for (float weight : weights) {
       others += weight;
@@ -81,7 +83,7 @@ final class RoundSum implements AutoCloseable {
     keptVersions.forEach(known -> Arrays.fill(known, 0));
   }
 
-  /** Adds what the learner itself offers. */
+  /** Adds the learner's own published vector. */
   void addOwn(RoundOffer offer) {
     if (isKeeping) {
       sum.copyFrom(offer.vector());
@@ -100,7 +102,7 @@ final class RoundSum implements AutoCloseable {
     return sum;
   }
 
-  /** All is there: mixes what was kept for that. */
+  /** Applies the robust rule, if any, to the buffered vectors. Call once the sum is complete. */
   void finish() {
     if (isKeeping) {
       double[] graph = IntStream.range(0, weights.length).mapToDouble(at -> weights[at]).toArray();
@@ -109,7 +111,7 @@ final class RoundSum implements AutoCloseable {
     }
   }
 
-  /** The newest versions in any of what is in the sum. */
+  /** Returns the element-wise maximum of the versions of all vectors in the sum. */
   long[] versions() {
     return versions;
   }
@@ -118,28 +120,28 @@ final class RoundSum implements AutoCloseable {
     return sources;
   }
 
-  /** The element that is added next of {@code source}; −1 where it is not read. */
+  /** Returns the next element expected from {@code source}; −1 if it is not an in-neighbour. */
   int taken(int source) {
     int at = indexOf(source);
     return at < 0 ? -1 : taken[at];
   }
 
-  /** Whether all of {@code source} has been added. */
+  /** Whether the whole vector of {@code source} has been added. */
   boolean has(int source) {
     int at = indexOf(source);
     return at >= 0 && taken[at] == end && versionsTaken[at] == versions.length;
   }
 
-  /** Whether a frame has been added. */
+  /** Whether {@code frame} has already been added. */
   boolean has(FrameView frame) {
     int at = indexOf(frame.source());
     return at >= 0 && frame.offset() < (frame.carriesVersions() ? versionsTaken[at] : taken[at]);
   }
 
   /**
-   * Adds a frame, if it is the next of its source.
+   * Adds a frame if it is the next one expected from its source.
    *
-   * @return whether it was
+   * @return whether the frame was added
    */
   boolean add(FrameView frame) {
     int at = indexOf(frame.source());

@@ -24,26 +24,29 @@ import dev.starling.topology.Topology;
 import dev.starling.version.VersionVector;
 
 /**
- * Learners that mix in rounds: what an algorithm says is exchanged exactly, whatever is lost or
- * late on the way.
+ * The protocol for synchronous rounds. It delivers exactly the exchanges that the algorithm
+ * specifies, despite lost or delayed messages.
  *
  * <ol>
- *   <li>A learner asks those whom it reads in the next exchange (REQUEST), while it still makes the
- *       update before it. Who has made its own answers with what it offers (MODEL).
- *   <li>What comes is added with its weight, frame by frame and each once. When all of a neighbour
- *       is there it is told so (RECEIPT).
- *   <li>With all neighbours there the exchange is made. What a learner offers stays as it is until
- *       all its readers have it, so the next exchange may begin but not end before that.
+ *   <li>A learner sends a REQUEST to its in-neighbours for the next exchange, while it is still
+ *       running the preceding update. A neighbour whose own update is done replies with its
+ *       published vector (MODEL).
+ *   <li>Received frames are added with their weight, each once. A neighbour whose vector is
+ *       complete gets an acknowledgement (RECEIPT).
+ *   <li>The exchange completes when all neighbours' vectors have arrived. A published vector stays
+ *       unchanged until all its readers have it, so the next exchange may begin before then, but
+ *       cannot end.
  * </ol>
  *
- * <p>Waiting points to earlier work alone, so there is no circle of it. After some patience a
- * learner asks again from where on something is missing, and asks readers without a receipt
- * (QUERY). When learners come or go, those who are there begin an epoch: round 0 again, on the
- * graph between them, from the models that they have. Frames name their epoch, and questions also
- * who is thought to be there; a higher epoch is taken over from whoever agrees on that. A learner
- * that has lost its model asks any other for the whole of it, and begins an epoch with it.
+ * <p>A learner waits only for earlier work, so there is no deadlock. After a timeout it requests
+ * retransmission from the first missing element, and queries readers that have not acknowledged
+ * (QUERY). When learners join or leave, the live ones start a new membership epoch: they restart at
+ * round 0 from their current models, on a graph over the new members. Frames carry their epoch, and
+ * requests and queries also the sender's membership view; a learner adopts a higher epoch from any
+ * peer with the same view. A learner that has lost its model fetches a complete one from a random
+ * peer, and starts an epoch with it.
  *
- * <p>Memory: two vectors as long as θ, beside those of the algorithm. Used by one thread.
+ * <p>Memory: two vectors of θ's length, in addition to the algorithm's. Used by one thread.
  */
 public final class RoundsProtocol implements UpdateDrivenProtocol {
   private final LearnerCounters counters;
@@ -79,7 +82,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
         new RoundStateMachine(model, algorithm, topology, peers, patience, offer, sum, post);
   }
 
-  /** Does nothing: in rounds the own count says how far all learners are. */
+  /** Does nothing: in synchronous rounds the learner's own count is everyone's progress. */
   @Override
   public void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {}
 
@@ -98,7 +101,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     return false;
   }
 
-  /** No update waits for what is being sent, but for the readers of what was offered before. */
+  /** Always false: an update waits for the previous vector's readers, never for a send. */
   @Override
   public boolean isSending() {
     return false;
@@ -201,9 +204,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     post.clear();
   }
 
-  /**
-   * Epochs are numbered anew: whoever comes back is in one of its own, and learns of the others'.
-   */
+  /** Saves no epoch number: a restarted learner starts its own epoch and then learns its peers'. */
   @Override
   public void save(StateWriter out) {
     out.putLong(0);

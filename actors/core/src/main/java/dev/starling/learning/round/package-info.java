@@ -1,5 +1,6 @@
 /**
- * Rounds: all learners mix after each update, with those whom the graph gives them in that round,
- * as a {@link dev.starling.algorithm.RoundAlgorithm} says. None hangs when one is lost or slow.
+ * Synchronous rounds: after each update, all learners mix with their neighbours in that round's
+ * graph, as a {@link dev.starling.algorithm.RoundAlgorithm} specifies. A failed or slow learner
+ * does not deadlock the others.
  */
 package dev.starling.learning.round;
