@@ -1,8 +1,8 @@
 package dev.starling.data;
 
 /**
- * Data that cannot be used, told in one line: what was read, what is wrong with it, and what would
- * be right. It is for people: a command line prints the message and no stack trace.
+ * Reports unusable data in one line: the input, what is wrong with it, and what would be right. The
+ * message is for end users: the command line prints it without a stack trace.
  *
  * <p>The message may quote the data, so a node does not send it to other machines. Attach a {@link
  * ShareableText} to tell a remote submitter what is wrong.

@@ -3,8 +3,9 @@ package dev.starling.data;
 import java.util.List;
 
 /**
- * Says what data are in a few words that differ where the data do: how many samples, which classes,
- * and a hash of every row, label and name. Two places compare what they have read by it. Stateless.
+ * Computes a readable fingerprint of a data set: the sample count, the classes, and a hash of all
+ * rows, labels and class names. Nodes compare fingerprints to verify that they loaded the same
+ * data. Stateless.
  */
 public final class DataFingerprint {
   private static final int CLASSES_TOLD = 10;
@@ -14,8 +15,8 @@ public final class DataFingerprint {
   private DataFingerprint() {}
 
   /**
-   * The print of what all places have: of everything where the data are shared, and where each has
-   * its own of the held-out parts alone.
+   * Returns the fingerprint of the data that all nodes have in common: everything if the data are
+   * shared, or only the validation and test sets if each node has its own training set.
    */
   public static String of(DataSplit data, boolean isShared) {
     long hash = mixed(mixed(START, data.validation()), data.test());
@@ -40,7 +41,7 @@ public final class DataFingerprint {
             + (classes.size() > CLASSES_TOLD ? " and so on" : "");
   }
 
-  /** FNV-1a, a number at a time. */
+  /** Mixes {@code part} into the hash with FNV-1a, one value at a time. */
   private static long mixed(long start, DataSet part) {
     long hash = (start ^ part.size()) * PRIME;
     for (float value : part.featureArray()) {

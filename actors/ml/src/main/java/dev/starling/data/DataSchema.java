@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * All that training learnt of the data beside θ: which columns there are, how each becomes features
- * and what the target means. Taken from the training part; saved with the model, so that other data
- * are read as these were.
+ * The fitted preprocessing of a data set: its columns, their encoding as features, and the meaning
+ * of the target. Fitted on the training set and saved with the model, so that other data are
+ * encoded the same way.
  *
- * @param columns in the order in which their features stand
+ * @param columns the input columns, in feature order
  */
 public record DataSchema(List<FeatureColumn> columns, Target target) {
-  /** What readers call columns for which the data have no name. */
+  /** Matches the names that readers generate for unnamed columns. */
   private static final Pattern NUMBERED = Pattern.compile("((column|feature|pixel) )?\\d+");
 
   public DataSchema {
@@ -26,9 +26,9 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
   }
 
   /**
-   * Of data that are numbers and nothing else, such as pixels.
+   * Returns a schema of purely numeric columns, such as pixels.
    *
-   * @param name what one of them is called; its number, from 1, follows
+   * @param name prefix of the column names, which are numbered from 1
    */
   public static DataSchema ofNumbers(String name, int features, Scale scale, Target target) {
     return new DataSchema(
@@ -38,17 +38,19 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
         target);
   }
 
-  /** Whether columns have names of their own; else they are numbered, as pixels are. */
+  /**
+   * Returns true if the columns have real names, false if they are only numbered, as pixels are.
+   */
   public boolean isNamed() {
     return !columns.stream().allMatch(column -> NUMBERED.matcher(column.name()).matches());
   }
 
-  /** The scales of all features, in their order. */
+  /** Returns the scales of all features, in order. */
   public List<Scale> scales() {
     return columns.stream().flatMap(column -> column.scales().stream()).toList();
   }
 
-  /** The same columns at other scales, one for each feature. */
+  /** Returns a copy with the given scales, one per feature. */
   public DataSchema scaled(List<Scale> scales, Scale ofTarget) {
     List<FeatureColumn> scaled = new ArrayList<>();
     int first = 0;
@@ -62,7 +64,10 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
   }
 
-  /** The same columns of numbers with other fillings, of which there is one for each feature. */
+  /**
+   * Returns a copy with the given imputation values, indexed by feature. Those of categorical
+   * columns are ignored.
+   */
   public DataSchema filled(double[] fillings) {
     List<FeatureColumn> filled = new ArrayList<>();
     int at = 0;
@@ -74,7 +79,7 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     return new DataSchema(filled, target);
   }
 
-  /** Numbers that a model takes in. */
+  /** Returns the number of model inputs, after one-hot encoding. */
   public int features() {
     return columns.stream().mapToInt(FeatureColumn::features).sum();
   }

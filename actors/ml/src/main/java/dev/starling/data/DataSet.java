@@ -1,17 +1,18 @@
 package dev.starling.data;
 
 /**
- * Samples in memory: one row of float32 features and one target each.
+ * An in-memory data set: one row of float32 features and one target per sample.
  *
  * <p>Features are row-major in a single array, so that a mini-batch is gathered with one copy per
- * row. A data set is written while it is built and never afterwards; its arrays are handed out
- * without a copy because every learner of a node reads the same ones. Any number of threads may
- * read it.
+ * row. A data set is never modified after construction; its arrays are exposed without a copy
+ * because all learners of a node share them. Any number of threads may read it.
  */
 public final class DataSet {
   private static final int PER_CACHE_LINE = 16;
 
-  /** Features; the processor finds more by itself, once they are read in order. */
+  /**
+   * Maximum number of features to prefetch; the hardware prefetcher takes over on sequential reads.
+   */
   private static final int MOST_PEEKED = 4 * PER_CACHE_LINE;
 
   private final String name;
@@ -21,15 +22,14 @@ public final class DataSet {
   private final float[] targets;
 
   /**
-   * Takes both arrays over: the caller must not write them again.
+   * Takes ownership of both arrays: the caller must not modify them afterwards.
    *
-   * @param features numbers per sample, at least 1
-   * @param classes number of classes, at least 2; or 0 when the target is a real number
-   *     (regression)
+   * @param features features per sample, at least 1
+   * @param classes number of classes, at least 2; 0 for regression
    * @param featureArray row-major, targets.length × features
    * @param targets a class in [0, classes), or any finite value for regression
-   * @throws DataException when there is no sample, a number is not finite, or a class is out of
-   *     range; rows and columns count from 1
+   * @throws DataException if there is no sample, a value is not finite, or a class is out of range;
+   *     the message counts rows and columns from 1
    */
   public DataSet(String name, int features, int classes, float[] featureArray, float[] targets) {
     requireShape(name, features, classes, featureArray, targets);
@@ -42,7 +42,7 @@ public final class DataSet {
     this.targets = targets;
   }
 
-  /** What people call it, its part included: "digits train". */
+  /** Returns the display name, including the split: "digits train". */
   public String name() {
     return name;
   }
@@ -52,7 +52,7 @@ public final class DataSet {
     return targets.length;
   }
 
-  /** Numbers per sample. */
+  /** Features per sample. */
   public int features() {
     return features;
   }
@@ -62,19 +62,20 @@ public final class DataSet {
     return classes;
   }
 
-  /** The class of sample {@code row}, counted from 0, or its value for regression. */
+  /** Returns the zero-based class of sample {@code row}, or its target value for regression. */
   public float target(int row) {
     return targets[row];
   }
 
   /**
-   * All features: sample i occupies [i·features, (i+1)·features). Shared, and never to be written.
+   * Returns the shared feature array, which must not be modified. Sample i occupies [i·features,
+   * (i+1)·features).
    */
   public float[] featureArray() {
     return featureArray;
   }
 
-  /** Reads the beginning of a sample into the cache; what it returns means nothing. */
+  /** Prefetches the start of a sample into the CPU cache. The return value is meaningless. */
   public long prefetch(int row) {
     int first = row * features;
     int last = first + Math.min(features, MOST_PEEKED) - 1;
@@ -85,12 +86,12 @@ public final class DataSet {
     return Float.floatToRawIntBits(sum);
   }
 
-  /** A data set of its own that holds copies of {@code rows}, in their order. */
+  /** Returns a new data set with copies of {@code rows}, in the given order. */
   public DataSet subset(int[] rows) {
     return subset(name, rows);
   }
 
-  /** As {@link #subset(int[])}, under another name. */
+  /** Like {@link #subset(int[])}, with a new name. */
   public DataSet subset(String newName, int[] rows) {
     float[] chosen = new float[Math.multiplyExact(rows.length, features)];
     float[] chosenTargets = new float[rows.length];

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The three parts of the data, kept apart: learners train on the first, choices are made on the
- * second, and the third is only reported.
+ * The training, validation and test sets. Learners train on the first, model selection uses the
+ * second, and the third is used only for reporting.
  *
- * @param schema what their features and targets mean
- * @param notes what was guessed of them and done to them, a line each
+ * @param schema the meaning of the features and targets
+ * @param notes what was inferred about the data and how they were preprocessed, one line each
  */
 public record DataSplit(
     DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
@@ -23,12 +23,12 @@ public record DataSplit(
     }
   }
 
-  /** Of data of which nothing was guessed. */
+  /** Creates a split without notes. */
   public DataSplit(DataSet train, DataSet validation, DataSet test, DataSchema schema) {
     this(train, validation, test, schema, List.of());
   }
 
-  /** Of data whose features are numbers without a name, taken as they are. */
+  /** Creates a split of unnamed, unscaled numeric features. */
   public DataSplit(DataSet train, DataSet validation, DataSet test) {
     this(
         train,

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * One column of a table as a model sees it: one feature where it holds numbers, or one for each of
- * its words, which is 1 where the cell holds that word and 0 elsewhere. Every feature is scaled.
+ * The encoding of a table column as model features: one feature for a numeric column, or a one-hot
+ * vector for a categorical column. Every feature has a scale.
  *
- * @param name as the table has it, or "column 3"
- * @param words in the order of their features; empty for a column of numbers. {@link #GAP} stands
- *     for cells that are empty, where training knew some. A word that is not among them is 0 in all
- *     features.
- * @param filling what stands for a gap among numbers, in the unit of the column; of no use to words
- * @param scales of its features, in their order
+ * @param name the name in the table's header, or a generated one such as "column 3"
+ * @param words the categories in feature order; empty for a numeric column. {@link #GAP} is the
+ *     category of missing values, if training saw any. An unknown category is encoded as all zeros.
+ * @param filling the value imputed for a missing number, in the column's unit; unused for a
+ *     categorical column
+ * @param scales one per feature, in order
  */
 public record FeatureColumn(String name, List<String> words, double filling, List<Scale> scales) {
-  /** The word of cells that hold none. */
+  /** The category of missing values. */
   public static final String GAP = "";
 
   public FeatureColumn {
@@ -29,12 +29,12 @@ public record FeatureColumn(String name, List<String> words, double filling, Lis
     }
   }
 
-  /** A column of numbers. */
+  /** Creates a numeric column. */
   public static FeatureColumn ofNumbers(String name, double filling, Scale scale) {
     return new FeatureColumn(name, List.of(), filling, List.of(scale));
   }
 
-  /** How many features it becomes. */
+  /** Returns the number of features that encode this column. */
   public int features() {
     return scales.size();
   }

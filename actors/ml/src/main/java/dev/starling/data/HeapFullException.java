@@ -1,20 +1,19 @@
 package dev.starling.data;
 
 /**
- * Java's heap has no room for what has to be held; the message is one line that names a heap that
- * has.
+ * The Java heap is too small for the data. The one-line message suggests a sufficient heap size.
  */
 public final class HeapFullException extends DataException {
   private static final long serialVersionUID = 1L;
 
-  /** How more is given, as every such message says it. */
+  /** The setting that raises the heap limit; every out-of-memory message contains it. */
   private static final String REMEDY = "STARLING_JAVA_OPTS=-Xmx";
 
   private static final long MEGABYTE = 1 << 20;
   private static final long LARGE = 1024 * MEGABYTE;
   private static final int STEP_MEGABYTES = 100;
 
-  /** What a run takes beside its data. */
+  /** Heap that a run needs in addition to its data. */
   private static final int REST_MEGABYTES = 100;
 
   private HeapFullException(String message, OutOfMemoryError cause) {
@@ -22,8 +21,8 @@ public final class HeapFullException extends DataException {
   }
 
   /**
-   * @param name of the data that there is no room for
-   * @param bytes that all of them take
+   * @param name name of the data set that does not fit
+   * @param bytes total size of the data set
    */
   public static HeapFullException of(String name, long bytes, OutOfMemoryError cause) {
     HeapFullException full =
@@ -40,14 +39,17 @@ public final class HeapFullException extends DataException {
         roundedMegabytes(heapFor(bytes)));
   }
 
-  /** Large arrays lie in the part of the heap for what lives long, which is two thirds of it. */
+  /**
+   * Returns the heap size needed: large arrays live in the old generation, which is two thirds of
+   * the heap.
+   */
   private static long heapFor(long bytes) {
     return bytes + bytes / 2 + REST_MEGABYTES * MEGABYTE;
   }
 
   /**
-   * What to do when memory ran out while {@code heapBytes} were all there was. Nobody knows how
-   * much is needed then, so it names much more.
+   * Returns advice for an out-of-memory error with a heap of {@code heapBytes}. The required size
+   * is unknown, so the advice suggests a much larger heap.
    */
   public static String line(OutOfMemoryError full, long heapBytes) {
     return ("out of memory (%s): give more with %s, use fewer learners or a smaller model, or cut"
@@ -55,14 +57,16 @@ public final class HeapFullException extends DataException {
         .formatted(full.getMessage(), remedy((heapBytes < LARGE ? 4 : 2) * heapBytes));
   }
 
-  /** Whether it is Java's heap that ran out, and not threads or mapped files. */
+  /** Returns whether the Java heap ran out, as opposed to threads or mapped files. */
   public static boolean isHeapFull(Throwable fault) {
     return fault instanceof OutOfMemoryError
         && fault.getMessage() != null
         && (fault.getMessage().contains("heap") || fault.getMessage().contains("GC overhead"));
   }
 
-  /** Whether {@code line}, which may come from another node, says that memory ran out. */
+  /**
+   * Returns whether {@code line}, which may come from another node, is an out-of-memory message.
+   */
   public static boolean isToldBy(String line) {
     return line.contains(REMEDY);
   }

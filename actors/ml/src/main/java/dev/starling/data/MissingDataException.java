@@ -2,7 +2,7 @@ package dev.starling.data;
 
 import java.nio.file.Path;
 
-/** A file of data that is not there. */
+/** A data file does not exist. */
 public final class MissingDataException extends DataException {
   private static final long serialVersionUID = 1L;
 

@@ -2,19 +2,17 @@ package dev.starling.data;
 
 import java.util.Collection;
 
-/**
- * Guesses which known name a mistyped one was meant to be, by edit distance (Levenshtein, 1966).
- */
+/** Suggests the known name closest to a mistyped one, by edit distance (Levenshtein, 1966). */
 public final class NearestName {
   private NearestName() {}
 
-  /** " (did you mean X?)", or nothing when no known name is near. */
+  /** Returns " (did you mean X?)", or "" if no known name is close. */
   public static String question(String typed, Collection<String> known) {
     String nearest = of(typed, known);
     return nearest.isEmpty() ? "" : " (did you mean " + nearest + "?)";
   }
 
-  /** The nearest known name; empty when none is near. */
+  /** Returns the closest known name, or "" if none is close. */
   public static String of(String typed, Collection<String> known) {
     String nearest = "";
     // A third of the letters may be wrong; beyond that a guess confuses more than it helps.
@@ -29,7 +27,7 @@ public final class NearestName {
     return nearest;
   }
 
-  /** Insertions, deletions and substitutions that turn one name into the other. */
+  /** Returns the minimum number of insertions, deletions and substitutions between the names. */
   static int distance(String from, String to) {
     int[] row = new int[to.length() + 1];
     for (int j = 0; j <= to.length(); j++) {

@@ -1,14 +1,14 @@
 package dev.starling.data;
 
 /**
- * How a number is brought to the size at which models train: {@code (x − mean) / deviation}.
+ * The standardization of one feature or target: {@code (x − mean) / deviation}.
  *
  * @param mean in the unit of the data
- * @param deviation in the unit of the data, at least 0; at 0 the number was the same in every
- *     training row, tells nothing, and becomes 0 whatever it is
+ * @param deviation in the unit of the data, at least 0; 0 marks a value that was constant in the
+ *     training set, carries no information, and is always scaled to 0
  */
 public record Scale(double mean, double deviation) {
-  /** Leaves numbers as they are. */
+  /** The identity transform. */
   public static final Scale NONE = new Scale(0, 1);
 
   public Scale {
@@ -21,12 +21,12 @@ public record Scale(double mean, double deviation) {
     }
   }
 
-  /** {@code value} as a model sees it. */
+  /** Returns the scaled value that the model sees. */
   public float apply(double value) {
     return deviation == 0 ? 0 : (float) ((value - mean) / deviation);
   }
 
-  /** What a model gives out, in the unit of the data. */
+  /** Converts a model output back to the unit of the data. */
   public double undo(double scaled) {
     return mean + scaled * deviation;
   }

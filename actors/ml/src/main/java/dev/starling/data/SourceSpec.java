@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a user wrote to name data, taken apart: {@code kind:argument?option=value&option=value}.
+ * A parsed data source name: {@code kind:argument?option=value&option=value}.
  *
- * <p>A question mark begins the options only if an equals sign follows it, so that a file name may
- * hold one.
+ * <p>A question mark starts the options only if an equals sign follows it, so that a file name may
+ * contain one.
  */
 public record SourceSpec(String text, String kind, String argument, Map<String, String> options) {
 
@@ -51,17 +51,17 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return parsed;
   }
 
-  /** What {@link #encoded} made of it: %26 stands for an ampersand that parts no options. */
+  /** Reverses {@link #encoded}: %26 is a literal ampersand rather than an option separator. */
   private static String decoded(String value) {
     return value.replace("%26", "&").replace("%25", "%");
   }
 
-  /** {@code value} as it can stand after an equals sign. */
+  /** Percent-encodes {@code value} for use as an option value. */
   public static String encoded(String value) {
     return value.replace("%", "%25").replace("&", "%26");
   }
 
-  /** Refuses every option that is not among {@code known}. */
+  /** Rejects any option that is not in {@code known}. */
   public void requireOptionsAmong(Set<String> known) {
     for (String option : options.keySet()) {
       if (known.isEmpty()) {
@@ -81,16 +81,16 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     }
   }
 
-  /** All that stands before the options, as a path: what it is when no kind is before it. */
+  /** Returns all text before the options as a path, for a name without a kind prefix. */
   public Path place() {
     return home(argument.isEmpty() ? kind : kind + ":" + argument);
   }
 
   /**
-   * The file that this names without a kind.
+   * Resolves this name as a file without a kind prefix.
    *
-   * @param folder in which it is looked for when it is not where it should be; null for none
-   * @return null when there is no such file
+   * @param folder fallback directory, searched if the path does not exist; null for none
+   * @return null if there is no such file
    */
   public SourceSpec asFile(Path folder) {
     Path named = place();
@@ -101,9 +101,10 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
   }
 
   /**
-   * The file that an option names, read as this one is; null when the option is not given.
+   * Returns the file named by an option, with this source's read options; null if the option is
+   * absent.
    *
-   * <p>It is looked for as it is named, and else beside this one.
+   * <p>The file is looked up at the given path first, then in this file's directory.
    */
   public SourceSpec beside(String option) {
     String name = options.getOrDefault(option, "");
@@ -123,7 +124,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
         : Path.of(path);
   }
 
-  /** The argument as a path; a leading "~/" is the user's home. */
+  /** Returns the argument as a path; a leading "~/" expands to the user's home directory. */
   public Path path() {
     if (argument.isEmpty()) {
       throw new DataException("data '" + text + "' names no file or folder after '" + kind + ":'");
@@ -132,10 +133,9 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
   }
 
   /**
-   * The same data where this machine has them: as they are named, or else under their own name in
-   * {@code folder}.
+   * Resolves the source on this machine: at the given path, or else by file name in {@code folder}.
    *
-   * @throws DataException when they are in neither place
+   * @throws DataException if the data are in neither place
    */
   public SourceSpec in(Path folder) {
     Path named = path();
@@ -153,7 +153,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return new SourceSpec(text, kind, there.toString(), options);
   }
 
-  /** What is named in a row, parted by commas; empty when the option is not given. */
+  /** Returns the option's comma-separated values; empty if the option is absent. */
   public List<String> list(String option) {
     return Arrays.stream(options.getOrDefault(option, "").split(","))
         .map(String::strip)
@@ -161,7 +161,10 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
         .toList();
   }
 
-  /** One of the constants of an enum, in small letters; {@code absent} when it is not given. */
+  /**
+   * Parses the option as an enum constant, ignoring case; returns {@code absent} if it is not
+   * given.
+   */
   public <E extends Enum<E>> E choice(String option, E absent) {
     String value = options.get(option);
     if (value == null) {
@@ -180,7 +183,10 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
             .formatted(text, option, String.join(", ", known), value));
   }
 
-  /** A whole number of at least {@code least}, or {@code absent} when the option is not given. */
+  /**
+   * Parses the option as an integer of at least {@code least}; returns {@code absent} if it is not
+   * given.
+   */
   public int whole(String option, int absent, int least) {
     double value = number(option, absent, least);
     if (value != (int) value) {
@@ -190,7 +196,10 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return (int) value;
   }
 
-  /** A finite number of at least {@code least}, or {@code absent} when the option is not given. */
+  /**
+   * Parses the option as a finite number of at least {@code least}; returns {@code absent} if it is
+   * not given.
+   */
   public double number(String option, double absent, double least) {
     String value = options.get(option);
     if (value == null) {

@@ -5,12 +5,11 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * What a model tells: one of several classes, or a number.
+ * The prediction target: a class (classification) or a number (regression).
  *
- * @param name of its column, or "" where it has none
- * @param classes what the classes are called, in the order in which models count them; empty for a
- *     number
- * @param scale at which models see the number; {@link Scale#NONE} for classes
+ * @param name the target column's name, or "" if it has none
+ * @param classes the class labels in index order; empty for regression
+ * @param scale the scaling of a regression target; {@link Scale#NONE} for classification
  */
 public record Target(String name, List<String> classes, Scale scale) {
   public Target {
@@ -31,7 +30,10 @@ public record Target(String name, List<String> classes, Scale scale) {
     return new Target(name, List.of(), scale);
   }
 
-  /** Classes that are called by their numbers, from 0; a number to tell where there are none. */
+  /**
+   * Returns a target whose labels are the class indices from 0, or a regression target if {@code
+   * classes} is 0.
+   */
   public static Target unnamed(int classes) {
     return classes == 0
         ? ofNumber("", Scale.NONE)

@@ -1,6 +1,6 @@
 package dev.starling.data;
 
-/** A name that stands for no data, told in one line: nothing was looked for yet. */
+/** A data source name is not recognized, so no read was attempted. The message is one line. */
 public final class UnknownDataException extends DataException {
   private static final long serialVersionUID = 1L;
 

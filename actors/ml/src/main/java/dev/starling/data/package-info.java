@@ -1,12 +1,12 @@
 /**
- * Data: what learners learn from. A {@link dev.starling.data.DataSplit} has training, validation
- * and test data, each a {@link dev.starling.data.DataSet} of float32 in memory, and a {@link
- * dev.starling.data.DataSchema}, which tells what their columns mean and how they were scaled.
+ * In-memory data sets. A {@link dev.starling.data.DataSplit} holds the training, validation and
+ * test sets, each a {@link dev.starling.data.DataSet} of float32, and a {@link
+ * dev.starling.data.DataSchema} that describes their columns and scaling.
  *
- * <p>Where they come from is {@code data.source}, how files are read {@code data.text}, {@code
- * data.table} and {@code data.sample}, and who gets which part {@code data.partition}. None of them
- * is seen from here. What cannot be used is refused with a {@link dev.starling.data.DataException}
- * of one line. Everything drawn at random follows from one seed, by named streams: {@code split},
- * {@code synthetic} and {@code partition}.
+ * <p>{@code data.source} resolves data sources; {@code data.text}, {@code data.table} and {@code
+ * data.sample} read files; and {@code data.partition} assigns samples to learners. This package
+ * depends on none of them. Unusable data are rejected with a one-line {@link
+ * dev.starling.data.DataException}. All randomness derives from one seed, through the named streams
+ * {@code split}, {@code synthetic} and {@code partition}.
  */
 package dev.starling.data;

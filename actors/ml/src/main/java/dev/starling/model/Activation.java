@@ -1,11 +1,11 @@
 package dev.starling.model;
 
 /**
- * What a layer does to its sums, element by element, on arrays so that the loops vectorize. The
- * derivative is taken from the activated value, which is all that the backward pass has left.
+ * Element-wise activation functions, applied to arrays so that the loops vectorize. The derivative
+ * is computed from the activation's output, because the backward pass no longer has its input.
  */
 enum Activation {
-  /** The value itself: the last layer, whose non-linearity is part of the loss. */
+  /** Identity, for the output layer, whose non-linearity is part of the loss. */
   LINEAR(Layer.End.LINEAR) {
     @Override
     void apply(float[] values, int count) {}
@@ -64,7 +64,7 @@ enum Activation {
     }
   };
 
-  /** Its square makes any positive float larger than 1, and leaves 0 as it is. */
+  /** Multiplying by this twice takes any positive float above 1 and leaves 0 unchanged. */
   private static final float LARGE = 0x1p75f;
 
   private final Layer.End end;
@@ -73,20 +73,24 @@ enum Activation {
     this.end = end;
   }
 
-  /** What it is called where a layer is described. */
+  /** Returns this activation's name in a layer description. */
   Layer.End end() {
     return end;
   }
 
-  /** Activates the first {@code count} sums in place. */
+  /** Applies the activation in place to the first {@code count} pre-activations. */
   abstract void apply(float[] values, int count);
 
-  /** Turns the loss's derivative by the activated values into the one by the sums, in place. */
+  /**
+   * Converts, in place, the loss gradient with respect to the activations into the gradient with
+   * respect to the pre-activations.
+   */
   abstract void multiplyByDerivative(float[] deltas, float[] activated, int count);
 
   /**
-   * Weights start uniform in ±this: He et al. 2015 (eq. 10) before a ReLU, a variance of 2/inputs;
-   * Glorot and Bengio 2010 (eq. 16) otherwise, a variance of 2/(inputs+outputs).
+   * Returns the bound b of the uniform weight initialization in ±b. ReLU uses He et al. 2015 (eq.
+   * 10), variance 2/inputs; the others use Glorot and Bengio 2010 (eq. 16), variance
+   * 2/(inputs+outputs).
    */
   abstract double initialBound(int inputs, int outputs);
 

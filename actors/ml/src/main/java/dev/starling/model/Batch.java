@@ -4,9 +4,8 @@ import dev.starling.data.DataSet;
 import dev.starling.params.ParameterVector;
 
 /**
- * A mini-batch that is filled again and again: features as a row-major matrix outside the heap,
- * where BLAS reads them, and one target per row. Made once for the largest batch. Used by one
- * thread at a time.
+ * A reusable mini-batch: features as an off-heap row-major matrix that BLAS reads directly, and one
+ * target per row. Allocated once for the largest batch size. Used by one thread at a time.
  */
 public final class Batch implements AutoCloseable {
   private final int capacity;
@@ -24,9 +23,9 @@ public final class Batch implements AutoCloseable {
   }
 
   /**
-   * An empty batch.
+   * Allocates an empty batch.
    *
-   * @param capacity samples that it can hold, at least 1
+   * @param capacity maximum number of samples, at least 1
    * @param width features per sample, at least 1
    */
   public static Batch allocate(int capacity, int width) {
@@ -41,26 +40,27 @@ public final class Batch implements AutoCloseable {
   }
 
   /**
-   * Lets the samples of some classes weigh more than others in the loss that is trained on.
+   * Sets the class weights of the training loss.
    *
-   * @param weights one for each class, 1 in the mean over the samples; null where all weigh 1
+   * @param weights one per class, normalized to a mean of 1 over the samples; null for uniform
+   *     weights
    */
   public void weigh(float[] weights) {
     classWeights = weights;
   }
 
-  /** How much {@code row} counts in the loss that is trained on. */
+  /** Returns the weight of {@code row} in the training loss. */
   public float weight(int row) {
     return classWeights == null ? 1 : classWeights[label(row)];
   }
 
-  /** Forgets all rows. */
+  /** Removes all rows. */
   public void clear() {
     rows = 0;
   }
 
   /**
-   * Appends the samples of {@code data} that {@code indices[from]} to {@code [from+count-1]} name.
+   * Appends the samples of {@code data} at {@code indices[from]} to {@code indices[from+count-1]}.
    */
   public void add(DataSet data, int[] indices, int from, int count) {
     requireRoom(data, count);
@@ -72,7 +72,7 @@ public final class Batch implements AutoCloseable {
     }
   }
 
-  /** Appends {@code count} samples of {@code data} that follow each other. */
+  /** Appends {@code count} consecutive samples of {@code data}. */
   public void addRange(DataSet data, int first, int count) {
     requireRoom(data, count);
     features.copyFrom(rows * width, data.featureArray(), first * width, count * width);
@@ -82,9 +82,9 @@ public final class Batch implements AutoCloseable {
   }
 
   /**
-   * Appends samples whose targets nobody will ask for.
+   * Appends samples without targets, for inference.
    *
-   * @param samples row by row, {@code count} × {@link #width()} numbers of it
+   * @param samples row-major features; the first {@code count} × {@link #width()} values are read
    */
   public void addUnlabelled(float[] samples, int count) {
     requireRoom(count);
@@ -93,9 +93,9 @@ public final class Batch implements AutoCloseable {
   }
 
   /**
-   * Holds nothing but targets.
+   * Replaces the content with targets only; the features are not set.
    *
-   * @param source has them from {@code from} on
+   * @param source holds the targets, starting at index {@code from}
    */
   void takeTargets(ParameterVector source, int from, int count) {
     rows = 0;
@@ -104,32 +104,35 @@ public final class Batch implements AutoCloseable {
     rows = count;
   }
 
-  /** Samples in the batch now. */
+  /** Returns the current number of samples. */
   public int rows() {
     return rows;
   }
 
-  /** Samples that it can hold. */
+  /** Returns the maximum number of samples. */
   public int capacity() {
     return capacity;
   }
 
-  /** Features per sample. */
+  /** Returns the number of features per sample. */
   public int width() {
     return width;
   }
 
-  /** Row i lies at [i·width, (i+1)·width); what follows the last row is old. Not to be written. */
+  /**
+   * Returns the feature matrix, which must not be modified. Row i occupies [i·width, (i+1)·width);
+   * values after the last row are stale.
+   */
   public ParameterVector features() {
     return features;
   }
 
-  /** The target of {@code row} as it stands in the data. */
+  /** Returns the target of {@code row} as stored in the data set. */
   public float target(int row) {
     return targets[row];
   }
 
-  /** The target of {@code row} as a class, counted from 0. */
+  /** Returns the target of {@code row} as a zero-based class index. */
   public int label(int row) {
     return (int) targets[row];
   }

@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What one θ made of one class, by the answers that {@link Evaluator} counts.
+ * Confusion counts of one class for one θ, with predictions made by the rule of {@link Evaluator}.
  *
- * @param samples of this class
- * @param right of these, those that were told right
- * @param answers samples of any class that were told to be of this one
+ * @param samples samples of this class (the support)
+ * @param right samples of this class that were predicted correctly (true positives)
+ * @param answers samples of any class that were predicted as this class
  */
 public record ConfusionCounts(int samples, int right, int answers) {
 
-  /** Share of its samples that was told right, in [0, 1]; NaN where there are none. */
+  /** Returns the recall, in [0, 1]; NaN if the class has no samples. */
   public double recall() {
     return (double) right / samples;
   }
 
-  /** Share of the answers for this class that was right, in [0, 1]; NaN where there are none. */
+  /** Returns the precision, in [0, 1]; NaN if the class was never predicted. */
   public double precision() {
     return (double) right / answers;
   }
 
   /**
-   * Looks at every sample of {@code data}, a batch at a time.
+   * Counts the predictions for all samples of {@code data}, batch by batch.
    *
-   * @param batch is overwritten; the larger, the faster
-   * @param classes above every target
-   * @return one for each class, in their order
+   * @param batch scratch space, overwritten; a larger one is faster
+   * @param classes number of classes, greater than every label
+   * @return the counts, indexed by class
    */
   public static List<ConfusionCounts> of(
       Model model, ParameterVector theta, DataSet data, Batch batch, int classes) {

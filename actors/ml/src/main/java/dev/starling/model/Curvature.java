@@ -7,23 +7,24 @@ import dev.starling.random.RandomStream;
 import java.util.stream.IntStream;
 
 /**
- * How sharply a loss is curved, and what that allows where gradients come late. When n learners
- * each add whole steps of size γ to one model, a gradient is about n steps late, and along a
- * direction of curvature λ the error falls fastest at γ·λ·n = 1/e and grows from γ·λ·n = π/2 on.
- * Source: the model of Yu, Chen and Poor, arXiv 2406.11159.
+ * The sharpness of a loss (its largest Hessian eigenvalue), and the limit that it sets for SGD with
+ * delayed gradients. When n learners each apply full steps with learning rate γ to one model, a
+ * gradient is about n steps stale. Along a direction of curvature λ the error then falls fastest at
+ * γ·λ·n = 1/e and grows from γ·λ·n = π/2 on. Source: the model of Yu, Chen and Poor, arXiv
+ * 2406.11159.
  *
- * @param largest |λ| of the direction in which it is largest
+ * @param largest the largest |λ| over all directions
  */
 public record Curvature(double largest) {
   private static final int MOST_SAMPLES = 512;
   private static final int ITERATIONS = 30;
 
-  /** Long enough for float32 to tell two gradients apart. */
+  /** Finite-difference step, large enough for two gradients to differ in float32. */
   private static final float WAY = 0.02f;
 
   /**
-   * By power iteration on differences of gradients, at {@code theta}, over up to {@value
-   * #MOST_SAMPLES} of {@code samples} that lie evenly apart.
+   * Estimates the curvature at {@code theta} by power iteration on finite differences of gradients,
+   * over up to {@value #MOST_SAMPLES} evenly spaced rows of {@code samples}.
    */
   public static Curvature of(ModelSpec kind, float[] theta, DataSet samples) {
     int rows = Math.min(MOST_SAMPLES, samples.size());
@@ -52,18 +53,21 @@ public record Curvature(double largest) {
     }
   }
 
-  /** 1/(e·γ·λ): with more the model swings, and gets there no sooner. */
+  /**
+   * Returns 1/(e·γ·λ), the number of learners above which training oscillates and converges no
+   * faster.
+   */
   public double learnersWorthIt(double stepSize) {
     return 1 / (Math.E * stepSize * largest);
   }
 
-  /** π/(2·γ·λ): with more it diverges. */
+  /** Returns π/(2·γ·λ), the number of learners above which training diverges. */
   public double mostLearners(double stepSize) {
     return Math.PI / (2 * stepSize * largest);
   }
 
   private static void slope(Model model, ParameterVector at, Batch batch, ParameterVector slope) {
-    // The same dropout each time.
+    // Use the same dropout mask for every gradient.
     model.beforeBatch(RandomStream.named(1, "batch", 0));
     model.lossAndGradient(at, batch, slope);
   }

@@ -6,11 +6,11 @@ import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 
 /**
- * One fully connected layer: A = f(X·W + b) for a batch X, one sample per row.
+ * A fully connected layer: A = f(X·W + b) for a batch X with one sample per row.
  *
- * <p>Its parameters are a slice of θ: W as inputs × outputs, row-major, and then b. Products run in
- * BLAS outside the heap; what is done element by element runs on arrays, where loops vectorize,
- * with one bulk copy each way. All temporaries are made once. Used by one thread at a time.
+ * <p>Its parameters are a slice of θ: W (inputs × outputs, row-major), then b. Matrix products run
+ * off-heap in BLAS; element-wise operations run on arrays, where loops vectorize, with one bulk
+ * copy each way. All buffers are allocated once. Used by one thread at a time.
  */
 final class Dense implements AutoCloseable {
   private final int inputs;
@@ -29,8 +29,8 @@ final class Dense implements AutoCloseable {
   private final MatrixView result = new MatrixView();
 
   /**
-   * @param firstParameter where this layer's slice of θ begins
-   * @param maxRows samples of the largest batch
+   * @param firstParameter offset of this layer's slice in θ
+   * @param maxRows maximum batch size
    */
   Dense(int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
     this.inputs = inputs;
@@ -46,7 +46,10 @@ final class Dense implements AutoCloseable {
     bias = new float[outputs];
   }
 
-  /** Parameters of a layer of this shape, as a long because a model's sum may overflow. */
+  /**
+   * Returns the parameter count of a layer of this shape, as a long because a model's total may
+   * overflow an int.
+   */
   static long parameters(int inputs, int outputs) {
     return (long) inputs * outputs + outputs;
   }
@@ -59,12 +62,12 @@ final class Dense implements AutoCloseable {
     return outputs;
   }
 
-  /** The same layer, with its slice of θ elsewhere, and temporaries of its own. */
+  /** Returns a layer of the same shape at another offset in θ, with its own buffers. */
   Dense movedTo(int firstParameter, int maxRows) {
     return new Dense(inputs, outputs, activation, firstParameter, maxRows);
   }
 
-  /** Draws what {@link #initialise} draws, for nothing. */
+  /** Advances {@code random} past the values that {@link #initialise} would draw. */
   void skip(RandomStream random) {
     for (int i = firstWeight; i < firstBias; i++) {
       random.nextDouble();
@@ -75,27 +78,30 @@ final class Dense implements AutoCloseable {
     return activation.end();
   }
 
-  /** Its place in θ, with what is done to its sums in the end. */
+  /** Describes this layer's position in θ, with {@code end} as its activation. */
   Layer inTheta(Layer.End end) {
     return new Layer(inputs, outputs, end, firstWeight, firstBias);
   }
 
-  /** The layer's activated values after {@link #forward}, rows × outputs, outside the heap. */
+  /** Returns the off-heap activations after {@link #forward}, rows × outputs. */
   ParameterVector activated() {
     return products;
   }
 
-  /** The same values as an array. */
+  /** Returns the activations as a heap array. */
   float[] values() {
     return values;
   }
 
-  /** Derivatives of the loss by the layer's sums; the last layer's are written by the loss. */
+  /**
+   * Returns the loss gradient with respect to the pre-activations. For the output layer, the loss
+   * function fills this array.
+   */
   float[] deltas() {
     return deltas;
   }
 
-  /** Weights uniform within the activation's bound, biases 0. */
+  /** Initializes the weights uniformly within the activation's bound, and the biases to 0. */
   void initialise(ParameterVector theta, RandomStream random) {
     double bound = activation.initialBound(inputs, outputs);
     for (int i = firstWeight; i < firstBias; i++) {
@@ -109,7 +115,7 @@ final class Dense implements AutoCloseable {
   /** Fills {@link #values()}, and {@link #activated()} unless this is the last layer. */
   void forward(ParameterVector theta, ParameterVector input, int rows) {
     if (rows == 1 && outputs == 1 && activation == Activation.LINEAR) {
-      // One number: to hand it through matrices takes as long as to make it.
+      // Scalar output: setting up a matrix product would cost as much as the dot product.
       values[0] = Kernels.dot(input, theta, firstWeight, inputs) + theta.get(firstBias);
       return;
     }
@@ -128,7 +134,8 @@ final class Dense implements AutoCloseable {
   }
 
   /**
-   * Writes this layer's slice of the gradient, from its deltas and the input of {@link #forward}.
+   * Writes this layer's slice of the gradient, computed from its deltas and the input of {@link
+   * #forward}.
    */
   void gradient(ParameterVector input, int rows, ParameterVector gradient) {
     deltaProducts.copyFrom(0, deltas, 0, rows * outputs);
@@ -145,13 +152,13 @@ final class Dense implements AutoCloseable {
     gradient.copyFrom(firstBias, bias, 0, outputs);
   }
 
-  /** Hands the deltas back to the layer before; after {@link #gradient}. */
+  /** Backpropagates the deltas to the previous layer. Must follow {@link #gradient}. */
   void propagate(ParameterVector theta, int rows, Dense before) {
     propagateTo(theta, rows, before.deltaProducts);
     before.takeDerivatives(before.deltaProducts, rows);
   }
 
-  /** Writes the derivatives of the loss by the layer's inputs; after {@link #gradient}. */
+  /** Writes the loss gradient with respect to the layer's inputs. Must follow {@link #gradient}. */
   void propagateTo(ParameterVector theta, int rows, ParameterVector derivatives) {
     Kernels.multiplyTransposedRight(
         left.wrap(deltaProducts, 0, rows, outputs),
@@ -159,7 +166,7 @@ final class Dense implements AutoCloseable {
         result.wrap(derivatives, 0, rows, inputs));
   }
 
-  /** Makes deltas of the derivatives of the loss by the layer's activated values. */
+  /** Computes the deltas from the loss gradient with respect to the layer's activations. */
   void takeDerivatives(ParameterVector derivatives, int rows) {
     int count = rows * outputs;
     derivatives.copyTo(0, deltas, 0, count);
@@ -174,7 +181,7 @@ final class Dense implements AutoCloseable {
 
   private void addBias(int rows) {
     if (outputs == 1) {
-      // A loop over one output for each row takes longer to begin than the product took.
+      // Setting up a one-iteration inner loop per row would cost more than the matrix product.
       float only = bias[0];
       for (int row = 0; row < rows; row++) {
         values[row] += only;

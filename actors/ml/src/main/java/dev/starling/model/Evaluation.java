@@ -1,11 +1,11 @@
 package dev.starling.model;
 
 /**
- * How well one θ does on one data set.
+ * The loss and accuracy of one θ on one data set.
  *
- * @param loss mean loss: cross-entropy in nats, or half the squared error; NaN or infinite when θ
- *     has diverged
- * @param accuracy share of samples whose class is told right, in [0, 1]; NaN for regression
- * @param samples samples looked at
+ * @param loss mean loss: cross-entropy in nats, or half the squared error; NaN or infinite if θ has
+ *     diverged
+ * @param accuracy fraction of correctly classified samples, in [0, 1]; NaN for regression
+ * @param samples number of samples evaluated
  */
 public record Evaluation(double loss, double accuracy, int samples) {}

@@ -4,17 +4,18 @@ import dev.starling.data.DataSet;
 import dev.starling.params.ParameterVector;
 
 /**
- * Evaluates a model by its predictions alone, so that every model is judged by the same rule. The
- * class of highest probability is the answer, the lower one on a tie; a probability of NaN is a
- * wrong answer. A probability of 0 costs as much as the smallest normal float: 87.3 nats.
+ * Evaluates a model from its predictions only, so that all models are scored by the same rule. The
+ * predicted class is the argmax, with ties going to the lower index (a single output of exactly 0.5
+ * predicts class 1); a NaN probability counts as a wrong prediction. Probabilities are clipped to
+ * the smallest normal float, so a probability of 0 costs 87.3 nats.
  */
 public final class Evaluator {
   private Evaluator() {}
 
   /**
-   * Looks at every sample of {@code data}, a batch at a time.
+   * Evaluates all samples of {@code data}, batch by batch.
    *
-   * @param batch is overwritten; the larger, the faster
+   * @param batch scratch space, overwritten; a larger one is faster
    */
   public static Evaluation evaluate(Model model, ParameterVector theta, DataSet data, Batch batch) {
     float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
@@ -31,7 +32,7 @@ public final class Evaluator {
     return new Evaluation(loss / data.size(), accuracy, data.size());
   }
 
-  /** The class that a row of outputs tells; -1 where it tells none, for it holds a NaN. */
+  /** Returns the predicted class for a row of outputs, or -1 if the row contains a NaN. */
   public static int answer(float[] outputs, int row, int width) {
     for (int label = 0; label < Math.max(2, width); label++) {
       if (tells(outputs, row, width, label)) {

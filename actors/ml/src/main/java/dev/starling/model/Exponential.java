@@ -1,16 +1,16 @@
 package dev.starling.model;
 
 /**
- * e^x, log(1 + x) and tanh for the loops of a training step, in float32: cheaper than {@link
- * StrictMath#exp} in double, and, made of IEEE additions, multiplications and one division alone,
- * the same bits on every JDK and machine.
+ * Float32 approximations of e^x, log(1 + x) and tanh for the inner loops of training. They are
+ * cheaper than {@link StrictMath#exp} in double, and bit-identical on every JDK and machine because
+ * they use only IEEE additions, multiplications and one division.
  *
- * <p>e^x = 2^k · e^r with k = round(x / ln 2), so that |r| ≤ ½ ln 2. The reduction x − k·ln 2 uses
- * ln 2 in two parts, of which the first has so few bits that k times it is exact (Cody and Waite,
- * 1980); e^r is its Taylor series to r^7, whose remainder is below 6e-9.
+ * <p>e^x = 2^k · e^r with k = round(x / ln 2), so that |r| ≤ ½ ln 2. The range reduction x − k·ln 2
+ * splits ln 2 into two parts, the first with so few bits that its product with k is exact (Cody and
+ * Waite, 1980). e^r is the Taylor series up to r^7, whose remainder is below 6e-9.
  */
 final class Exponential {
-  /** Adding this to a small float rounds it to an integer, which then stands in the low bits. */
+  /** Adding this to a small float rounds it to an integer held in the low mantissa bits. */
   private static final float ROUNDER = 0x1.8p23f;
 
   private static final int ROUNDER_BITS = Float.floatToRawIntBits(ROUNDER);
@@ -18,14 +18,14 @@ final class Exponential {
   private static final float LN2_HIGH = 355f / 512;
   private static final float LN2_LOW = -2.12194440e-4f;
 
-  /** e^-87 is the last whole power above the smallest normal float. */
+  /** e^-87 is the smallest integer power of e above the smallest normal float. */
   private static final float SMALLEST = -87;
 
   private Exponential() {}
 
   /**
-   * e^x for x ≤ 0, with a relative error below 2e-7; 0 below −87, NaN of NaN. Larger arguments than
-   * 0 are allowed up to 88.
+   * Returns e^x, with a relative error below 2e-7 for x ≤ 0; 0 for x below −87 and NaN for NaN.
+   * Positive arguments are allowed up to 88.
    */
   static float exp(float x) {
     if (x < SMALLEST) {
@@ -46,15 +46,15 @@ final class Exponential {
     return series * Float.intBitsToFloat((k + 127) << 23);
   }
 
-  /** tanh x with an absolute error below 2e-7. */
+  /** Returns tanh x with an absolute error below 2e-7. */
   static float tanh(float x) {
     float t = exp(-2 * Math.abs(x));
     return Math.copySign((1 - t) / (1 + t), x);
   }
 
   /**
-   * log(1 + x) for x in [0, 1], with an absolute error below 1e-8: 2·artanh(z) with z = x/(2 + x),
-   * at most 1/3, by its series to z^15.
+   * Returns log(1 + x) for x in [0, 1] with an absolute error below 1e-8. Uses the series of
+   * 2·artanh(z) up to z^15, where z = x/(2 + x) is at most 1/3.
    */
   static double log1p(float x) {
     double z = x / (2.0 + x);

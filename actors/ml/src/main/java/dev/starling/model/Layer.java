@@ -1,29 +1,31 @@
 package dev.starling.model;
 
 /**
- * One fully connected layer of a network as θ holds it: f(x·W + b), W being inputs × outputs and
- * row-major.
+ * The shape and position in θ of a fully connected layer f(x·W + b), where W is inputs × outputs
+ * and row-major.
  *
- * @param end what is done to its sums
- * @param weights where W begins in θ
- * @param biases where b begins in θ
+ * @param end the activation function f
+ * @param weights offset of W in θ
+ * @param biases offset of b in θ
  */
 public record Layer(int inputs, int outputs, End end, int weights, int biases) {
 
-  /** What a layer does to its sums. The last two stand at the end of a model that tells classes. */
+  /**
+   * A layer's activation function. Sigmoid and softmax occur only in a classifier's output layer.
+   */
   public enum End {
-    /** Nothing. */
+    /** Identity. */
     LINEAR,
     /** max(0, x). */
     RELU,
     TANH,
     /** 1/(1+e^−x): the probability of the second of two classes. */
     SIGMOID,
-    /** e^x over the sum of all: the probability of each class. */
+    /** e^x normalized over all outputs: the probability of each class. */
     SOFTMAX
   }
 
-  /** Where it ends in θ, and the next one begins. */
+  /** Returns the offset in θ at which the next layer starts. */
   public int next() {
     return biases + outputs;
   }

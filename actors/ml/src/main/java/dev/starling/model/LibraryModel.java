@@ -5,14 +5,14 @@ import dev.starling.params.ParameterVector;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A model that a library of its own computes, and can take back. */
+/** A model that an external library computes and that can be exported in that library's format. */
 public interface LibraryModel extends Model {
 
   /**
-   * Writes the model as the library's programs read it.
+   * Writes the model in the library's own file format.
    *
-   * @param data whose scales go with it
-   * @param out stays open
+   * @param data the schema whose feature scaling is exported with the model
+   * @param out not closed by this method
    */
   void write(DataSchema data, float[] theta, OutputStream out) throws IOException;
 

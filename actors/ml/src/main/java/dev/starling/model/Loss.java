@@ -1,9 +1,9 @@
 package dev.starling.model;
 
 /**
- * The end of a network: what its raw outputs cost, and what they say once they are made into a
- * prediction. All work is on arrays of rows × width, in place where possible; the mean is taken
- * over the rows, and the deltas are those of the mean.
+ * Loss functions, each with the output activation that turns raw outputs (logits) into predictions.
+ * They work on arrays of rows × width, in place where possible. The loss is the mean over the rows,
+ * and the deltas are the gradient of that mean.
  */
 enum Loss {
   /** ½(y − t)², one output. */
@@ -26,8 +26,8 @@ enum Loss {
   },
 
   /**
-   * Cross-entropy of one output z that stands for p = 1/(1+e^−z): log(1+e^z) − t·z, in the form
-   * that does not overflow.
+   * Binary cross-entropy of a logit z with p = 1/(1+e^−z): log(1+e^z) − t·z, in a form that does
+   * not overflow.
    */
   LOGISTIC(Layer.End.SIGMOID) {
     @Override
@@ -96,25 +96,25 @@ enum Loss {
     this.end = end;
   }
 
-  /** What {@link #toPredictions} does to the last layer's sums. */
+  /** Returns the output activation that {@link #toPredictions} applies. */
   Layer.End end() {
     return end;
   }
 
   /**
-   * Computes the mean loss of the batch and the derivatives of that mean by the outputs.
+   * Computes the batch's mean loss and its gradient with respect to the outputs.
    *
-   * @param outputs rows × width raw outputs, left as they are
-   * @param deltas receives rows × width derivatives
+   * @param outputs rows × width raw outputs; not modified
+   * @param deltas receives the rows × width gradient
    */
   abstract double lossAndDeltas(float[] outputs, int width, Batch batch, float[] deltas);
 
-  /** Turns raw outputs into probabilities, or leaves them when they are the prediction. */
+  /** Converts logits to probabilities in place; leaves regression outputs unchanged. */
   abstract void toPredictions(float[] outputs, int width, int rows);
 
-  /** 1/(1+e^−z), given e^−|z|, so that nothing overflows. */
+  /** Computes the sigmoid 1/(1+e^−z) from {@code small} = e^−|z|, which cannot overflow. */
   private static float probability(float z, float small) {
-    // By a mask: a branch on the sign would be mispredicted for every other sample.
+    // Select with a bit mask: a branch on the sign would be mispredicted for every other sample.
     int isNegative = Float.floatToRawIntBits(z) >> (Integer.SIZE - 1);
     int above = ONE_BITS ^ ((ONE_BITS ^ Float.floatToRawIntBits(small)) & isNegative);
     return Float.intBitsToFloat(above) / (1 + small);
@@ -128,7 +128,9 @@ enum Loss {
     return highest;
   }
 
-  /** Writes e^(value − highest) to {@code target}, which may be {@code values}. */
+  /**
+   * Writes e^(value − highest) to {@code target}, which may be {@code values}, and returns the sum.
+   */
   private static float exponentials(
       float[] values, int from, int count, float highest, float[] target) {
     float total = 0;
@@ -147,7 +149,7 @@ enum Loss {
   }
 
   private static void requireBinary(float target) {
-    // Not "neither 0 nor 1", whose first half is a branch on a random label.
+    // One product instead of two comparisons, the first of which would branch on a random label.
     if (target * (target - 1) != 0) {
       throw new IllegalArgumentException(
           "the model logistic needs targets 0 and 1, found " + target);

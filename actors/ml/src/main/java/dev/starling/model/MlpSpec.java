@@ -1,8 +1,8 @@
 package dev.starling.model;
 
 /**
- * A multilayer perceptron: hidden layers of the given widths, then a softmax over the classes, or
- * one linear output with squared loss where the target is a number.
+ * A multilayer perceptron: hidden layers of the given widths, then a softmax for classification or
+ * one linear output with squared loss for regression.
  */
 final class MlpSpec implements ModelSpec {
   private final int[] widths;
@@ -13,7 +13,7 @@ final class MlpSpec implements ModelSpec {
     this.activation = activation;
   }
 
-  /** Reads {@code WIDTH[,WIDTH…][:relu|:tanh]}. */
+  /** Parses {@code WIDTH[,WIDTH…][:relu|:tanh]}. */
   static MlpSpec parse(String text) {
     int colon = text.indexOf(':');
     String widths = colon < 0 ? text : text.substring(0, colon);

@@ -3,23 +3,23 @@ package dev.starling.model;
 import java.util.List;
 
 /**
- * Kinds of models that a library of their own computes. Found by {@link java.util.ServiceLoader}
- * when their name is asked for, so that nothing of the library is loaded before.
+ * Service provider for models that an external library computes. Providers are looked up by {@link
+ * java.util.ServiceLoader} when a model name is parsed, so that the library is not loaded earlier.
  */
 public interface ModelFamily {
 
-  /** What their names begin with, up to the colon if there is one. */
+  /** Returns the model name prefixes (the part before any colon) that this family handles. */
   List<String> kinds();
 
   /**
-   * Reads a name.
+   * Parses a model name.
    *
    * @param kind one of {@link #kinds}
-   * @param rest what follows the colon; may be empty
-   * @throws IllegalArgumentException when there is no such model, in one line
+   * @param rest the text after the colon; may be empty
+   * @throws IllegalArgumentException with a one-line message if there is no such model
    */
   ModelSpec parse(String kind, String rest);
 
-  /** The model that {@link ModelSpec#definition()} described. */
+  /** Recreates a model from its {@link ModelSpec#definition()}. */
   ModelSpec restore(String definition);
 }

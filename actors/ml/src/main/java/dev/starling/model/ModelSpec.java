@@ -4,31 +4,32 @@ import dev.starling.data.DataSchema;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A kind of model, chosen before the data are known. */
+/** A model architecture, chosen before the shape of the data is known; a factory of models. */
 @FunctionalInterface
 public interface ModelSpec {
 
   /**
-   * Makes the model for data of this shape, with temporaries for batches of up to {@code maxBatch}.
+   * Creates the model for data of this shape, with buffers for batches of up to {@code maxBatch}.
    *
-   * @param features numbers per sample, at least 1
-   * @param classes classes to tell apart, 0 for regression
-   * @param maxBatch samples of the largest batch, at least 1
-   * @throws IllegalArgumentException when this kind of model cannot learn such data
+   * @param features features per sample, at least 1
+   * @param classes number of classes, 0 for regression
+   * @param maxBatch maximum batch size, at least 1
+   * @throws IllegalArgumentException if this architecture does not fit such data
    */
   Model create(int features, int classes, int maxBatch);
 
   /**
-   * What is kept with a saved model, so that it can be made again where the file that its name
-   * speaks of is gone; empty, unless overridden, where the name says all.
+   * Returns the architecture definition stored with a saved model, so that the model can be
+   * recreated without the file that its name refers to. The default is empty, for models that their
+   * name fully defines.
    */
   default String definition() {
     return "";
   }
 
   /**
-   * By which two places know that a file has the same model in both; empty, unless overridden,
-   * where the name says all.
+   * Returns a fingerprint with which two nodes verify that their copies of a file define the same
+   * model. The default is empty, for models that their name fully defines.
    */
   default String print() {
     return "";

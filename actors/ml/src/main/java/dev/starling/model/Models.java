@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** The models that can be named in a run; the package's page lists them. */
+/** Resolves the model names of a run. The package documentation lists them. */
 public final class Models {
   private static final List<String> KINDS =
       List.of("linear", "logistic", "softmax", "mlp", "lenet", "dl4j", "class");
@@ -16,10 +16,10 @@ public final class Models {
   private Models() {}
 
   /**
-   * Reads a model's name, such as {@code softmax}, {@code mlp:100,50:tanh}, {@code dl4j:net.json}
-   * or {@code class:com.example.MyModel}.
+   * Parses a model name, such as {@code softmax}, {@code mlp:100,50:tanh}, {@code dl4j:net.json} or
+   * {@code class:com.example.MyModel}.
    *
-   * @throws IllegalArgumentException when there is no such model, in one line
+   * @throws IllegalArgumentException with a one-line message if there is no such model
    */
   public static ModelSpec parse(String spec) {
     int colon = spec.indexOf(':');
@@ -36,10 +36,10 @@ public final class Models {
   }
 
   /**
-   * The model of a saved one.
+   * Recreates the architecture of a saved model.
    *
-   * @param definition as {@link ModelSpec#definition()} gave it
-   * @throws IllegalArgumentException when it cannot be made, in one line
+   * @param definition the stored result of {@link ModelSpec#definition()}
+   * @throws IllegalArgumentException with a one-line message if the model cannot be recreated
    */
   public static ModelSpec restore(String spec, String definition) {
     if (definition.isEmpty()) {
@@ -60,20 +60,20 @@ public final class Models {
   }
 
   /**
-   * The layers of {@code model} in the order in which θ holds them; empty for a model of the user's
-   * own, which alone knows what its θ means.
+   * Returns the layers of {@code model} in their order in θ; empty for a custom or library model,
+   * whose parameter layout is opaque.
    */
   public static List<Layer> layers(Model model) {
     return model instanceof Network network ? network.layers() : List.of();
   }
 
   /**
-   * One of {@code stages} into which {@code model} is cut between its layers, the same for all who
-   * ask.
+   * Splits {@code model} at layer boundaries into {@code stages} pipeline stages and returns one of
+   * them. The split is deterministic, so all callers agree on it.
    *
-   * @param rows samples of every mini-batch
-   * @param classWeights as {@link Batch#weigh} takes them
-   * @throws IllegalArgumentException when it cannot be cut so
+   * @param rows number of samples in every batch
+   * @param classWeights see {@link Batch#weigh}
+   * @throws IllegalArgumentException if the model cannot be split into that many stages
    */
   public static NetworkStage stage(
       Model model, int stage, int stages, int rows, float[] classWeights) {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Dense layers one after the other, and a loss: the linear, logistic and softmax models are the
- * ones with a single layer, an MLP has hidden layers before it. θ is the layers' slices in order,
- * each W (inputs × outputs, row-major) and then b. Used by one thread at a time.
+ * A feed-forward network of dense layers with a loss. The linear, logistic and softmax models have
+ * a single layer; an MLP adds hidden layers. θ concatenates the layers in order, each as W (inputs
+ * × outputs, row-major) and then b. Used by one thread at a time.
  */
 final class Network implements Model {
   private final int features;
@@ -19,9 +19,9 @@ final class Network implements Model {
   private final Dense last;
 
   /**
-   * @param hidden widths of the hidden layers, none for a linear model
-   * @param outputs numbers that come out
-   * @param maxBatch samples of the largest batch
+   * @param hidden widths of the hidden layers; empty for a linear model
+   * @param outputs width of the output layer
+   * @param maxBatch maximum batch size
    */
   Network(int features, int[] hidden, Activation activation, int outputs, Loss loss, int maxBatch) {
     this.features = features;
@@ -40,21 +40,21 @@ final class Network implements Model {
     layers[hidden.length] = last;
   }
 
-  /** The layers as θ holds them, each with what is done to its sums. */
+  /** Describes the layers in their order in θ, each with its activation. */
   List<Layer> layers() {
     return Arrays.stream(layers)
         .map(layer -> layer.inTheta(layer == last ? loss.end() : layer.end()))
         .toList();
   }
 
-  /** Parameters of each layer. */
+  /** Returns the parameter count of each layer. */
   long[] layerParameters() {
     return Arrays.stream(layers)
         .mapToLong(layer -> Dense.parameters(layer.inputs(), layer.outputs()))
         .toArray();
   }
 
-  /** Those of its layers from {@code from} to before {@code to}, as a stage of their own. */
+  /** Returns the layers in [{@code from}, {@code to}) as a pipeline stage. */
   NetworkStage stage(int from, int to, int rows, float[] classWeights) {
     return new NetworkStage(layers, from, to, loss, rows, classWeights);
   }
@@ -74,7 +74,10 @@ final class Network implements Model {
     return loss != Loss.SQUARED;
   }
 
-  /** Zeros for a single layer, whose loss is convex; random where symmetry has to be broken. */
+  /**
+   * Initializes a single layer, whose loss is convex, with zeros, and deeper networks randomly to
+   * break symmetry.
+   */
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
     requireLength("θ", theta);
@@ -108,7 +111,7 @@ final class Network implements Model {
     loss.toPredictions(outputs, last.outputs(), batch.rows());
   }
 
-  /** Makes predictions of what the last layer gives, in place. */
+  /** Converts the output layer's raw values to predictions in place. */
   void toPredictions(float[] outputs, int rows) {
     loss.toPredictions(outputs, last.outputs(), rows);
   }

@@ -6,8 +6,8 @@ import dev.starling.random.RandomStream;
 import org.agrona.CloseHelper;
 
 /**
- * Some consecutive layers of a network, and its loss where they are the last. All stages together
- * give the same bits as the whole network. Used by one thread at a time.
+ * A pipeline stage: consecutive layers of a network, plus the loss in the last stage. Together the
+ * stages give bit-identical results to the whole network. Used by one thread at a time.
  */
 public final class NetworkStage implements StageNetwork {
   private final Dense[] whole;
@@ -20,8 +20,8 @@ public final class NetworkStage implements StageNetwork {
 
   /**
    * @param whole all layers of the network
-   * @param rows samples of every mini-batch
-   * @param classWeights as {@link Batch#weigh} takes them
+   * @param rows number of samples in every batch
+   * @param classWeights see {@link Batch#weigh}
    */
   NetworkStage(Dense[] whole, int from, int to, Loss loss, int rows, float[] classWeights) {
     this.whole = whole;
@@ -39,7 +39,7 @@ public final class NetworkStage implements StageNetwork {
     targets.weigh(classWeights);
   }
 
-  /** Fills the stage's part of θ with what the whole network would begin with there. */
+  /** Initializes the stage's slice of θ to the values that it would have in the whole network. */
   public void initialise(ParameterVector theta, RandomStream random) {
     if (whole.length == 1) {
       theta.fill(0);
@@ -53,7 +53,7 @@ public final class NetworkStage implements StageNetwork {
     }
   }
 
-  /** Where in the whole of θ its part begins. */
+  /** Returns the offset of the stage's slice in the whole network's θ. */
   public int firstParameter() {
     long first = 0;
     for (int i = 0; i < from; i++) {

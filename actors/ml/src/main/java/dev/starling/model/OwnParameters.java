@@ -3,11 +3,11 @@ package dev.starling.model;
 import dev.starling.params.ParameterVector;
 
 /**
- * The part of θ that a learner keeps to itself, as it stood after its last batch. Used by one
- * thread.
+ * A snapshot, taken after the last batch, of the parameters that stay local to a learner during
+ * mixing. Used by one thread.
  */
 final class OwnParameters {
-  /** Of most models, and shared by all threads: nothing is written to it. */
+  /** The empty instance, which most models use. Never written, so all threads can share it. */
   private static final OwnParameters NONE = new OwnParameters(new int[0]);
 
   private final int[] indices;
@@ -20,7 +20,7 @@ final class OwnParameters {
   }
 
   /**
-   * @param indices within θ; kept
+   * @param indices indices into θ; not copied
    */
   static OwnParameters at(int[] indices) {
     return indices.length == 0 ? NONE : new OwnParameters(indices);
@@ -36,7 +36,7 @@ final class OwnParameters {
     areKnown = true;
   }
 
-  /** Does nothing before the first {@link #take}. */
+  /** Restores the snapshot into θ. Does nothing before the first {@link #take}. */
   void putBack(ParameterVector theta) {
     for (int i = 0; areKnown && i < indices.length; i++) {
       theta.set(indices[i], values[i]);

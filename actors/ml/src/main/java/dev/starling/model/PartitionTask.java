@@ -11,12 +11,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A learner's partition of the data under a model.
+ * A learner's local training task: a model and the learner's partition of the training set.
  *
- * <p>Samples are drawn without replacement: each epoch is a new random order of the partition. All
- * batches have the same size, so that every sample weighs the same; a batch that the epoch cannot
- * fill takes its remaining rows from the next one. Of its own a task has its order alone, 4 bytes
- * per sample: model, gradient and batch are shared by all tasks of a thread. Used by one thread.
+ * <p>Samples are drawn without replacement, and the partition is reshuffled every epoch. All
+ * batches have the same size, so that all samples have equal weight; the last batch of an epoch is
+ * filled up from the next epoch. A task owns only its permutation, 4 bytes per sample: model,
+ * gradient and batch are shared by all tasks of a thread. Used by one thread.
  */
 public final class PartitionTask implements LocalTask {
   private final DataSet train;
@@ -36,10 +36,10 @@ public final class PartitionTask implements LocalTask {
   private int next;
 
   /**
-   * @param rows the partition, as rows of {@code train}; copied
-   * @param sharedGradient as long as the model's θ
-   * @param sharedBatch with room for the batch size
-   * @param batchSize samples per step; a smaller partition is taken whole in each step
+   * @param rows the partition, as row indices into {@code train}; copied
+   * @param sharedGradient has the length of the model's θ
+   * @param sharedBatch has a capacity of at least the batch size
+   * @param batchSize samples per step; a smaller partition is used whole in each step
    */
   public PartitionTask(
       DataSet train,
@@ -52,9 +52,9 @@ public final class PartitionTask implements LocalTask {
   }
 
   /**
-   * As the other, for learners that go on from a model that was trained before.
+   * Creates a task that can warm-start from a trained model.
    *
-   * @param start its θ, kept and never written; empty when the model makes the first
+   * @param start the initial θ, neither copied nor modified; empty to let the model initialize θ
    */
   public PartitionTask(
       DataSet train,
@@ -132,7 +132,10 @@ public final class PartitionTask implements LocalTask {
     }
   }
 
-  /** Where an epoch ends it guesses; a partition of one sample it knows all the same. */
+  /**
+   * Prefetches the next sample. At the end of an epoch, before the reshuffle, the row is a guess,
+   * which is always right for a partition of one sample.
+   */
   @Override
   public long prefetchSamples() {
     int row = order[next == order.length ? 0 : next];
@@ -174,7 +177,7 @@ public final class PartitionTask implements LocalTask {
     return gradient;
   }
 
-  /** Writes the order of the epoch and the place in it. */
+  /** Writes the epoch's permutation and the position in it. */
   @Override
   public void save(StateWriter out) {
     out.putInt(order.length);
@@ -184,7 +187,7 @@ public final class PartitionTask implements LocalTask {
     }
   }
 
-  /** Reads an order of this partition; one of other rows is refused. */
+  /** Restores a permutation of this partition; rejects one of different rows. */
   @Override
   public void restore(StateReader in) {
     int count = in.getInt();

@@ -5,8 +5,8 @@ import dev.starling.params.ParameterVector;
 import java.util.function.IntFunction;
 
 /**
- * A whole network of which one stage is in memory at a time: it predicts, and cannot be trained. θ
- * is asked for stage by stage for each batch, so take large ones. Used by one thread at a time.
+ * An inference-only view of a pipelined network that holds one stage in memory at a time. Every
+ * batch reloads the parameters of each stage, so use large batches. Used by one thread at a time.
  */
 public final class StagedModel implements Model {
   private final Network whole;
@@ -14,8 +14,8 @@ public final class StagedModel implements Model {
   private final IntFunction<float[]> stages;
 
   /**
-   * @param whole one that can be cut; stays the caller's
-   * @param stages gives θ of each stage
+   * @param whole a model that can be split into stages; the caller keeps ownership
+   * @param stages supplies θ for a stage index
    */
   public StagedModel(Model whole, int count, IntFunction<float[]> stages) {
     this.whole = (Network) whole;
@@ -23,7 +23,7 @@ public final class StagedModel implements Model {
     cut = StageCut.of(this.whole.layerParameters(), count);
   }
 
-  /** None that the caller would have to hold. */
+  /** Returns 0: the caller holds no parameters. */
   @Override
   public int parameters() {
     return 0;

@@ -3,10 +3,10 @@ package dev.starling.model;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 
-/** A model of the user's own, found on the class path by the name of its class. */
+/** A custom model, loaded from the class path by class name. */
 record UserModelSpec(Constructor<? extends Model> constructor) implements ModelSpec {
 
-  /** Finds the class now, so that a wrong name is told before anything starts. */
+  /** Loads the class eagerly, so that a wrong name is reported before the run starts. */
   static UserModelSpec load(String className) {
     try {
       // The name may come from another machine: run no static initialiser before the checks.

@@ -1,30 +1,31 @@
 /**
- * What learners learn: models, mini-batches, and a partition of the data under a model.
+ * Models, mini-batches, and the local training task of a learner.
  *
- * <p>A {@link dev.starling.model.Model} is a function of θ with a gradient; it is the one interface
- * that a user brings. {@link dev.starling.model.Models} reads its name:
+ * <p>A {@link dev.starling.model.Model} is a function of θ with a gradient, and the only interface
+ * that a custom model implements. {@link dev.starling.model.Models} parses model names:
  *
  * <table>
- * <caption>Models</caption>
- * <tr><th>name</th><th>data</th><th>what it is</th></tr>
- * <tr><td>{@code linear}</td><td>a number</td><td>linear regression, loss ½(y − t)²</td></tr>
- * <tr><td>{@code logistic}</td><td>2 classes</td><td>logistic regression, one output</td></tr>
- * <tr><td>{@code softmax}</td><td>classes</td><td>multinomial logistic regression</td></tr>
- * <tr><td>{@code mlp:100,50:tanh}</td><td>both</td><td>hidden layers of these widths, {@code relu}
- * unless said; then softmax, or one linear output with squared loss</td></tr>
- * <tr><td>{@code lenet}</td><td>classes</td><td>convolutions for square images</td></tr>
- * <tr><td>{@code dl4j:FILE}</td><td>both</td><td>a network that DL4J has saved</td></tr>
- * <tr><td>{@code class:NAME}</td><td>yours</td><td>a public class that implements {@code Model}, with
- * a public constructor {@code (int features, int classes, int maxBatch)}</td></tr>
+ *   <caption>Models</caption>
+ *   <tr><th>name</th><th>task</th><th>model</th></tr>
+ *   <tr><td>{@code linear}</td><td>regression</td><td>linear regression, loss ½(y − t)²</td></tr>
+ *   <tr><td>{@code logistic}</td><td>binary classification</td>
+ *       <td>logistic regression, one output</td></tr>
+ *   <tr><td>{@code softmax}</td><td>classification</td><td>multinomial logistic regression</td></tr>
+ *   <tr><td>{@code mlp:100,50:tanh}</td><td>both</td><td>hidden layers of these widths, {@code relu}
+ *       by default; then softmax, or one linear output with squared loss</td></tr>
+ *   <tr><td>{@code lenet}</td><td>classification</td><td>a CNN for square images</td></tr>
+ *   <tr><td>{@code dl4j:FILE}</td><td>both</td><td>a network saved by DL4J</td></tr>
+ *   <tr><td>{@code class:NAME}</td><td>custom</td><td>a public class that implements {@code Model},
+ *       with a public constructor {@code (int features, int classes, int maxBatch)}</td></tr>
  * </table>
  *
- * <p>θ is flat: for each layer in order its weights W, inputs × outputs and row-major, and then its
- * biases. That is also what a saved model holds.
+ * <p>θ is a flat vector: for each layer in order, its weights W (inputs × outputs, row-major) and
+ * then its biases. Saved models use the same layout.
  *
- * <p>A step is gather, forward, loss, backward: matrix products in BLAS outside the heap ({@link
- * dev.starling.params.Kernels}), the rest in loops over arrays, nothing allocated. Learners of one
- * thread share model, batch and gradient; none of them may be used by two threads at a time. The
- * same inputs give the same bits on the same BLAS kernel; the element-wise functions give them on
- * every JDK.
+ * <p>A training step gathers a batch and runs the forward pass, the loss and the backward pass
+ * without allocating. Matrix products run off-heap in BLAS ({@link dev.starling.params.Kernels}),
+ * the rest in loops over arrays. Learners on one thread share a model, a batch and a gradient; none
+ * of these may be used by two threads at a time. Results are bit-identical for the same inputs on
+ * the same BLAS kernel; the element-wise functions are bit-identical on every JDK.
  */
 package dev.starling.model;

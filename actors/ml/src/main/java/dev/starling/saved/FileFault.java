@@ -7,8 +7,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /**
- * Why a file could not be used, in words: the message of such a fault is often just the file's
- * name, which the reader has seen. Stateless.
+ * Describes the cause of an I/O failure, because the exception's message is often only the file
+ * name, which the user already knows. Stateless.
  */
 public final class FileFault {
   private FileFault() {}

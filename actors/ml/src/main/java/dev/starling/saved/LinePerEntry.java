@@ -5,15 +5,16 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import java.io.IOException;
 
 /**
- * Breaks lines between the keys of a document and between the entries of its lists, and leaves each
- * entry on one: hundreds of columns are read as a table is. Stateless.
+ * JSON indenter that puts each top-level key and each list entry on a single line of its own, so
+ * that hundreds of columns read like a table. Stateless.
  */
 final class LinePerEntry implements DefaultPrettyPrinter.Indenter {
   private static final int ENTRIES = 2;
 
   @Override
   public void writeIndentation(JsonGenerator json, int level) throws IOException {
-    // The level is one lower before an end, which is to stand where its beginning does.
+    // Use the nesting depth: level is one lower before a closing bracket, to align it with the
+    // opening one.
     boolean withinEntry = json.getOutputContext().getNestingDepth() > ENTRIES;
     json.writeRaw(withinEntry ? " " : "\n" + "  ".repeat(level));
   }

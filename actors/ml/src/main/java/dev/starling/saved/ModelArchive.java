@@ -12,16 +12,16 @@ import java.nio.file.ProviderNotFoundException;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** A model in a zip, as the page of a run hands it out. Stateless. */
+/** Reads a model from a zip, such as the one that a run's page offers for download. Stateless. */
 final class ModelArchive {
   private static final byte[] ZIP = {'P', 'K', 3, 4};
 
-  /** Folders in folders: the page makes one. */
+  /** Maximum directory depth to search; the page's archives have one level. */
   private static final int MAX_DEPTH = 4;
 
   private ModelArchive() {}
 
-  /** Whether this is a zip, whatever it is called. */
+  /** Returns whether the file is a zip, by its magic number rather than its name. */
   static boolean is(Path file) {
     if (!Files.isRegularFile(file)) {
       return false;
@@ -34,9 +34,9 @@ final class ModelArchive {
   }
 
   /**
-   * Opens the model in it.
+   * Opens the model in the zip.
    *
-   * @throws DataException when there is none, or more than one
+   * @throws DataException if the zip holds no model, or more than one
    */
   static SavedModel open(Path zip) {
     try (FileSystem inside = FileSystems.newFileSystem(zip);

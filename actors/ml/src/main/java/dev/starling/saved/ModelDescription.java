@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What the numbers of a saved model mean. All models of a run share one description.
+ * The metadata of a saved model: its architecture and preprocessing. All models of a run share one
+ * description.
  *
- * @param starling version that wrote it
- * @param model such as {@code mlp:64}
+ * @param starling the Starling version that wrote the description
+ * @param model the model name, such as {@code mlp:64}
  * @param parameters length of θ
- * @param layers as θ holds them; empty where the model alone knows
- * @param definition as {@link ModelSpec#definition()} has it; empty where {@code model} says all
- * @param data how cells become features, and what comes out
+ * @param layers the layers in their order in θ; empty if the layout is opaque
+ * @param definition see {@link ModelSpec#definition()}; empty if {@code model} fully defines the
+ *     architecture
+ * @param data the encoding of input columns as features, and the meaning of the outputs
  */
 public record ModelDescription(
     String starling,
@@ -36,9 +38,9 @@ public record ModelDescription(
   }
 
   /**
-   * Of the model that {@code model} names on such data.
+   * Describes the model named {@code model} for data with the given schema.
    *
-   * @throws IllegalArgumentException when there is no such model or it cannot learn such data
+   * @throws IllegalArgumentException if there is no such model or it does not fit the data
    */
   public static ModelDescription of(String starling, String model, DataSchema data) {
     ModelSpec spec = Models.parse(model);
@@ -48,17 +50,19 @@ public record ModelDescription(
     }
   }
 
-  /** The model itself, for batches of up to {@code rows}; to be closed by the caller. */
+  /** Creates the model for batches of up to {@code rows} samples. The caller must close it. */
   public Model create(int rows) {
     return create(spec(), data, rows);
   }
 
-  /** Its kind, whose file may be gone. */
+  /** Returns the architecture, without needing the file that it originally came from. */
   public ModelSpec spec() {
     return Models.restore(model, definition);
   }
 
-  /** What it tells apart; classifiers of numbers know 0 and 1. */
+  /**
+   * Returns the class labels; "0" and "1" if the target is numeric, for a classifier trained on it.
+   */
   public List<String> classes() {
     return data.target().isNumber() ? BINARY : data.target().classes();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The keys of {@code model.json}, in their order. Names and order of the components are the file's
+ * The JSON binding of {@code model.json}. The names and order of the components define the file
  * format.
  */
 record ModelDocument(
@@ -36,9 +36,9 @@ record ModelDocument(
   }
 
   /**
-   * What it describes.
+   * Converts this document to a description.
    *
-   * @throws IllegalArgumentException naming the key that is missing or does not fit
+   * @throws IllegalArgumentException naming the missing or invalid key
    */
   ModelDescription description() {
     return new ModelDescription(
@@ -77,7 +77,10 @@ record ModelDocument(
     }
   }
 
-  /** Of a column of numbers there are no words, of one of words no filling. */
+  /**
+   * A numeric column has no {@code words} (categories); a categorical column has no {@code filling}
+   * (imputed value).
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record ColumnEntry(String name, List<String> words, Double filling, List<ScaleEntry> scales) {
     static ColumnEntry of(FeatureColumn column) {
@@ -108,7 +111,7 @@ record ModelDocument(
     }
   }
 
-  /** Either classes or the scale of a number. */
+  /** Holds either the class labels or the scale of a regression target. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TargetEntry(String name, List<String> classes, Double mean, Double deviation) {
     static TargetEntry of(Target target) {

@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a model is that was named by one of its files, by the directory of its run, or by a zip,
- * which holds both parts.
+ * Locates the two files of a saved model, given either file, the run directory, or a zip with both.
  *
- * @param theta may not be there
- * @param description is there; empty for a model that was saved without one
+ * @param theta the parameter file; may not exist
+ * @param description an existing description file; empty for a model saved without one
  */
 public record ModelFinder(Path theta, Optional<Path> description) {
   private static final String THETA = ".npy";
@@ -19,11 +18,11 @@ public record ModelFinder(Path theta, Optional<Path> description) {
   private static final String ONNX = ".onnx";
   private static final String NAME = "model";
 
-  /** Holds the models of single learners, which share the description of their run. */
+  /** Subdirectory with the per-learner models, which share their run's description. */
   private static final String OF_LEARNERS = "models";
 
   /**
-   * @throws DataException when there is nothing of that name, or a directory that holds no model
+   * @throws DataException if the path does not exist, or is a directory without a model
    */
   public static ModelFinder of(Path named) {
     if (!Files.exists(named)) {
@@ -58,7 +57,10 @@ public record ModelFinder(Path theta, Optional<Path> description) {
     return model;
   }
 
-  /** Under the model's own name, so that it can be renamed; else that of its run. */
+  /**
+   * Finds the description: first under the model's own base name, so that both files can be
+   * renamed, then the run's {@code model.json}.
+   */
   private static Optional<Path> describing(Path theta, String stem) {
     Path folder = theta.toAbsolutePath().getParent();
     boolean ofLearner = folder.endsWith(OF_LEARNERS) && folder.getParent() != null;

@@ -8,14 +8,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
-/** Writes a {@link ModelDescription} as {@code model.json} has it, and reads it back. Stateless. */
+/** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
-  /** Rises when a reader of the format before would misunderstand the file. */
+  /** Format version; increment it when a reader of the previous version would misread the file. */
   static final int FORMAT = 1;
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
-          // The shortest decimal that reads back equal, on every JDK.
+          // Writes the shortest decimal that round-trips, on every JDK.
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -28,7 +28,7 @@ public final class ModelJson {
 
   private ModelJson() {}
 
-  /** JSON with a line for each layer and column, and a line end after the last brace. */
+  /** Returns JSON with one line per layer and column, and a trailing newline. */
   public static String write(ModelDescription model) {
     try {
       return WRITER.writeValueAsString(ModelDocument.of(FORMAT, model)) + "\n";
@@ -38,10 +38,10 @@ public final class ModelJson {
   }
 
   /**
-   * Reads what {@link #write} wrote; unknown keys are passed over.
+   * Parses the output of {@link #write}, ignoring unknown keys.
    *
-   * @throws IllegalArgumentException when the text is no such description, or one of a format that
-   *     this version does not know; the message is one line
+   * @throws IllegalArgumentException with a one-line message if the text is not a model description
+   *     or has an unknown format version
    */
   public static ModelDescription read(String json) {
     try {

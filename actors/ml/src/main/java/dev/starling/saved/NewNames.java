@@ -4,13 +4,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Hands out names beside those of anybody's columns, each once: one that is taken gets an
- * underscore at its end. Used by one thread.
+ * Generates unique names alongside user-defined column names, by appending underscores to a name
+ * that is taken. Used by one thread.
  */
 public final class NewNames {
   private final Set<String> taken = new HashSet<>();
 
-  /** {@code wanted}, or what comes nearest. */
+  /** Reserves and returns {@code wanted}, with as many underscores as make it unique. */
   public String of(String wanted) {
     String name = wanted;
     while (!taken.add(name)) {

@@ -16,11 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A model on disk: one dimension of little-endian float32 in NumPy's {@code .npy} format, version
- * 1.0 ("NumPy Enhancement Proposal 1 — A simple file format for NumPy arrays"), so that {@code
- * numpy.load} reads it. The file is the magic string, the version, the length of the header in two
- * bytes, the header as a Python literal padded with blanks so that the data starts at a multiple of
- * 64 bytes, and the data. Stateless.
+ * Reads and writes a parameter vector as a one-dimensional little-endian float32 array in NumPy's
+ * {@code .npy} format, version 1.0 ("NumPy Enhancement Proposal 1 — A simple file format for NumPy
+ * arrays"), which {@code numpy.load} reads. The file consists of the magic string, the version, a
+ * two-byte header length, the header (a Python literal, padded with spaces so that the data starts
+ * at a multiple of 64 bytes), and the data. Stateless.
  */
 public final class NpyFile {
   private static final byte[] MAGIC = {(byte) 0x93, 'N', 'U', 'M', 'P', 'Y', 1, 0};
@@ -33,16 +33,16 @@ public final class NpyFile {
 
   private NpyFile() {}
 
-  /** Writes the array as a new file, or over an old one. */
+  /** Writes the array, overwriting any existing file. */
   public static void write(Path file, float[] values) {
     write(file, FloatBuffer.wrap(values));
   }
 
   /**
-   * Writes what remains in the buffer, heap or direct, as a new file, or over an old one. The
-   * buffer's position does not move. Whether the bytes have reached the disk is the caller's care.
+   * Writes the remaining values of a heap or direct buffer, overwriting any existing file. The
+   * buffer's position is unchanged. Does not fsync; durability is the caller's responsibility.
    *
-   * @throws UncheckedIOException when the file cannot be written
+   * @throws UncheckedIOException if the file cannot be written
    */
   public static void write(Path file, FloatBuffer values) {
     FloatBuffer source = values.duplicate();
@@ -68,10 +68,10 @@ public final class NpyFile {
   }
 
   /**
-   * Writes what is in {@code parts}, one after the other, as one array; no more than a chunk of it
-   * is in memory at a time.
+   * Concatenates the arrays in the files {@code parts} into one file, holding at most one chunk in
+   * memory at a time.
    *
-   * @throws UncheckedIOException when they cannot be read, or the file cannot be written
+   * @throws UncheckedIOException if a part cannot be read or the file cannot be written
    */
   public static void join(Path file, List<Path> parts) {
     try (FileChannel target =
@@ -103,11 +103,11 @@ public final class NpyFile {
   }
 
   /**
-   * Reads a file of one dimension of little-endian float32.
+   * Reads a one-dimensional little-endian float32 array.
    *
-   * @throws IllegalArgumentException when the file holds something else, or less than it promises;
-   *     the message names the file and what is wrong
-   * @throws UncheckedIOException when it cannot be read
+   * @throws IllegalArgumentException if the file has another format or is truncated; the message
+   *     names the file and the problem
+   * @throws UncheckedIOException if the file cannot be read
    */
   public static float[] read(Path file) {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -119,7 +119,7 @@ public final class NpyFile {
     }
   }
 
-  /** Reads up to where the values begin. */
+  /** Validates the header and returns the array length, leaving the channel at the first value. */
   private static int lengthOf(Path file, FileChannel channel) throws IOException {
     ByteBuffer prefix = readFully(channel, PREFIX_BYTES);
     byte[] magic = new byte[MAGIC.length];

@@ -9,20 +9,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * θ and what it means.
+ * A model loaded from disk: θ and its description.
  *
- * @param file that holds θ, as it was named or found
- * @param theta never to be written
+ * @param file the file that holds θ, as given or as located
+ * @param theta must not be modified
  */
 public record SavedModel(Path file, ModelDescription description, float[] theta) {
 
   /**
-   * Opens a model.
+   * Loads a saved model.
    *
-   * @param named {@code model.npy}, one of {@code models/}, {@code model.json}, a run directory, or
-   *     a zip with the first and the third
-   * @throws DataException with one line that names the file, when there is none, it is damaged, or
-   *     θ and its description do not fit
+   * @param named {@code model.npy}, a file in {@code models/}, {@code model.json}, a run directory,
+   *     or a zip with {@code model.npy} and {@code model.json}
+   * @throws DataException with a one-line message that names the file, if the model is missing or
+   *     corrupt, or θ does not match its description
    */
   public static SavedModel open(Path named) {
     if (ModelArchive.is(named)) {
@@ -41,8 +41,9 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
   }
 
   /**
-   * The name of its kind for another run. A network that came from a file comes from the
-   * description of this model, for the file may be gone.
+   * Returns the model name with which another run gets this architecture. For a network that was
+   * loaded from a file, the name refers to this model's description, because the original file may
+   * be gone.
    */
   public String kind() {
     if (description.definition().isEmpty()) {
@@ -55,9 +56,9 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
   }
 
   /**
-   * Reads θ alone.
+   * Reads θ without its description.
    *
-   * @throws DataException with one line that names the file
+   * @throws DataException with a one-line message that names the file
    */
   public static float[] readTheta(Path file) {
     if (!Files.isRegularFile(file)) {
@@ -71,7 +72,7 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
   }
 
   private static DataException undescribed(Path theta) {
-    // What is no model at all lacks more than a description.
+    // If the file is not a model at all, report that rather than the missing description.
     readTheta(theta);
     return new DataException(
         theta
@@ -91,7 +92,10 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     }
   }
 
-  /** What its own name makes of its own data must be what it says, or something was changed. */
+  /**
+   * Checks that the model built from the description's name and schema has the layers that the
+   * description lists; a mismatch means that the file was modified.
+   */
   private static void requireItsOwnLayers(ModelDescription read) {
     try (Model made = read.create(1)) {
       if (made.parameters() != read.parameters() || !Models.layers(made).equals(read.layers())) {

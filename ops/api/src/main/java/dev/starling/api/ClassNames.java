@@ -4,12 +4,17 @@ import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** Refuses names of classes that a table would give back as others, or take for gaps. */
+/**
+ * Validates class labels: rejects those that a CSV round trip would change or parse as missing
+ * values.
+ */
 final class ClassNames {
   private ClassNames() {}
 
   /**
-   * @throws IllegalArgumentException naming the first sample whose class has such a name
+   * Checks that every label survives the CSV round trip unchanged.
+   *
+   * @throws IllegalArgumentException naming the first sample with an invalid label
    */
   static void requirePlain(List<String> classes) {
     boolean areNumbers = classes.stream().anyMatch(name -> plain(name) != null);
@@ -38,7 +43,7 @@ final class ClassNames {
     return new IllegalArgumentException("the class '" + name + "' of sample " + row + " " + why);
   }
 
-  /** The number that {@code name} is, plainly written; null when it is none. */
+  /** Returns the canonical decimal form of {@code name}, or null if it is not a number. */
   private static String plain(String name) {
     try {
       return name == null ? null : new BigDecimal(name).stripTrailingZeros().toPlainString();

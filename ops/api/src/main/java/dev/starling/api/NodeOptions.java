@@ -7,21 +7,23 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Where a node is, and with whom. Immutable.
+ * Network address, thread count and cluster membership of a node. Immutable.
  *
- * @param cluster name that all nodes of a cluster share: letters, digits, - and _, a letter first
+ * @param cluster cluster name, the same on all nodes: letters, digits, - and _, starting with a
+ *     letter
  * @param host address of this machine that the other nodes can reach
- * @param port of the control plane, over TCP; models arrive at the port above it, over UDP; 0 takes
- *     free ones
- * @param lanes threads that run learners, at least 1; more than cores make them stale
- * @param joins nodes of the cluster as {@code HOST} or {@code HOST:PORT}, the same for all nodes,
- *     this one among them; empty for a node alone, which nobody joins
+ * @param port TCP port of the control plane; models arrive over UDP at {@code port + 1}; 0 picks
+ *     free ports
+ * @param lanes number of worker threads that run learners, at least 1; more threads than cores
+ *     increase staleness
+ * @param joins seed nodes of the cluster as {@code HOST} or {@code HOST:PORT}, including this node
+ *     and the same on all nodes; empty for a standalone node that no other node joins
  */
 public record NodeOptions(String cluster, String host, int port, int lanes, List<String> joins) {
-  /** The port of {@code starling node}. */
+  /** Default control port of {@code starling node}. */
   public static final int DEFAULT_PORT = 25_520;
 
-  /** Checks that all are there. */
+  /** Rejects null components and copies {@code joins}. */
   public NodeOptions {
     Objects.requireNonNull(cluster, "cluster");
     Objects.requireNonNull(host, "host");
@@ -29,8 +31,8 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
   }
 
   /**
-   * A node on the loopback at free ports, with a lane for each core but one, or as many as fit in
-   * {@code /dev/shm}.
+   * Returns options for a standalone node on free loopback ports, with one worker thread per core
+   * except one, or as many as fit in {@code /dev/shm}.
    */
   public static NodeOptions alone() {
     int lanes = LaneCount.ofSingleNode(EmbeddedDriver.defaultParent(), LaneCount.spared()).lanes();
@@ -38,10 +40,10 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
   }
 
   /**
-   * A node of a cluster over several machines.
+   * Returns options for a node of a multi-machine cluster.
    *
    * @param host address of this machine
-   * @param nodes all of them, as {@link #joins} has them
+   * @param nodes all nodes of the cluster, in the format of {@link #joins}
    */
   public static NodeOptions among(String cluster, String host, List<String> nodes) {
     int lanes = LaneCount.ofClusterNode(EmbeddedDriver.defaultParent(), cluster, host).lanes();

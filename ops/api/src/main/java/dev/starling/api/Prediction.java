@@ -3,10 +3,11 @@ package dev.starling.api;
 import java.util.Map;
 
 /**
- * What a model says of one sample.
+ * A model's prediction for one sample.
  *
- * @param label the likeliest class; "" for numbers
- * @param probabilities of each class, from 0 to 1, likeliest first; empty for numbers
- * @param number in the unit of the target; NaN for classes
+ * @param label the most probable class; "" for regression
+ * @param probabilities probability of each class, from 0 to 1, in descending order; empty for
+ *     regression
+ * @param number the predicted value in the unit of the target; NaN for classification
  */
 public record Prediction(String label, Map<String, Double> probabilities, double number) {}

@@ -7,7 +7,10 @@ import dev.starling.ops.training.RunObserver;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Tells the program that trains how its run stands, and all else to {@code rows}. */
+/**
+ * Run observer that forwards every event to {@code rows} and also reports each metrics row to the
+ * application's progress listener.
+ */
 record ProgressForwarder(RunObserver rows, Consumer<TrainingProgress> listener)
     implements RunObserver {
   @Override

@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Brings the cells of one sample to the features that a model takes in. */
+/** Encodes one sample's cell values as a model's feature vector. */
 final class SampleFeatures {
   private SampleFeatures() {}
 
   /**
-   * The features, at the scales of {@code schema}.
+   * Returns the feature vector, imputed, one-hot encoded and scaled according to {@code schema}.
    *
-   * @throws IllegalArgumentException naming the column that cannot be
+   * @throws IllegalArgumentException naming an unknown column, or a numeric column given a
+   *     non-numeric value
    */
   static float[] of(DataSchema schema, Map<String, ?> cells) {
     Set<String> unknown = new HashSet<>(cells.keySet());

@@ -5,7 +5,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Where goes what commands tell people: this program has users of its own. */
+/**
+ * A console that discards command output, because the embedding application owns stdout and stderr.
+ */
 final class SilentConsole {
   private static final PrintStream NOWHERE =
       new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);

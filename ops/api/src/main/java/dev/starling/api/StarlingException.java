@@ -2,20 +2,18 @@ package dev.starling.api;
 
 import java.util.concurrent.CompletionException;
 
-/**
- * Something could not be done, for a reason outside of the call; the message says it in one line.
- */
+/** An operation failed for a reason other than invalid arguments. The message is a single line. */
 public final class StarlingException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param cause null when all that is known was said in words
+   * @param cause null if the failure is known only as text
    */
   StarlingException(String message, Throwable cause) {
     super(message, cause);
   }
 
-  /** What {@code fault}, which may come from any part of Starling, is to other programs. */
+  /** Converts any internal failure to the exception that API callers see. */
   static StarlingException of(Throwable fault) {
     if (fault instanceof StarlingException known) {
       return known;

@@ -24,20 +24,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A node in this JVM: its learners train here, together with those of the other nodes of its
- * cluster. It stays until it is closed, and finds back when the others have lost it. Used by any
- * thread.
+ * A cluster node embedded in this JVM. Its learners train in this process, together with the
+ * learners of the cluster's other nodes. The node runs until closed, and rejoins the cluster if the
+ * other nodes lose it. Thread-safe.
  *
- * <p>The JVM has to be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
+ * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
  */
 public final class StarlingNode implements AutoCloseable {
   private final NodeOptions options;
   private final Interruption interruption = Interruption.none();
 
-  /** The address of the node, once it is up. */
+  /** Completes with the node's address once the node is up. */
   private final CompletableFuture<String> address = new CompletableFuture<>();
 
-  /** Those that are not over, in the order of their turns. */
+  /** Unfinished trainings in submission order. */
   private final Deque<Training> trainings = new ArrayDeque<>();
 
   private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
@@ -53,16 +53,16 @@ public final class StarlingNode implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** Starts a node alone. */
+  /** Starts a standalone node. */
   public static StarlingNode start() {
     return start(NodeOptions.alone());
   }
 
   /**
-   * Starts a node, and returns when it is in its cluster.
+   * Starts a node and blocks until it has joined its cluster.
    *
-   * @throws StarlingException when it cannot be started
-   * @throws IllegalArgumentException when the options make no sense
+   * @throws StarlingException if the node cannot be started
+   * @throws IllegalArgumentException if the options are invalid
    */
   public static StarlingNode start(NodeOptions options) {
     try {
@@ -81,20 +81,21 @@ public final class StarlingNode implements AutoCloseable {
   }
 
   /**
-   * Where other nodes, and {@code starling status --cluster}, reach this one: {@code HOST:PORT}.
+   * Returns the {@code HOST:PORT} at which other nodes and {@code starling status --cluster} reach
+   * this node.
    */
   public String address() {
     return address.join();
   }
 
   /**
-   * Has the cluster train, and returns at once. Trainings of one node take turns, in the order in
-   * which they were given to it; one that comes while the cluster trains for another node, or for
-   * {@code starling train}, fails.
+   * Submits a training to the cluster and returns immediately. Trainings submitted to one node run
+   * one at a time, in submission order. A training fails if the cluster is busy with one from
+   * another node or from {@code starling train}.
    *
-   * @throws IllegalArgumentException when the plan cannot be carried out, with one line that says
-   *     why
-   * @throws IllegalStateException when this node is closed
+   * @throws IllegalArgumentException if the plan is invalid; the message gives the reason in one
+   *     line
+   * @throws IllegalStateException if this node is closed
    */
   public Training train(TrainingPlan plan) {
     synchronized (trainings) {
@@ -102,7 +103,7 @@ public final class StarlingNode implements AutoCloseable {
         throw new IllegalStateException("this node is closed: start another one to train");
       }
       Training training = Training.begin(plan, this::connect, turn);
-      // One that is stopped before its turn leaves the turn to those before it.
+      // Wait for all earlier trainings too: this one may be stopped while they still run.
       turn = CompletableFuture.allOf(turn, training.over());
       trainings.removeIf(earlier -> earlier.over().isDone());
       trainings.addLast(training);
@@ -153,15 +154,15 @@ public final class StarlingNode implements AutoCloseable {
   }
 
   /**
-   * Leaves the cluster, whose other nodes go on, and returns when it has. Trainings that this node
-   * was given end without a result.
+   * Leaves the cluster and blocks until the node has left; the other nodes keep running. Trainings
+   * submitted to this node end without a result.
    */
   @Override
   public void close() {
     List<Training> left = new ArrayList<>();
     synchronized (trainings) {
       isClosed = true;
-      // The last first: none is to begin because the one before it has ended.
+      // Newest first, so that ending a training does not start the one queued behind it.
       trainings.descendingIterator().forEachRemaining(left::add);
     }
     left.forEach(Training::abandon);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 
 /**
- * A folder for the samples of a user, who wants none of them left behind: it goes when it is
- * closed, and with a JVM that is told to end before.
+ * A temporary directory for a user's samples, which must not be left on disk. It is deleted on
+ * close, or by a shutdown hook if the JVM exits first.
  */
 final class TemporaryFolder implements AutoCloseable {
   private final Path path;
@@ -47,7 +47,7 @@ final class TemporaryFolder implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException ending) {
-      // It runs already, and finds nothing.
+      // The JVM is shutting down; the hook is already running and has nothing left to delete.
     }
   }
 }

@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A model that was trained, with all that it needs to read samples as its own were read. Immutable;
- * any thread may ask it, and one is answered at a time.
+ * A trained model together with the preprocessing of its training data. Immutable and thread-safe.
  */
 public final class TrainedModel {
   private final SavedModel saved;
@@ -28,11 +27,11 @@ public final class TrainedModel {
   }
 
   /**
-   * Opens a model.
+   * Loads a saved model.
    *
    * @param path a run directory, a {@code model.npy} with its {@code model.json} beside it, or a
    *     zip with both
-   * @throws StarlingException when there is none that can be read
+   * @throws StarlingException if there is no readable model at {@code path}
    */
   public static TrainedModel open(Path path) {
     try {
@@ -42,26 +41,26 @@ public final class TrainedModel {
     }
   }
 
-  /** The columns that a sample has, in their order. */
+  /** Returns the names of the input columns, in order. */
   public List<String> columns() {
     return saved.description().data().columns().stream().map(FeatureColumn::name).toList();
   }
 
-  /** What it tells apart; empty for numbers. */
+  /** Returns the class labels; empty for regression. */
   public List<String> classes() {
     return saved.description().data().target().classes();
   }
 
-  /** θ: a copy. */
+  /** Returns a copy of the parameter vector θ. */
   public float[] parameters() {
     return saved.theta().clone();
   }
 
   /**
-   * What it says of a sample whose columns are all numbers.
+   * Predicts the target of a sample whose columns are all numeric.
    *
-   * @param features one for each of {@link #columns}, in the unit of the training data; NaN for a
-   *     gap
+   * @param features one value for each of {@link #columns}, unscaled, in the units of the training
+   *     data; NaN for a missing value
    */
   public Prediction predict(float... features) {
     List<FeatureColumn> columns = saved.description().data().columns();
@@ -77,11 +76,11 @@ public final class TrainedModel {
   }
 
   /**
-   * What it says of a sample.
+   * Predicts the target of a sample.
    *
-   * @param cells by column: a {@link Number}, or text for a column of words; what is missing is a
-   *     gap
-   * @throws IllegalArgumentException for a column that there is not, or text for a number
+   * @param cells values by column name: a {@link Number}, or text for a categorical column; an
+   *     absent column is a missing value
+   * @throws IllegalArgumentException for an unknown column, or text in a numeric column
    */
   public Prediction predict(Map<String, ?> cells) {
     float[] features = SampleFeatures.of(saved.description().data(), cells);
@@ -106,8 +105,8 @@ public final class TrainedModel {
    * Writes {@code model.npy} and {@code model.json}, which {@code starling predict} and {@link
    * #open} read.
    *
-   * @param folder made where there is none; what is there of a model is replaced
-   * @throws StarlingException when it cannot be written
+   * @param folder created if absent; existing model files in it are overwritten
+   * @throws StarlingException if the files cannot be written
    */
   public void saveIn(Path folder) {
     try {

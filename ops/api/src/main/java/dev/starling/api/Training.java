@@ -33,7 +33,7 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A training under way. Used by any thread. */
+/** Handle to a submitted training. Thread-safe. */
 public final class Training {
   private static final Logger LOG = LoggerFactory.getLogger(Training.class);
   private static final long TIMEOUT_MILLIS = 500;
@@ -42,12 +42,12 @@ public final class Training {
   private final List<Consumer<TrainingProgress>> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<TrainingResult> result = new CompletableFuture<>();
 
-  /** Before there is anything to be saved, a stop ends the thread. */
+  /** Stop request. Until there is something to save, a request interrupts the training thread. */
   private final Interruption interruption = new Interruption(this::interrupt);
 
   private final Thread thread;
 
-  /** Completes when nothing of the training is left in this process, whatever came of it. */
+  /** Completes once the training has released everything in this process, whatever its outcome. */
   private final CompletableFuture<Void> over = new CompletableFuture<>();
 
   private Training(
@@ -60,8 +60,10 @@ public final class Training {
   }
 
   /**
-   * @param cluster reaches the cluster that trains
-   * @param before completes when it is the turn of this training
+   * Validates the plan and starts the training's thread.
+   *
+   * @param cluster connects to the cluster that will train
+   * @param before completes when this training may start
    */
   static Training begin(TrainingPlan plan, Supplier<ClusterClient> cluster, Future<Void> before) {
     TemporaryFolder folder = TemporaryFolder.create();
@@ -81,7 +83,7 @@ public final class Training {
 
   private static TrainRequest request(TrainingPlan plan, Path folder) {
     List<String> keys = new ArrayList<>(List.of("bounds.enabled=false"));
-    // Nobody reads the report of a run directory that is not kept.
+    // Skip the report if the run directory will be deleted anyway.
     keys.add("output.report=" + (plan.directory() != null));
     Map<String, String> set = plan.keys(folder);
     if ("refuse".equals(set.get("data.missing"))) {
@@ -110,7 +112,10 @@ public final class Training {
         null);
   }
 
-  /** A program may begin several in one second, with one seed. */
+  /**
+   * Returns a run ID with a random suffix: an application may start several runs with the same seed
+   * within one second.
+   */
   private static String newId(long seed) {
     String drawn = UUID.randomUUID().toString().substring(0, DRAWN_DIGITS);
     return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), seed) + "-" + drawn;
@@ -141,7 +146,10 @@ public final class Training {
     }
   }
 
-  /** A run that was begun after a stop would have nobody to end it, and be in the way of others. */
+  /**
+   * Connects to the cluster unless a stop was requested meanwhile. A run submitted after the stop
+   * would never be ended and would block other runs.
+   */
   private ClusterClient reach(Supplier<ClusterClient> cluster) {
     ClusterClient client = cluster.get();
     if (interruption.isRequested()) {
@@ -180,11 +188,14 @@ public final class Training {
     return over;
   }
 
-  /** Leaves no result, and returns when nothing of the training is left in this process. */
+  /**
+   * Cancels the training without a result and blocks until it has released everything in this
+   * process.
+   */
   void abandon() {
     result.completeExceptionally(
         new CancellationException("the node was closed before the training was over"));
-    // Other nodes of the cluster would train on.
+    // Without a stop request the cluster's other nodes would keep training.
     interruption.request();
     boolean wasInterrupted = false;
     while (thread.isAlive()) {
@@ -201,8 +212,8 @@ public final class Training {
   }
 
   /**
-   * From now on {@code listener} hears how the training stands, about once a second, on a thread of
-   * the training, which waits for it. One that throws hears no more.
+   * Adds a progress listener. It is called about once a second on a training thread, which blocks
+   * until the listener returns. A listener that throws is removed.
    *
    * @return this training
    */
@@ -212,23 +223,25 @@ public final class Training {
   }
 
   /**
-   * Asks the learners to end now; the result is that of what they have learnt. Before they have
-   * begun there is none, and {@link #await} throws a {@link CancellationException}.
+   * Asks the learners to stop now; the result holds the models trained so far. If the learners have
+   * not started yet, there is no result and {@link #await} throws a {@link CancellationException}.
    */
   public void stop() {
     interruption.request();
   }
 
-  /** The result, once it is there; fails as {@link #await} does when there is none. */
+  /** Returns a future of the result, which fails in the same cases as {@link #await}. */
   public CompletableFuture<TrainingResult> result() {
     return result.copy();
   }
 
   /**
-   * Waits for the result. An interrupt ends the wait and stays set; the training goes on.
+   * Blocks until the result is available. An interrupt ends the wait and leaves the interrupt flag
+   * set; the training continues.
    *
-   * @throws CancellationException when it was stopped, or its node closed, before there was one
-   * @throws StarlingException when the training failed, or the wait was interrupted
+   * @throws CancellationException if the training was stopped, or its node closed, before it had a
+   *     result
+   * @throws StarlingException if the training failed or the wait was interrupted
    */
   public TrainingResult await() {
     try {

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Samples to learn from: in memory, or by the name that {@code starling train --data} takes. Part
- * of them is held out to judge the models by. Features are scaled. The median of a feature stands
- * for its gaps (NaN), and nothing is said of it; {@code set("data.missing", "refuse")} of the plan
- * refuses them, and {@code "drop"} leaves their samples out. Immutable, but for arrays, which must
- * stay as they are until training has begun.
+ * A data set to train on: in-memory arrays, or a data source as {@code starling train --data}
+ * accepts it. Some samples are held out for evaluation. Features are scaled. Missing values (NaN)
+ * are silently imputed with the feature's median; {@code set("data.missing", "refuse")} on the plan
+ * rejects them instead, and {@code "drop"} drops their samples. Immutable, except that arrays are
+ * not copied and must not change until training has started.
  */
 public abstract sealed class TrainingData {
   private static final String COLUMN = "x";
@@ -24,21 +24,21 @@ public abstract sealed class TrainingData {
   private TrainingData() {}
 
   /**
-   * A file, a folder or a built-in set, such as {@code plants.csv?target=species}.
+   * Refers to a file, a folder or a built-in data set, such as {@code plants.csv?target=species}.
    *
-   * @param name read on every node that trains
+   * @param name the data source; every node that trains reads it
    */
   public static TrainingData read(String name) {
     return new Named(Objects.requireNonNull(name, "name"));
   }
 
   /**
-   * Samples of classes, in memory. Only nodes of this machine can train on them.
+   * Creates an in-memory classification data set. Only nodes on this machine can train on it.
    *
-   * @param features a row for each sample, all of one length
-   * @param classes what each sample is, at least two different ones; names such as NA, which stand
-   *     for a gap in tables, are refused
-   * @throws IllegalArgumentException naming the first sample, from 0, that cannot be learnt from
+   * @param features one row per sample, all of equal length
+   * @param classes the label of each sample, with at least two distinct labels; missing-value
+   *     markers such as NA are rejected
+   * @throws IllegalArgumentException naming the first invalid sample, counted from 0
    */
   public static TrainingData ofClasses(float[][] features, List<String> classes) {
     requireRows(features, classes.size());
@@ -51,10 +51,10 @@ public abstract sealed class TrainingData {
   }
 
   /**
-   * Samples of numbers, in memory. Only nodes of this machine can train on them.
+   * Creates an in-memory regression data set. Only nodes on this machine can train on it.
    *
-   * @param features a row for each sample, all of one length
-   * @param targets the number that is to be told from each row, in any unit
+   * @param features one row per sample, all of equal length
+   * @param targets the target value of each sample, in any unit
    * @throws IllegalArgumentException as for {@link #ofClasses}
    */
   public static TrainingData ofNumbers(float[][] features, double[] targets) {
@@ -103,16 +103,16 @@ public abstract sealed class TrainingData {
   }
 
   /**
-   * The name by which nodes read the samples.
+   * Returns the data source name from which nodes read the samples.
    *
-   * @param folder takes what is in memory
+   * @param folder directory to which in-memory samples are written
    */
   abstract String nameIn(Path folder);
 
   /**
-   * Of samples in memory: others are looked at when they are read.
+   * Rejects in-memory samples with missing values. Other sources are checked when they are read.
    *
-   * @throws IllegalArgumentException naming the first gap
+   * @throws IllegalArgumentException naming the first missing value
    */
   void requireNoMissingValues() {}
 

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.nd4j.linalg.dataset.api.preprocessor.DataNormalization;
 
 /**
- * What is to be trained, and how. What is not said here is as {@code starling train} does it.
- * Immutable: each method gives a new plan.
+ * The data, model and hyperparameters of a training. Unset options have the defaults of {@code
+ * starling train}. Immutable: each method returns a new plan.
  */
 public final class TrainingPlan {
   private static final String MODEL = "run.model";
@@ -31,30 +31,30 @@ public final class TrainingPlan {
     this.directory = directory;
   }
 
-  /** A plan for these samples. */
+  /** Creates a default plan for the given data. */
   public static TrainingPlan of(TrainingData data) {
     return new TrainingPlan(Objects.requireNonNull(data, "data"), Map.of(), null, null);
   }
 
-  /** So many learners share the samples; at least 1. */
+  /** Sets the number of learners over which the samples are partitioned; at least 1. */
   public TrainingPlan learners(int learners) {
     return set("run.learners", Integer.toString(learners));
   }
 
-  /** The kind of model, such as {@code softmax}, {@code linear} or {@code mlp:64}. */
+  /** Sets the model by name, such as {@code softmax}, {@code linear} or {@code mlp:64}. */
   public TrainingPlan model(String model) {
     return set(MODEL, model);
   }
 
-  /** A kind of model of your own, which every node has on its class path. */
+  /** Sets a custom model class, which must be on every node's class path. */
   public TrainingPlan model(Class<? extends Model> model) {
     return model("class:" + model.getName());
   }
 
   /**
-   * A network of DL4J, a {@code MultiLayerNetwork} or {@code ComputationGraph}, from whose
-   * parameters all learners begin. It is copied; {@link TrainedModel#parameters()} is what its
-   * {@code setParams} takes. Only nodes of this machine can train it.
+   * Sets a DL4J network, a {@code MultiLayerNetwork} or {@code ComputationGraph}, whose parameters
+   * initialize all learners. The network is copied; pass {@link TrainedModel#parameters()} to its
+   * {@code setParams} to load the result. Only nodes on this machine can train it.
    */
   public TrainingPlan model(org.deeplearning4j.nn.api.Model network) {
     return withNetwork(NetworkZip.of(network));
@@ -75,20 +75,20 @@ public final class TrainingPlan {
     return new TrainingPlan(data, others, zip, directory);
   }
 
-  /** Training ends when each learner has made so many updates. */
+  /** Sets the number of updates per learner after which training ends. */
   public TrainingPlan updates(long updates) {
     return set("run.updates", Long.toString(updates));
   }
 
-  /** Decides all that is drawn at random. */
+  /** Sets the seed of all random number generation. */
   public TrainingPlan seed(long seed) {
     return set("run.seed", Long.toString(seed));
   }
 
   /**
-   * Any key of the configuration, as {@code starling config} lists them.
+   * Sets any configuration key that {@code starling config} lists.
    *
-   * @param value as it would be typed
+   * @param value in command-line syntax
    */
   public TrainingPlan set(String key, String value) {
     Map<String, String> more = new LinkedHashMap<>(keys);
@@ -96,7 +96,9 @@ public final class TrainingPlan {
     return new TrainingPlan(data, more, key.equals(MODEL) ? null : network, directory);
   }
 
-  /** Keeps the run directory, with report and all models; it must be new or empty. */
+  /**
+   * Keeps the run directory, with the report and all models. The directory must be new or empty.
+   */
   public TrainingPlan keepIn(Path runDirectory) {
     return new TrainingPlan(data, keys, network, Objects.requireNonNull(runDirectory, "directory"));
   }
@@ -106,9 +108,9 @@ public final class TrainingPlan {
   }
 
   /**
-   * As they would be typed.
+   * Returns the configuration overrides, with values in command-line syntax.
    *
-   * @param folder takes a network that is in memory
+   * @param folder directory to which an in-memory network is written
    */
   Map<String, String> keys(Path folder) {
     if (network == null) {
@@ -125,7 +127,7 @@ public final class TrainingPlan {
     return all;
   }
 
-  /** Null when nobody wants it. */
+  /** Returns the run directory to keep, or null to discard it. */
   Path directory() {
     return directory;
   }

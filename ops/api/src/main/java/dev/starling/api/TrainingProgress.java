@@ -4,13 +4,13 @@ import dev.starling.metrics.MetricsRow;
 import java.util.OptionalDouble;
 
 /**
- * How a training stands.
+ * A snapshot of a training's progress.
  *
- * @param seconds since the learners began
- * @param updates that the slowest learner has made
- * @param worstAccuracy share of the validation samples that the worst learner has right, from 0 to
- *     1; empty for numbers, and before it was looked at first
- * @param worstLoss mean loss of the worst learner on them; empty before it was looked at first
+ * @param seconds time since the learners started
+ * @param updates update count of the slowest learner
+ * @param worstAccuracy lowest validation accuracy of any learner, from 0 to 1; empty for regression
+ *     and before the first evaluation
+ * @param worstLoss highest mean validation loss of any learner; empty before the first evaluation
  */
 public record TrainingProgress(
     double seconds, long updates, OptionalDouble worstAccuracy, OptionalDouble worstLoss) {

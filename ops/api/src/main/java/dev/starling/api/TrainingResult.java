@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What came of a training.
+ * The outcome of a training.
  *
- * @param model of the learner in the middle
- * @param worstScore of the worst learner on test samples: the share that it has right, from 0 to 1,
- *     or R² for numbers, at most 1; NaN when it has none
- * @param medianScore of the learner in the middle
- * @param updates that the slowest learner has made
- * @param wasStopped whether it was ended before it was through
- * @param problems why models are of no use, or some of them, a line each; empty when all is well
+ * @param model the median learner's model
+ * @param worstScore test score of the worst learner: accuracy from 0 to 1, or R² (at most 1) for
+ *     regression; NaN if there is no score
+ * @param medianScore test score of the median learner
+ * @param updates update count of the slowest learner
+ * @param wasStopped whether the training was stopped before it finished
+ * @param problems reasons why some or all models are unusable, one line each; empty if there are
+ *     none
  */
 public record TrainingResult(
     TrainedModel model,
@@ -23,7 +24,7 @@ public record TrainingResult(
     long updates,
     boolean wasStopped,
     List<String> problems) {
-  /** Checks that the model is there. */
+  /** Rejects a null model and copies {@code problems}. */
   public TrainingResult {
     Objects.requireNonNull(model, "model");
     problems = List.copyOf(problems);

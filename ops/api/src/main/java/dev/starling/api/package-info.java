@@ -1,9 +1,10 @@
 /**
- * Starling inside another program: what is public here stays, and is all that such a program needs.
+ * The API for embedding Starling in another program. The public types of this package are stable,
+ * and are all that such a program needs.
  *
- * <p>A {@link dev.starling.api.StarlingNode} runs learners in this JVM, alone or with others. It is
- * given {@link dev.starling.api.TrainingData} in a {@link dev.starling.api.TrainingPlan}, answers
- * with a {@link dev.starling.api.Training} to follow, and that ends with a {@link
- * dev.starling.api.TrainedModel}, which predicts.
+ * <p>A {@link dev.starling.api.StarlingNode} runs learners in this JVM, standalone or in a cluster.
+ * Submit {@link dev.starling.api.TrainingData} in a {@link dev.starling.api.TrainingPlan} to get a
+ * {@link dev.starling.api.Training}, which reports progress and yields a {@link
+ * dev.starling.api.TrainedModel} for inference.
  */
 package dev.starling.api;

@@ -5,14 +5,14 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Label skew: each class is dealt out in shares of its own, drawn from a Dirichlet(α) over the
- * learners (Yurochkin et al., "Bayesian nonparametric federated learning of neural networks", 2019,
- * experiments). Sizes come out unequal too. Hsu, Qi and Brown ("Measuring the effects of
- * non-identical data distribution", 2019) draw class shares per learner instead, which keeps sizes
- * equal.
+ * Non-IID partitioning with label skew: each class is divided among the learners in proportions
+ * drawn from its own Dirichlet(α) sample (Yurochkin et al., "Bayesian nonparametric federated
+ * learning of neural networks", 2019, experiments). Partition sizes are therefore unequal too. Hsu,
+ * Qi and Brown ("Measuring the effects of non-identical data distribution", 2019) draw class
+ * proportions per learner instead, which keeps sizes equal.
  *
- * <p>We add: real-valued targets are first put into {@value #TARGET_GROUPS} groups of equal size by
- * their order, which stand for classes.
+ * <p>Our extension: regression targets are first binned into {@value #TARGET_GROUPS} quantiles,
+ * which act as classes.
  */
 final class DirichletPartitioner implements Partitioner.Dealing {
   private static final int TARGET_GROUPS = 10;

@@ -4,13 +4,17 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Cuts rows into shares p ~ Dirichlet(α, …, α): n gamma variates of shape α, divided by their sum.
- * Small α gives nearly all to one learner, large α gives equal shares.
+ * Divides rows in proportions p ~ Dirichlet(α, …, α), sampled as n gamma variates of shape α
+ * divided by their sum. A small α gives nearly all rows to one learner; a large α gives equal
+ * shares.
  */
 final class DirichletShares {
   private DirichletShares() {}
 
-  /** {@code rows} cut into {@code learners} runs whose lengths follow p to within one row. */
+  /**
+   * Splits {@code rows} into {@code learners} contiguous ranges whose lengths match p to within one
+   * row.
+   */
   static int[][] cut(int[] rows, int learners, double alpha, RandomStream random) {
     double[] shares = new double[learners];
     double sum = 0;
@@ -34,7 +38,10 @@ final class DirichletShares {
     return cut;
   }
 
-  /** What the shares tend to where double precision ends: one takes all, or all are equal. */
+  /**
+   * Sets the limiting shares when the variates underflow (one learner gets everything) or overflow
+   * (equal shares), and returns their sum.
+   */
   private static double limit(double alpha, double[] shares, RandomStream random) {
     if (alpha < 1) {
       shares[random.nextInt(shares.length)] = 1;

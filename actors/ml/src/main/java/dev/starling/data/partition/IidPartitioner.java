@@ -3,7 +3,7 @@ package dev.starling.data.partition;
 import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
-/** Equal shares at random: every learner's data look like the whole. */
+/** IID partitioning: equal random shares, so every partition follows the overall distribution. */
 final class IidPartitioner implements Partitioner.Dealing {
 
   @Override

@@ -8,9 +8,10 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Draws partitions as text: one line per learner, in at most {@value #LEARNERS_MAX} lines. Up to
- * {@value #CLASSES_MAX} classes get a column each; of more, the number held and the largest with
- * its share are told; of real targets the smallest, the mean and the largest, in their unit.
+ * Formats partitions as a text table with one line per learner, for at most {@value #LEARNERS_MAX}
+ * learners. Up to {@value #CLASSES_MAX} classes get a column each. With more classes, a line shows
+ * the number of classes present and the most frequent one with its share. For regression it shows
+ * the minimum, mean and maximum target in the original unit.
  */
 final class PartitionTable {
   private static final int LEARNERS_MAX = 32;
@@ -41,7 +42,10 @@ final class PartitionTable {
     }
   }
 
-  /** The most that names can have when all columns together are to fit, if they can. */
+  /**
+   * Returns the widest class columns that fit in {@code columns}, or the minimum widths if none
+   * fit.
+   */
   private int[] widths(int columns) {
     int longest = NAME_COLUMNS_MAX;
     while (longest > COUNT_COLUMNS

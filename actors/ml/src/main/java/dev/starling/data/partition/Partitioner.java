@@ -11,9 +11,9 @@ import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
 /**
- * Deals the training samples out to learners: each sample to exactly one, unless parts are copied,
- * and at least one to each. The same data, number of learners and seed give the same partitions on
- * every machine.
+ * Partitions the training set among learners. Each sample goes to exactly one learner, unless
+ * partitions are replicated, and each learner gets at least one sample. The same data, learner
+ * count and seed give the same partitions on every machine.
  */
 public final class Partitioner {
   private final String spec;
@@ -31,29 +31,31 @@ public final class Partitioner {
   }
 
   /**
-   * The same parts, each with {@code times} learners: redundancy-infused SGD, after which data of
-   * neighbours are more alike, and none are lost with a learner (mmkamani7/RI-SGD).
+   * Returns a partitioner that replicates each partition on {@code times} learners, as in
+   * redundancy-infused SGD (mmkamani7/RI-SGD). Neighbours then hold more similar data, and losing a
+   * learner loses no samples.
    */
   Partitioner copied(String itsSpec, int times) {
     return new Partitioner(itsSpec, dealing, copies * times);
   }
 
   /**
-   * Deals out all of {@code train}.
+   * Partitions all of {@code train}.
    *
    * @param learners 1 to {@code train.size()}
-   * @throws DataException when there are more learners than samples
+   * @throws DataException if there are more learners than samples
    */
   public Partitions partition(DataSet train, int learners, long seed) {
     return partition(train, 0, learners, seed);
   }
 
   /**
-   * Deals out all of {@code train} to some of the learners of a run.
+   * Partitions all of {@code train} among a contiguous range of a run's learners.
    *
-   * @param first the first of them; each gets other random draws than the learners of another first
-   * @param learners how many they are, 1 to {@code train.size()}
-   * @throws DataException when there are more learners than samples
+   * @param first index of the range's first learner; also selects the random stream, so different
+   *     ranges draw differently
+   * @param learners size of the range, 1 to {@code train.size()}
+   * @throws DataException if there are more learners than samples
    */
   public Partitions partition(DataSet train, int first, int learners, long seed) {
     if (learners < 1) {
@@ -87,13 +89,15 @@ public final class Partitioner {
     return new Partitions(train, first, rows);
   }
 
-  /** The specification that it was parsed from. */
+  /** Returns the specification from which this partitioner was parsed. */
   @Override
   public String toString() {
     return spec;
   }
 
-  /** Each learner gets the rows of the next ones too, {@code copies} parts in all. */
+  /**
+   * Gives each learner the rows of the following learners too, {@code copies} partitions in total.
+   */
   private static int[][] spread(int[][] rows, int copies) {
     int[][] spread = new int[rows.length][];
     for (int learner = 0; learner < rows.length; learner++) {
@@ -129,9 +133,9 @@ public final class Partitioner {
     }
   }
 
-  /** The rule by which rows are dealt; it may leave a learner without any. */
+  /** A partitioning strategy. It may leave a learner's partition empty. */
   interface Dealing {
-    /** Rows per learner, each row of {@code train} in exactly one of them. */
+    /** Returns the row indices per learner; each row of {@code train} appears exactly once. */
     int[][] deal(DataSet train, int learners, RandomStream random);
   }
 }

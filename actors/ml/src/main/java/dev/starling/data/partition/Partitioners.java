@@ -4,17 +4,17 @@ import dev.starling.data.NearestName;
 import java.util.List;
 
 /**
- * Makes a partitioner from its name.
+ * Creates a partitioner from its name, the value of {@code split}.
  *
  * <pre>
- * iid               equal shares at random
- * dirichlet:ALPHA   each class in shares drawn from a Dirichlet: label skew, unequal sizes
- * shards:K          K pieces per learner of the samples in label order: few classes each
- * sorted            one piece each, in label order and learner order: neighbours hold alike data
- * ranges            one piece each, in order of the first feature: neighbours see alike inputs;
- *                   rows of one input keep their order
- * quantity:ALPHA    sizes drawn from a Dirichlet, content at random
- * copies:Q:SPLIT    as SPLIT, and each learner also has the parts of the Q − 1 learners after it
+ * iid               equal random shares
+ * dirichlet:ALPHA   Dirichlet proportions per class: label skew, unequal sizes
+ * shards:K          K shards of the label-sorted samples per learner: few classes each
+ * sorted            one shard each, in label and learner order: neighbours hold similar labels
+ * ranges            one shard each, sorted (stably) by the first feature: neighbours hold
+ *                   similar inputs
+ * quantity:ALPHA    Dirichlet sizes, random samples: quantity skew
+ * copies:Q:SPLIT    SPLIT, and each learner also gets the partitions of the next Q − 1 learners
  * </pre>
  */
 public final class Partitioners {
@@ -32,15 +32,15 @@ public final class Partitioners {
 
   private Partitioners() {}
 
-  /** The known names, as a user types them; capitals stand for a number. */
+  /** Returns the known names as a user types them; capitals are placeholders. */
   public static List<String> describe() {
     return NAMES;
   }
 
   /**
-   * The partitioner called {@code spec}.
+   * Parses a partitioner name.
    *
-   * @throws IllegalArgumentException when there is none, naming the nearest
+   * @throws IllegalArgumentException if the name is unknown; the message suggests the closest one
    */
   public static Partitioner parse(String spec) {
     int colon = spec.indexOf(':');

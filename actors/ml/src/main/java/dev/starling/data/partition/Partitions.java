@@ -5,7 +5,7 @@ import dev.starling.data.Target;
 import java.util.Arrays;
 
 /**
- * Which rows of the training data each learner has. Not to be written once made; any number of
+ * The assignment of training rows to learners. Never modified after construction; any number of
  * threads may read it.
  */
 public final class Partitions {
@@ -18,9 +18,9 @@ public final class Partitions {
   private final int[][] rows;
 
   /**
-   * Takes {@code rows} over: rows of {@code train} per learner, at least one each.
+   * Takes ownership of {@code rows}: row indices into {@code train} per learner, at least one each.
    *
-   * @param first the learner to whom the first of them belong
+   * @param first index of the learner that owns {@code rows[0]}
    */
   Partitions(DataSet train, int first, int[][] rows) {
     this.train = train;
@@ -28,20 +28,21 @@ public final class Partitions {
     this.rows = rows;
   }
 
-  /** Of a place where no learner of a run has data. */
+  /** Returns an empty assignment, for a node that holds no learner's data. */
   public static Partitions none(DataSet like) {
     return new Partitions(like, 0, new int[0][]);
   }
 
-  /** Number of learners that have any. */
+  /** Returns the number of learners with a partition here. */
   public int learners() {
     return rows.length;
   }
 
   /**
-   * The rows of {@code learner}, ascending; shared, and never to be written.
+   * Returns the rows of {@code learner} in ascending order. The array is shared and must not be
+   * modified.
    *
-   * @throws IllegalArgumentException when the learner's data lie elsewhere
+   * @throws IllegalArgumentException if the learner's data are on another node
    */
   public int[] rows(int learner) {
     int index = learner - first;
@@ -61,7 +62,7 @@ public final class Partitions {
     return rows.length == 0 ? "nobody" : first + " to " + (first + rows.length - 1);
   }
 
-  /** Samples per learner on average: m̄ of the pooled objective. */
+  /** Returns the mean partition size: m̄ in the pooled objective. */
   public double meanSize() {
     return Arrays.stream(rows)
         .mapToInt(own -> own.length)
@@ -69,7 +70,7 @@ public final class Partitions {
         .orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** Samples of each class that {@code learner} has; an empty array for regression. */
+  /** Returns the number of samples per class that {@code learner} has; empty for regression. */
   public int[] classCounts(int learner) {
     int[] counts = new int[train.classes()];
     if (counts.length > 0) {
@@ -81,17 +82,18 @@ public final class Partitions {
   }
 
   /**
-   * A table for people: per learner its size, and its classes or the range of its targets.
+   * Formats a table of each learner's partition size and its class counts or target range.
    *
-   * @param target what the targets mean
-   * @param columns that a line may take; long names of classes are cut for it
+   * @param target supplies the class labels or the target's scale
+   * @param columns maximum line width; long class labels are truncated to fit
    */
   public String toTable(Target target, int columns) {
     return new PartitionTable(train, this, target, columns).toString();
   }
 
   /**
-   * A hash of every row of every learner (FNV-1a over 64-bit words): equal splits, equal hashes.
+   * Returns a hash of all learners' row indices (FNV-1a over 64-bit words). Equal partitionings
+   * have equal hashes.
    */
   public long fingerprint() {
     long hash = FNV_OFFSET;

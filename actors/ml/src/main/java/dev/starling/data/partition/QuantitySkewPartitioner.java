@@ -3,7 +3,7 @@ package dev.starling.data.partition;
 import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
-/** Quantity skew: shares of a Dirichlet(α), content at random. */
+/** Quantity skew: partition sizes follow a Dirichlet(α), and samples are assigned at random. */
 final class QuantitySkewPartitioner implements Partitioner.Dealing {
   private final double alpha;
 

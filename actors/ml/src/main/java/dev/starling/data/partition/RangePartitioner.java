@@ -5,8 +5,8 @@ import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
 /**
- * The samples in order of their first feature, in n pieces of equal size: of data with one feature
- * each learner knows one stretch of its range. Rows whose first feature is equal keep their order.
+ * Range partitioning: sorts the samples stably by their first feature and splits them into n equal
+ * parts. With a single feature, each learner sees one interval of its range.
  */
 final class RangePartitioner implements Partitioner.Dealing {
   @Override

@@ -4,7 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
-/** Orders of the rows of a data set, and cuts through them. */
+/** Helpers that shuffle, sort and slice arrays of row indices. */
 final class RowOrder {
   private RowOrder() {}
 
@@ -15,23 +15,23 @@ final class RowOrder {
     return rows;
   }
 
-  /** By ascending target; rows of one target in random order. */
+  /** Returns the rows by ascending target, with ties in random order. */
   static int[] byTarget(DataSet data, RandomStream random) {
     return by(data::target, shuffled(data.size(), random));
   }
 
-  /** By ascending first feature; rows where it is equal in their order. */
+  /** Returns the rows by ascending first feature, with ties in their original order. */
   static int[] byFirstFeature(DataSet data) {
     int[] rows = new int[data.size()];
     Arrays.setAll(rows, i -> i);
     return by(row -> data.featureArray()[row * data.features()], rows);
   }
 
-  /** Sorts {@code rows}; where the value is equal their order stays. */
+  /** Returns {@code rows} stably sorted by {@code value}. */
   private static int[] by(RowValue value, int[] rows) {
     long[] keys = new long[rows.length];
     for (int i = 0; i < keys.length; i++) {
-      // Sorting one primitive long per row: the value in the high bits, its place in the low ones.
+      // Sort one primitive long per row: the value in the high bits, the position in the low bits.
       keys[i] = ((long) ascendingBits(value.of(rows[i])) << 32) | i;
     }
     Arrays.sort(keys);
@@ -42,7 +42,7 @@ final class RowOrder {
     return sorted;
   }
 
-  /** Piece {@code index} of {@code pieces} whose sizes differ by at most one. */
+  /** Returns slice {@code index} of {@code pieces} slices whose sizes differ by at most one. */
   static int[] piece(int[] rows, int index, int pieces) {
     int from = (int) ((long) rows.length * index / pieces);
     int to = (int) ((long) rows.length * (index + 1) / pieces);
@@ -55,13 +55,13 @@ final class RowOrder {
     return joined;
   }
 
-  /** A signed integer that is ordered as the finite float is. */
+  /** Maps a finite float to a signed integer with the same ordering. */
   private static int ascendingBits(float value) {
     int bits = Float.floatToIntBits(value + 0f);
     return bits ^ ((bits >> 31) & Integer.MAX_VALUE);
   }
 
-  /** What rows are sorted by. */
+  /** The sort key of a row. */
   private interface RowValue {
     float of(int row);
   }

@@ -7,8 +7,8 @@ import java.util.Arrays;
 
 /**
  * Label shards (McMahan et al., "Communication-efficient learning of deep networks from
- * decentralized data", 2017, §3): the samples in order of their targets are cut into n·K pieces of
- * equal size, and each learner gets K of them, at random or in order.
+ * decentralized data", 2017, §3): the samples are sorted by target and split into n·K shards of
+ * equal size, and each learner gets K shards, at random or in order.
  */
 final class ShardPartitioner implements Partitioner.Dealing {
   private final int shards;
@@ -19,12 +19,12 @@ final class ShardPartitioner implements Partitioner.Dealing {
     this.shuffled = shuffled;
   }
 
-  /** {@code shards} pieces at random for each learner. */
+  /** Assigns {@code shards} random shards to each learner. */
   static ShardPartitioner shuffled(int shards) {
     return new ShardPartitioner(shards, true);
   }
 
-  /** One piece each: the first learner gets the smallest targets. */
+  /** Assigns one shard per learner in order, so the first learner gets the smallest targets. */
   static ShardPartitioner inOrder() {
     return new ShardPartitioner(1, false);
   }

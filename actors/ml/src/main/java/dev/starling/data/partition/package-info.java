@@ -1,6 +1,6 @@
 /**
- * Who gets which part of the training data: {@link dev.starling.data.partition.Partitioners} turns
- * a name such as {@code dirichlet:0.1} into a {@link dev.starling.data.partition.Partitioner},
- * which deals the samples out to learners.
+ * IID and non-IID partitioning of the training set. {@link
+ * dev.starling.data.partition.Partitioners} parses a name such as {@code dirichlet:0.1} into a
+ * {@link dev.starling.data.partition.Partitioner}, which assigns the samples to learners.
  */
 package dev.starling.data.partition;

@@ -7,9 +7,10 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Cuts data into parts by chance: the same seed gives the same parts. Where the data bring no test
- * part, 70 % train, 10 % validate and 20 % test; where they do, 10 % of the rest validate. Of data
- * that nobody trains on, a third validates and the rest tests. Every part has at least one sample.
+ * Random hold-out splits, reproducible from a seed. The default is 70 % training, 10 % validation
+ * and 20 % test. If the data come with a test set, 10 % of the remaining samples are used for
+ * validation. Evaluation-only data are split into one third validation and two thirds test. Every
+ * set gets at least one sample.
  */
 public final class HoldOut {
   private static final double VALIDATION_SHARE = 0.1;
@@ -18,7 +19,7 @@ public final class HoldOut {
 
   private HoldOut() {}
 
-  /** Cuts {@code all} into train, validation and test. */
+  /** Splits {@code all} into training, validation and test sets. */
   static DataSplit split(DataSet all, long seed) {
     if (all.size() < 3) {
       throw tooFew(all.name(), all.size());
@@ -33,16 +34,16 @@ public final class HoldOut {
   }
 
   /**
-   * Where each of {@code size} samples goes, as {@link #split} has it: 0 trains, 1 validates, 2
-   * tests.
+   * Assigns each of {@code size} samples to the same set as {@link #split} does: 0 for training, 1
+   * for validation, 2 for test.
    */
   static byte[] parts(String name, int size, long seed) {
     return parts(name, size, seed, true, true);
   }
 
   /**
-   * As above, where the validation or the test part may come from elsewhere, and nothing of these
-   * samples goes there.
+   * Assigns samples to sets when the validation or test set may come from another file. No sample
+   * goes to a set whose flag is false.
    */
   static byte[] parts(String name, int size, long seed, boolean validates, boolean tests) {
     if (size < 1 + (validates ? 1 : 0) + (tests ? 1 : 0)) {
@@ -53,7 +54,9 @@ public final class HoldOut {
     return marked(size, seed, new int[] {testEnd, validationEnd}, 2, 1, 0);
   }
 
-  /** Where each of {@code size} samples goes on which nobody trains: 0 validates, 1 tests. */
+  /**
+   * Assigns each of {@code size} evaluation-only samples to a set: 0 for validation, 1 for test.
+   */
   static byte[] judgingParts(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(name + " has 1 sample; at least 2 are needed to validate and test");
@@ -61,7 +64,10 @@ public final class HoldOut {
     return marked(size, seed, new int[] {share(size, JUDGING_VALIDATION_SHARE)}, 0, 1);
   }
 
-  /** Marks the samples up to each of {@code ends}, and the rest, in the order of the draw. */
+  /**
+   * Shuffles the samples and gives {@code marks[i]} to those before {@code ends[i]}, and the last
+   * mark to the rest.
+   */
   private static byte[] marked(int size, long seed, int[] ends, int... marks) {
     int[] order = shuffled(size, seed);
     byte[] parts = new byte[size];
@@ -80,7 +86,7 @@ public final class HoldOut {
         name + " has " + size + " samples; at least 3 are needed to train, validate and test");
   }
 
-  /** Cuts {@code all} into a third that validates and a rest that tests. */
+  /** Splits {@code all} into a validation set (one third) and a test set. */
   public static DataSet[] validationAndTest(DataSet all, long seed) {
     if (all.size() < 2) {
       throw new DataException(
@@ -94,7 +100,7 @@ public final class HoldOut {
     };
   }
 
-  /** The rows of {@code size} that train, then those that validate. */
+  /** Splits {@code size} rows and returns the training rows, then the validation rows. */
   public static int[][] trainAndValidationRows(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(

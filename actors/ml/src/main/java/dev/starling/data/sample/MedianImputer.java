@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Finds out what stands for gaps in columns of numbers, their medians, and puts it there. */
+/** Imputes missing values in numeric columns with the column's median. */
 final class MedianImputer {
-  /** Rows of which a median is taken; of more, so many that lie evenly. */
+  /** Maximum number of rows used for a median; larger data are subsampled at a fixed stride. */
   private static final int MEDIAN_ROWS = 20_000;
 
-  /** In standard deviations. */
+  /** Allowed rounding error of a median, in standard deviations. */
   private static final double MEDIAN_TOLERANCE = 1e-6;
 
   private final float[][] parts;
@@ -22,9 +22,9 @@ final class MedianImputer {
   private final IntPredicate decides;
 
   /**
-   * @param parts of the data, row after row, scaled; NaN for a gap
-   * @param sizes rows of each part
-   * @param decides whether a part's rows count for the medians
+   * @param parts scaled, row-major features of each split; NaN for a missing value
+   * @param sizes number of rows in each split
+   * @param decides selects the splits on which the medians are fitted
    */
   MedianImputer(float[][] parts, int[] sizes, IntPredicate decides) {
     this.parts = parts;
@@ -32,12 +32,12 @@ final class MedianImputer {
     this.decides = decides;
   }
 
-  /** {@code schema} with the medians. */
+  /** Returns {@code schema} with the medians as imputation values. */
   DataSchema measure(DataSchema schema) {
     return schema.filled(medians(schema));
   }
 
-  /** The median of each feature over the rows that decide, in its own unit. */
+  /** Returns each feature's median over the selected splits, in the column's original unit. */
   private double[] medians(DataSchema schema) {
     double[] medians = new double[schema.features()];
     int at = 0;
@@ -67,7 +67,10 @@ final class MedianImputer {
     return count == 0 ? 0 : (values[(count - 1) / 2] + values[count / 2]) / 2;
   }
 
-  /** A median in as few digits as tell it apart at this scale: float32 has added some. */
+  /**
+   * Unscales a median and rounds it to the fewest decimals within the tolerance, to remove float32
+   * noise.
+   */
   private static double plain(Scale scale, float scaled) {
     BigDecimal exact = BigDecimal.valueOf(scale.undo(scaled));
     double tolerance = MEDIAN_TOLERANCE * scale.deviation();
@@ -81,9 +84,9 @@ final class MedianImputer {
   }
 
   /**
-   * Puts what {@code schema} says in place of every gap.
+   * Replaces every missing value in place with the imputation value of {@code schema}.
    *
-   * @param parts of the data, row after row, scaled; NaN for a gap
+   * @param parts scaled, row-major features of each split; NaN for a missing value
    */
   static void fill(float[][] parts, DataSchema schema) {
     int width = schema.features();

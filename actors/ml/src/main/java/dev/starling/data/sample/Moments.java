@@ -3,11 +3,11 @@ package dev.starling.data.sample;
 import dev.starling.data.Scale;
 
 /**
- * Mean and standard deviation of numbers that come one by one (Welford, "Note on a method for
- * calculating corrected sums of squares and products", 1962). NaN is passed over.
+ * Online mean and standard deviation (Welford, "Note on a method for calculating corrected sums of
+ * squares and products", 1962). NaN is ignored.
  */
 final class Moments {
-  /** Below this part of its size a deviation is what is left of rounding. */
+  /** A deviation below this fraction of the mean's magnitude is rounding noise. */
   private static final double ROUNDING = 1e-13;
 
   private long count;
@@ -24,7 +24,7 @@ final class Moments {
     squares += before * (value - mean);
   }
 
-  /** By which the numbers get mean 0 and deviation 1; constant ones have a deviation of 0. */
+  /** Returns the scale that standardizes the values; its deviation is 0 if they are constant. */
   Scale scale() {
     double deviation = count == 0 ? 0 : Math.sqrt(squares / count);
     return new Scale(mean, deviation <= ROUNDING * Math.abs(mean) ? 0 : deviation);

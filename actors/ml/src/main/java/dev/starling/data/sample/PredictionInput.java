@@ -4,42 +4,46 @@ import dev.starling.data.DataException;
 import java.util.List;
 
 /**
- * Rows for which a model is to predict: each as features at the scales of the model's data, beside
- * its cells as they stand. They are gone through once, one after the other, and never held
- * together.
+ * Input rows for inference, each as preprocessed features together with its original cells. The
+ * rows are streamed in a single pass and never held in memory together.
  */
 public interface PredictionInput {
-  /** What the cells of a row are called, in their order. */
+  /** Returns the column names, in order. */
   List<String> columns();
 
-  /** What was guessed of how the rows are written, a line each. */
+  /** Returns what was inferred about the input format, one line each. */
   List<String> notes();
 
   /**
-   * Hands out every row, once.
+   * Passes every row to {@code sink} once.
    *
-   * @throws DataException when a cell is not what the model needs; it names file, row and column
+   * @throws DataException if a cell is invalid for the model; the message names file, row and
+   *     column
    */
   void forEach(Sink sink);
 
-  /** What the model could make nothing of in the rows that were handed out, a line each. */
+  /**
+   * Returns warnings about values that the model could not use in the rows read so far, one line
+   * each.
+   */
   default List<String> warnings() {
     return List.of();
   }
 
-  /** Takes rows one by one. */
+  /** Receives rows one at a time. */
   interface Sink {
     /**
-     * @param cells one for each column
-     * @param features valid only in this call
+     * @param cells one per column
+     * @param features valid only during this call
      */
     void accept(List<Cell> cells, float[] features);
   }
 
   /**
-   * A cell.
+   * An input cell.
    *
-   * @param text as it stands; a number with a decimal comma or parted thousands is written plainly
+   * @param text the original text, except that a number with a decimal comma or thousands
+   *     separators is normalized
    */
   record Cell(String text, boolean isNumber) {}
 }

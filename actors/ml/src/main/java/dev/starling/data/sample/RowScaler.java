@@ -7,8 +7,8 @@ import dev.starling.data.Scale;
 import java.util.List;
 
 /**
- * Brings the features of single rows to the scales of a model's data, and fills their gaps. Used by
- * one thread.
+ * Imputes missing values and scales the features of single rows according to a model's schema. Used
+ * by one thread.
  */
 public final class RowScaler {
   private final String file;
@@ -16,7 +16,7 @@ public final class RowScaler {
   private final float[] scaled;
 
   /**
-   * @param file for messages
+   * @param file file name for error messages
    */
   public RowScaler(String file, DataSchema schema) {
     this.file = file;
@@ -25,8 +25,8 @@ public final class RowScaler {
   }
 
   /**
-   * @param features in the unit of their column; NaN for a gap
-   * @return the same array for every row
+   * @param features in their columns' units; NaN for a missing value
+   * @return an array that is reused for every row
    */
   public float[] scaled(double[] features, long line) {
     int at = 0;

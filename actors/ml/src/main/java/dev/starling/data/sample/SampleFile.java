@@ -3,29 +3,30 @@ package dev.starling.data.sample;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 
-/** Samples on disk, which can be gone through again and again. */
+/** A file of samples that can be read in multiple passes. */
 public interface SampleFile {
-  /** What people call it. */
+  /** Returns the display name. */
   String name();
 
-  /** Samples that {@link #forEach} hands out, at least 0. */
+  /** Returns the number of samples that {@link #forEach} yields, at least 0. */
   int size();
 
-  /** What its features and targets are, at no scale yet and with nothing to fill gaps with. */
+  /** Returns the unfitted schema: columns and target, without scales or imputation values. */
   DataSchema schema();
 
   /**
-   * Hands out every sample, in the order of the file.
+   * Passes every sample to {@code sink}, in file order.
    *
-   * @throws DataException when a cell is not what it has to be
+   * @throws DataException if a cell is invalid
    */
   void forEach(Sink sink);
 
-  /** Takes samples one by one. */
+  /** Receives samples one at a time. */
   interface Sink {
     /**
-     * @param features in the unit of their column; NaN for a gap. Valid only in this call.
-     * @param target the class, counted from 0, or the number
+     * @param features in their columns' units; NaN for a missing value. Valid only during this
+     *     call.
+     * @param target the zero-based class, or the regression target
      */
     void accept(double[] features, double target);
   }

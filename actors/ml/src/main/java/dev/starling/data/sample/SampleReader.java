@@ -13,28 +13,28 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads samples from a file straight into the parts of the data, at the scale at which models
- * train. The file is gone through several times, so that memory holds nothing but the float32
- * features: once to measure what decides the scale, once to fill them in.
+ * Loads a file's samples directly into scaled training, validation and test sets. The file is read
+ * in several passes, so that memory holds only the float32 features: one pass fits the scales and
+ * another fills the arrays.
  *
- * <p>Every feature gets mean 0 and standard deviation 1 over the rows that decide, and the target
- * of a regression too. The median of such rows stands for a gap.
+ * <p>Numeric features and a regression target are standardized to mean 0 and standard deviation 1
+ * over the rows used for fitting. Missing values are imputed with the median of those rows.
  */
 public final class SampleReader {
   private final SampleFile file;
   private final boolean isScaled;
 
-  /** The part that each sample belongs to. */
+  /** Index of each sample's split. */
   private final byte[] partOf;
 
   private final int[] sizes;
   private final float[][] features;
   private final float[][] targets;
 
-  /** A part of the samples decides their scale. */
+  /** Index of the split on which scales and medians are fitted, or {@link #ALL}. */
   private final int ruler;
 
-  /** Stands for all parts. */
+  /** Selects all splits for fitting. */
   private static final int ALL = -1;
 
   private SampleReader(SampleFile file, byte[] partOf, int parts, int ruler, boolean isScaled) {
@@ -51,18 +51,18 @@ public final class SampleReader {
   }
 
   /**
-   * Cuts the samples into training, validation and test.
+   * Splits the samples into training, validation and test sets.
    *
-   * @param isScaled whether they are standardised by the training part
-   * @param notes what was done to them so far
+   * @param isScaled whether to standardize with the training set's statistics
+   * @param notes preprocessing notes collected so far
    */
   public static DataSplit split(SampleFile file, long seed, boolean isScaled, List<String> notes) {
     return split(file, seed, isScaled, null, null, notes);
   }
 
   /**
-   * As above, with parts that come from files of their own; null for those that do not. What they
-   * leave of {@code file} trains.
+   * Splits the samples when the validation or test set may come from a separate file. A set given
+   * as null is held out from {@code file}; the remaining samples form the training set.
    */
   public static DataSplit split(
       SampleFile file,
@@ -86,13 +86,16 @@ public final class SampleReader {
         notes);
   }
 
-  /** A part of the data that lies in a file of its own. */
+  /** A validation or test set in a separate file. */
   public interface OtherPart {
-    /** Reads it as {@code schema} has its columns. */
+    /** Reads the set, encoded according to {@code schema}. */
     DataSet read(DataSchema schema);
   }
 
-  /** Cuts samples that nobody trains on into validation and test; all of them decide the scale. */
+  /**
+   * Splits evaluation-only samples into validation and test sets, fitting the scales on all of
+   * them.
+   */
   public static DataSplit judging(
       SampleFile file, long seed, boolean isScaled, List<String> notes) {
     byte[] partOf = HoldOut.judgingParts(file.name(), file.size(), seed);
@@ -103,7 +106,7 @@ public final class SampleReader {
   }
 
   /**
-   * Cuts the samples as {@link #split} does, and reads them as {@code schema} has their columns.
+   * Splits the samples as {@link #split} does, but encodes them with the existing {@code schema}.
    */
   public static DataSplit splitLike(
       SampleFile file, long seed, DataSchema schema, OtherPart validation, OtherPart test) {
@@ -118,7 +121,9 @@ public final class SampleReader {
     return reader;
   }
 
-  /** Cuts the samples as {@link #judging} does, and reads them as {@code schema} has them. */
+  /**
+   * Splits the samples as {@link #judging} does, but encodes them with the existing {@code schema}.
+   */
   public static DataSplit judgingLike(SampleFile file, long seed, DataSchema schema) {
     byte[] partOf = HoldOut.judgingParts(file.name(), file.size(), seed);
     SampleReader reader = like(file, partOf, 2, schema);
@@ -126,7 +131,7 @@ public final class SampleReader {
     return new DataSplit(validation, validation, reader.part(1, " test", schema), schema);
   }
 
-  /** All samples, as {@code schema} has their columns. */
+  /** Reads all samples, encoded according to {@code schema}. */
   public static DataSet all(SampleFile file, DataSchema schema) {
     if (file.size() == 0) {
       throw ShareableText.attach(
@@ -149,7 +154,7 @@ public final class SampleReader {
     return ruler == ALL || ruler == part;
   }
 
-  /** The schema with the scales of the samples that decide them. */
+  /** Returns the schema with fitted scales. */
   private DataSchema measured() {
     DataSchema plain = file.schema();
     if (!isScaled) {
@@ -173,8 +178,8 @@ public final class SampleReader {
   }
 
   /**
-   * Words stay 0 and 1: at deviation 1 a rare one would be a hundred times as large as the rest,
-   * and networks learn worse.
+   * Standardizes numeric columns only. One-hot features stay 0 and 1: standardizing would make a
+   * rare category a hundred times larger than the other features, and networks would train worse.
    */
   private static List<Scale> scales(DataSchema schema, Moments[] moments) {
     List<Scale> scales = new ArrayList<>();

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings data to a scale at which the usual step sizes train: every feature is moved and stretched
- * to mean 0 and one standard deviation s, and the target of a regression to mean 0 and standard
- * deviation 1. Mean and deviation are those of the training part alone, and all three parts are
- * scaled by them.
+ * Standardizes data so that the default learning rates work: every feature is scaled to mean 0 and
+ * a common standard deviation s, and a regression target to mean 0 and standard deviation 1. The
+ * statistics are fitted on the training set only and applied to all three sets.
  *
- * <p>s = min(1/4, 1/√d) for d features. Then their variances add up to at most 1, so the Hessian of
- * a linear model with an intercept has no eigenvalue above 1, however the features correlate (LeCun
- * et al., "Efficient BackProp", 1998, sections 4.3 and 5: steps diverge from 2/λ on). The 1/4 is
- * ours: with few features the hidden layer of an MLP would still be too steep.
+ * <p>s = min(1/4, 1/√d) for d features. The variances then sum to at most 1, so the Hessian of a
+ * linear model with an intercept has no eigenvalue above 1, however the features correlate (LeCun
+ * et al., "Efficient BackProp", 1998, sections 4.3 and 5: learning rates from 2/λ on diverge). The
+ * cap of 1/4 is our addition: with few features, the curvature in an MLP's hidden layer would still
+ * be too high.
  *
- * <p>A feature that is constant in training tells nothing and becomes 0 everywhere. Losses are in
- * units of the scaled target: ½ is what its mean alone would get.
+ * <p>A feature that is constant in the training set carries no information and becomes 0
+ * everywhere. Losses are in units of the scaled target: always predicting the mean gives ½.
  */
 public final class Scaling {
   public static final String OPTION = "scale";
@@ -30,7 +30,7 @@ public final class Scaling {
   private static final String NONE = "none";
   private static final double LARGEST_DEVIATION = 0.25;
 
-  /** Below this part of its size a deviation is what is left of float32 rounding. */
+  /** A deviation below this fraction of the mean's magnitude is float32 rounding noise. */
   private static final double ROUNDING = 1e-7;
 
   private final int features;
@@ -56,14 +56,16 @@ public final class Scaling {
   }
 
   /**
-   * Scales {@code data} if {@code spec} asks for it by {@code scale=standard}, or by saying nothing
-   * where the target is a number.
+   * Scales {@code data} if {@code spec} has {@code scale=standard}, which is the default for
+   * regression.
    */
   public static DataSplit apply(SourceSpec spec, DataSplit data) {
     return by(spec, data.train()).map(scaling -> scaling.scaled(data)).orElse(data);
   }
 
-  /** As {@link #apply}, by the validation and the test part, where nobody trains on the data. */
+  /**
+   * Like {@link #apply}, for evaluation-only data: fits on the validation and test sets together.
+   */
   public static DataSplit applyToJudging(SourceSpec spec, DataSplit data) {
     return by(spec, together(data.validation(), data.test()))
         .map(scaling -> scaling.scaled(data))
@@ -94,10 +96,7 @@ public final class Scaling {
         data.notes());
   }
 
-  /**
-   * The scaling by the means and deviations of {@code ruler}; empty when {@code spec} asks for
-   * none.
-   */
+  /** Fits a scaling on {@code ruler}; returns empty if {@code spec} disables scaling. */
   static Optional<Scaling> by(SourceSpec spec, DataSet ruler) {
     String wanted = wanted(spec, ruler.classes() == 0 ? STANDARD : NONE);
     return wanted.equals(NONE) ? Optional.empty() : Optional.of(new Scaling(ruler));
@@ -112,7 +111,7 @@ public final class Scaling {
     return wanted;
   }
 
-  /** {@code part} at this scale, as a data set of its own. */
+  /** Returns a scaled copy of {@code part}. */
   DataSet scaled(DataSet part) {
     float[] from = part.featureArray();
     float[] to = new float[from.length];

@@ -8,14 +8,14 @@ import dev.starling.data.Scale;
 import java.util.List;
 
 /**
- * Brings data that are no table, such as images, under the schema of others: their features to its
- * scales, their classes among its own, which have the same numbers. Stateless.
+ * Converts non-tabular data, such as images, to another schema. Features are rescaled, and classes
+ * keep their indices among the new schema's classes. Stateless.
  */
 public final class SchemaChange {
   private SchemaChange() {}
 
   /**
-   * @throws DataException when they cannot be the same kind of data, with what both have
+   * @throws DataException if the feature counts or targets are incompatible; the message gives both
    */
   public static DataSplit of(DataSplit data, DataSchema schema) {
     requireAlike(data.test(), schema);

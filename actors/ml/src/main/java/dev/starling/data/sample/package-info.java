@@ -1,9 +1,9 @@
 /**
- * Samples of a file on their way to a model: {@link dev.starling.data.sample.SampleReader} divides
- * them into training, validation and test, fills gaps and scales them; {@link
- * dev.starling.data.sample.RowScaler} does the same with a row to predict for.
+ * Splitting and preprocessing of samples. {@link dev.starling.data.sample.SampleReader} splits a
+ * file into training, validation and test sets, imputes missing values and scales features; {@link
+ * dev.starling.data.sample.RowScaler} applies the same preprocessing to a row at inference time.
  *
- * <p>Numbers are standardised by the training part, a target too, so that losses are in units of
- * the scaled target; {@code scale=none} leaves them as they are.
+ * <p>Numeric features and regression targets are standardized with the training set's statistics,
+ * so losses are in units of the scaled target. {@code scale=none} disables scaling.
  */
 package dev.starling.data.sample;

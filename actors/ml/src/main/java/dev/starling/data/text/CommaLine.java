@@ -8,11 +8,11 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A line of a file of our own with commas between its cells (RFC 4180). Stateless. */
+/** Formats and parses single lines of Starling's own CSV files (RFC 4180). Stateless. */
 public final class CommaLine {
   private CommaLine() {}
 
-  /** The line without its end; cells with a comma or a quote in them are quoted. */
+  /** Formats a line without its terminator, quoting cells that contain a comma or a quote. */
   public static String of(List<String> cells) {
     StringWriter out = new StringWriter();
     try (CsvWriter writer = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(out)) {
@@ -24,7 +24,7 @@ public final class CommaLine {
     return line.substring(0, line.length() - 1);
   }
 
-  /** The cells of a line that {@link #of} wrote, or another program in the same way. */
+  /** Parses a line written by {@link #of} or by another RFC 4180 writer. */
   public static List<String> cells(String line) {
     return CsvReader.builder().ofSingleCsvRecord(line).getFields();
   }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** Opens files that may be gzipped, told by their first two bytes and not by their name. */
+/** Opens files that may be gzipped, detecting gzip by its magic number rather than by file name. */
 public final class DataFile {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int GZIP_MAGIC_FIRST = 0x1F;
@@ -29,7 +29,9 @@ public final class DataFile {
     return unzipped(Files.newInputStream(file));
   }
 
-  /** The bytes of {@code raw}, unzipped if they are gzipped. The caller closes what it gets. */
+  /**
+   * Wraps {@code raw}, decompressing it if it is gzipped. The caller closes the returned stream.
+   */
   public static InputStream unzipped(InputStream raw) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(raw, BUFFER_BYTES);
     buffered.mark(2);
@@ -38,7 +40,7 @@ public final class DataFile {
     return gzipped ? new GZIPInputStream(buffered, BUFFER_BYTES) : buffered;
   }
 
-  /** Says in one line why {@code name} could not be read. */
+  /** Returns an exception that explains in one line why {@code name} could not be read. */
   public static DataException unreadable(String name, IOException cause) {
     if (cause instanceof EOFException) {
       return new DataException(name + " is truncated: it ends in the middle of its data", cause);

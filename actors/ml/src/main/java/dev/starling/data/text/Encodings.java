@@ -13,24 +13,27 @@ import java.nio.charset.StandardCharsets;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
- * Finds out in which encoding a text is: by its byte order mark, as UTF-16 by its zeros, as UTF-8
- * where every byte fits, and else as the code page that its letters make likely. Nothing is ever
+ * Detects a text's character encoding. In order: a byte order mark, UTF-16 by its zero bytes, UTF-8
+ * if all bytes are valid, and otherwise the statistically most likely code page. No input is ever
  * replaced by U+FFFD.
  */
 final class Encodings {
   private static final int CHUNK_BYTES = 1 << 16;
 
-  /** Bytes that tell UTF-16 without a mark: most characters of tables have a zero in one half. */
+  /**
+   * Sample size for detecting UTF-16 without a byte order mark, where most characters of a table
+   * have one zero byte.
+   */
   private static final int SAMPLE_BYTES = 512;
 
   private static final Charset WESTERN = Charset.forName("windows-1252");
 
   private Encodings() {}
 
-  /** An encoding, and whether the bytes leave no doubt about it. */
+  /** A detected encoding, and whether the detection is certain. */
   record Found(Charset charset, boolean isCertain) {}
 
-  /** Reads all of {@code in}, which the caller closes. */
+  /** Detects the encoding of {@code in}, reading up to its end. The caller closes the stream. */
   static Found of(InputStream in) throws IOException {
     BufferedInputStream bytes = new BufferedInputStream(in, CHUNK_BYTES);
     bytes.mark(SAMPLE_BYTES + 1);
@@ -86,7 +89,7 @@ final class Encodings {
     return new Found(isMistaken ? WESTERN : likely, false);
   }
 
-  /** Whether letters may take two bytes, as those of Asia do. */
+  /** Returns whether the charset is multi-byte, as East Asian ones are. */
   private static boolean isForTwoBytes(Charset charset) {
     return charset.newEncoder().maxBytesPerChar() > 1;
   }
@@ -100,7 +103,10 @@ final class Encodings {
     return true;
   }
 
-  /** UTF-8 it is not, whatever the detector says. */
+  /**
+   * Returns the detected charset, or windows-1252 if it is unknown or UTF-8, which was already
+   * ruled out.
+   */
   private static Charset known(String name) {
     return name == null || !Charset.isSupported(name) || name.equals("UTF-8")
         ? WESTERN
@@ -108,9 +114,9 @@ final class Encodings {
   }
 
   /**
-   * Which letters the bytes above 127 stand beside. In Greek and Cyrillic words they are among
-   * themselves; umlauts and accents stand among letters of ASCII, which a detector that saw few of
-   * them overlooks.
+   * Counts what precedes each non-ASCII byte. In Greek and Cyrillic words it is another non-ASCII
+   * byte; umlauts and accented letters follow ASCII letters. The detector misses this distinction
+   * if it sees few such bytes.
    */
   private static final class Letters {
     private long amongThemselves;
@@ -130,7 +136,7 @@ final class Encodings {
     }
   }
 
-  /** Whether bytes that come in pieces are UTF-8. */
+  /** Validates UTF-8 incrementally, chunk by chunk. */
   private static final class Utf8Check {
     private final CharsetDecoder decoder =
         StandardCharsets.UTF_8

@@ -6,20 +6,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads numbers as people and programs write them: {@code -1.5e3}, {@code 1,234.5}, and where a
- * comma marks decimals {@code 1,5} and {@code 1.234,5}. Used by one thread.
+ * Parses numbers in common notations: {@code -1.5e3} and {@code 1,234.5}, and with a decimal comma
+ * {@code 1,5} and {@code 1.234,5}. Used by one thread.
  */
 public final class NumberText {
-  /** What programs write for a cell that holds nothing. */
+  /** Missing-value markers in any column. */
   private static final Set<String> GAPS =
       Set.of("?", "na", "n/a", "#n/a", "#na", "<na>", "nan", "-nan", "null", "#n/a n/a", "#null!");
 
-  /** What people write for it among numbers; it may be a word elsewhere. */
+  /** Missing-value markers in numeric columns only; elsewhere they may be categories. */
   private static final Set<String> GAPS_AMONG_NUMBERS = Set.of("-", "--", ".", "none", "nil");
 
   private static final int LONGEST_GAP = 8;
 
-  /** No-break, narrow and thin blanks, and apostrophes, part thousands in some countries. */
+  /** Other thousands separators: ordinary, no-break, narrow and thin spaces, and apostrophes. */
   private static final String OTHER_GROUPS = "[ \\u00A0\\u202F\\u2009'\\u2019]";
 
   private static final Pattern GROUPED_BY_COMMA = grouped(",", "\\.");
@@ -40,12 +40,12 @@ public final class NumberText {
     return Pattern.compile("[+-]?\\d{1,3}(?:" + separator + "\\d{3})+(?:" + decimal + "\\d*)?");
   }
 
-  /** Whether these characters, without blanks around them, stand for nothing. */
+  /** Returns whether the already trimmed text is empty or a missing-value marker. */
   public static boolean isMissing(char[] text, int from, int to) {
     return from == to || isAmong(GAPS, text, from, to);
   }
 
-  /** Whether they stand for nothing where the rest of the column holds numbers. */
+  /** Returns whether the text is a missing value in a numeric column. */
   public static boolean isMissingNumber(char[] text, int from, int to) {
     return isMissing(text, from, to) || isAmong(GAPS_AMONG_NUMBERS, text, from, to);
   }
@@ -56,7 +56,7 @@ public final class NumberText {
         && words.contains(new String(text, from, to - from).toLowerCase(Locale.ROOT));
   }
 
-  /** 1 for true, 0 for false, in whatever case; else NaN. */
+  /** Returns 1 for "true" and 0 for "false", ignoring case; otherwise NaN. */
   public static double truth(char[] text, int from, int to) {
     int length = to - from;
     if (length != 4 && length != 5) {
@@ -67,8 +67,8 @@ public final class NumberText {
   }
 
   /**
-   * The number that these characters write, finite; NaN when they write none. A currency's sign or
-   * a percent sign beside it says nothing.
+   * Parses a finite number, or returns NaN. A leading or trailing currency or percent sign is
+   * ignored.
    */
   public double of(char[] text, int from, int to) {
     if (from == to) {
@@ -89,7 +89,7 @@ public final class NumberText {
     return c == '$' || c == '%' || c == '\u20AC' || c == '\u00A3' || c == '\u00A5';
   }
 
-  /** Whether a currency's sign or a percent sign stands beside the number. */
+  /** Returns whether the number has a leading or trailing currency or percent sign. */
   public static boolean hasUnit(String number) {
     return !number.isEmpty()
         && (isUnit(number.charAt(0)) || isUnit(number.charAt(number.length() - 1)));
@@ -103,7 +103,7 @@ public final class NumberText {
     if (from >= to || !mayBegin(text[from])) {
       return Double.NaN;
     }
-    // With decimal commas 1.234 is above a thousand.
+    // With decimal commas, the point in 1.234 is a thousands separator.
     boolean mayBeGrouped = decimalComma && to - from > 4;
     return !mayBeGrouped && isPlain(text, from, to)
         ? parsed(text, from, to)
@@ -118,7 +118,7 @@ public final class NumberText {
     return isDigit(c) || c == '-' || c == '+' || c == '.' || c == ',';
   }
 
-  /** With commas for decimals, or with thousands parted. */
+  /** Parses a number that may have a decimal comma or thousands separators. */
   private double grouped(char[] text, int from, int to) {
     scratch = to - from > scratch.length ? new char[2 * (to - from)] : scratch;
     boolean isGrouped =
@@ -144,8 +144,8 @@ public final class NumberText {
   }
 
   /**
-   * Whether it is {@code [sign] digits [. digits] [e [sign] digits]}. Java also reads "1f" and
-   * "1d", which no table means as numbers.
+   * Returns whether the text matches {@code [sign] digits [. digits] [e [sign] digits]}. Java's
+   * parser also accepts "1f" and "1d", which are not numbers in a table.
    */
   private static boolean isPlain(char[] text, int from, int to) {
     int at = from;

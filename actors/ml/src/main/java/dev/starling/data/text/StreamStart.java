@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.Arrays;
 
-/** A stream that can be read once, whose beginning is looked at before. */
+/** A single-pass stream whose head is buffered so that it can be inspected first. */
 public final class StreamStart {
   private static final int HEAD_BYTES = 1 << 18;
 
@@ -20,19 +20,19 @@ public final class StreamStart {
     this.rest = rest;
   }
 
-  /** Waits for as much as is looked at, or for the end. */
+  /** Blocks until the head buffer is full or the stream ends. */
   public static StreamStart of(InputStream in) throws IOException {
     InputStream plain = DataFile.unzipped(in);
     byte[] start = plain.readNBytes(HEAD_BYTES);
     return new StreamStart(start, start.length < HEAD_BYTES, plain);
   }
 
-  /** Whole lines of its beginning; any number of times. */
+  /** Returns the complete lines of the buffered head. May be called repeatedly. */
   public InputStream head() {
     return new ByteArrayInputStream(isWhole ? start : Arrays.copyOf(start, lastLineEnd()));
   }
 
-  /** All of it; once. */
+  /** Returns the whole stream. May be read only once. */
   public InputStream all() {
     return new SequenceInputStream(new ByteArrayInputStream(start), rest);
   }
@@ -42,7 +42,7 @@ public final class StreamStart {
     while (end > 0 && start[end - 1] != '\n') {
       end--;
     }
-    // In UTF-16 the other half of the line end may follow.
+    // In UTF-16 the newline's second byte may follow.
     boolean isHalf = end > 0 && end < start.length && start[end] == 0;
     return end == 0 ? start.length : isHalf ? end + 1 : end;
   }

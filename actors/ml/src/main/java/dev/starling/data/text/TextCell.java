@@ -1,22 +1,25 @@
 package dev.starling.data.text;
 
 /**
- * Text of anybody's in a table on a terminal: it takes so many columns and no more, whatever its
- * script, and can neither break the line nor speak to the terminal. Stateless.
+ * Formats untrusted text for a terminal table. The result has a bounded display width in any
+ * script, and contains no line breaks or escape sequences. Stateless.
  */
 public final class TextCell {
   private static final String CUT = "…";
   private static final int UNPRINTABLE = '\uFFFD';
 
-  /** Persian and Indic words are written with these; all other formatting is dropped. */
+  /**
+   * The joiners are kept because Persian and Indic scripts need them; all other format characters
+   * are dropped.
+   */
   private static final int JOINER = '\u200D';
 
   private static final int NON_JOINER = '\u200C';
 
-  /** Keeps what follows a name that runs from right to left from being turned round with it. */
+  /** Left-to-right mark, which stops right-to-left text from reordering what follows it. */
   private static final String TO_THE_RIGHT = "\u200E";
 
-  /** First and last code points that take two columns: East Asian Wide, and pictures. */
+  /** Inclusive ranges of double-width code points: East Asian Wide and emoji. */
   private static final int[][] WIDE = {
     {0x1100, 0x115F},
     {0x231A, 0x231B},
@@ -37,12 +40,12 @@ public final class TextCell {
 
   private TextCell() {}
 
-  /** Columns that {@link #plain} text takes on a terminal. */
+  /** Returns the display width of {@link #plain} text, in terminal columns. */
   public static int width(String text) {
     return text.codePoints().map(TextCell::widthOf).sum();
   }
 
-  /** One line without any control: what cannot be printed is a � in it. */
+  /** Returns the text as one line without control characters; unprintable characters become �. */
   public static String plain(String text) {
     StringBuilder plain = new StringBuilder();
     text.codePoints()
@@ -52,7 +55,10 @@ public final class TextCell {
     return plain.toString();
   }
 
-  /** Plain text of at most {@code columns}, at least 1; one that is longer ends with a …. */
+  /**
+   * Sanitizes the text and truncates it with … to at most {@code columns}, which must be at least
+   * 1.
+   */
   public static String cut(String text, int columns) {
     String cut = shortened(plain(text), columns);
     return cut.codePoints().anyMatch(TextCell::runsToTheLeft) ? cut + TO_THE_RIGHT : cut;
@@ -71,13 +77,13 @@ public final class TextCell {
     return plain.substring(0, end) + CUT;
   }
 
-  /** Of exactly {@code columns}, blanks after the text. */
+  /** Left-aligns the text in exactly {@code columns} columns. */
   public static String left(String text, int columns) {
     String cut = cut(text, columns);
     return cut + " ".repeat(columns - width(cut));
   }
 
-  /** Of exactly {@code columns}, blanks before the text. */
+  /** Right-aligns the text in exactly {@code columns} columns. */
   public static String right(String text, int columns) {
     String cut = cut(text, columns);
     return " ".repeat(columns - width(cut)) + cut;

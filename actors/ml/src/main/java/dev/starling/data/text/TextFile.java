@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Text that people made, in whatever encoding they saved it, gzipped or not; it can be read again
- * and again. A mark at its beginning is passed over. Immutable.
+ * A user-supplied text file in any encoding, optionally gzipped, that can be read repeatedly. A
+ * leading byte order mark is skipped. Immutable.
  */
 public final class TextFile {
   private static final int MARK = '\uFEFF';
@@ -32,23 +32,23 @@ public final class TextFile {
     this.certain = certain;
   }
 
-  /** Opens the bytes anew, unzipped. */
+  /** Opens a new stream of the decompressed bytes. */
   public interface Opener {
     InputStream open() throws IOException;
   }
 
   /**
-   * Text whose encoding is to be found out.
+   * Creates a text file and detects its encoding.
    *
-   * @throws DataException when the file is not there or cannot be read
+   * @throws DataException if the file does not exist or cannot be read
    */
   public static TextFile of(Path file) {
     return of(file, "");
   }
 
   /**
-   * @param encoding such as {@code windows-1251}; "" when that is to be found out
-   * @throws DataException when there is no such file or encoding
+   * @param encoding a charset name such as {@code windows-1251}; "" to detect it
+   * @throws DataException if there is no such file or encoding
    */
   public static TextFile of(Path file, String encoding) {
     return of(file.toString(), () -> DataFile.open(file), encoding);
@@ -66,7 +66,10 @@ public final class TextFile {
     }
   }
 
-  /** The same text, or more of it, from other bytes. */
+  /**
+   * Returns a text with the same name and encoding that reads from {@code bytes}, such as the whole
+   * stream after detection on its head.
+   */
   public TextFile from(Opener bytes) {
     return new TextFile(name, bytes, charset, certain);
   }
@@ -84,12 +87,15 @@ public final class TextFile {
     }
   }
 
-  /** As the user named it. */
+  /** Returns the name that the user gave. */
   public String name() {
     return name;
   }
 
-  /** What was guessed of its letters, with the option that decides it; empty when it is certain. */
+  /**
+   * Returns a note on the guessed encoding and the option that overrides it; empty if the encoding
+   * is certain.
+   */
   public Optional<String> doubt() {
     return certain
         ? Optional.empty()
@@ -99,7 +105,7 @@ public final class TextFile {
                 + " (--encoding decides, if letters look wrong)");
   }
 
-  /** Its characters from the beginning; whoever opens it closes it. */
+  /** Opens a reader at the start of the text. The caller closes it. */
   public BufferedReader open() throws IOException {
     Reader plain =
         new InputStreamReader(
@@ -121,7 +127,7 @@ public final class TextFile {
     }
   }
 
-  /** Says in one line why it could not be read. */
+  /** Returns an exception that explains in one line why the file could not be read. */
   public DataException unreadable(IOException cause) {
     return cause instanceof CharacterCodingException
         ? new DataException(

@@ -1,5 +1,5 @@
 /**
- * Text as people save it: its encoding, and how numbers are written. A {@link
- * dev.starling.data.text.TextFile} is read again and again.
+ * Low-level text input: encoding detection and number parsing. A {@link
+ * dev.starling.data.text.TextFile} can be read in multiple passes.
  */
 package dev.starling.data.text;
