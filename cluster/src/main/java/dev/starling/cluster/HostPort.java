@@ -1,9 +1,9 @@
 package dev.starling.cluster;
 
 /**
- * Where a node's control plane is.
+ * The network address of a node's control plane.
  *
- * @param host a name or an address; an IPv6 address without its brackets
+ * @param host a host name or an IP address; an IPv6 address without its brackets
  * @param port in [1, 65535]
  */
 public record HostPort(String host, int port) {
@@ -17,9 +17,9 @@ public record HostPort(String host, int port) {
   }
 
   /**
-   * Reads {@code HOST:PORT}, {@code [ADDRESS]:PORT}, or a host alone.
+   * Parses {@code HOST:PORT}, {@code [ADDRESS]:PORT}, or a host without a port.
    *
-   * @param defaultPort of a host alone
+   * @param defaultPort used if {@code text} has no port
    */
   public static HostPort parse(String text, int defaultPort) {
     int colon = text.lastIndexOf(':');
@@ -36,7 +36,7 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** The host as addresses of actors have it: an IPv6 address with its brackets. */
+  /** Returns the host as written in an actor address: an IPv6 address gets brackets. */
   public String hostInUri() {
     return host.indexOf(':') < 0 ? host : "[" + host + "]";
   }

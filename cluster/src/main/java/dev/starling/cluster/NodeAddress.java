@@ -5,7 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.typed.Cluster;
 
-/** Where a node's control plane is, for the actors of one of them. */
+/** Resolves actor references to the control-plane addresses of their nodes. */
 public final class NodeAddress {
   private final Address self;
 
@@ -13,13 +13,13 @@ public final class NodeAddress {
     self = Cluster.get(system).selfMember().address();
   }
 
-  /** The address of the node that an actor lives on. */
+  /** Returns the address of the node that hosts {@code actor}. */
   public Address of(ActorRef<?> actor) {
     Address address = actor.path().address();
     return address.hasLocalScope() ? self : address;
   }
 
-  /** As people write it: {@code HOST:PORT}. */
+  /** Formats an address as {@code HOST:PORT}. */
   public static String text(Address address) {
     return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
   }

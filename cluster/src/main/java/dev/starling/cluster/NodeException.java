@@ -1,6 +1,6 @@
 package dev.starling.cluster;
 
-/** A node cannot start; the message is one line for the user, with a remedy. */
+/** Thrown when a node cannot start. The message is one line for the user, with a remedy. */
 public class NodeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

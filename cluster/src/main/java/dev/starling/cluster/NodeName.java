@@ -3,23 +3,23 @@ package dev.starling.cluster;
 import akka.cluster.Member;
 
 /**
- * What people call a node. Every member of a cluster knows it of every other from the moment that
- * it joins: it is one of the member's roles. Stateless.
+ * The human-readable name of a node. The name is encoded as an Akka Cluster role, so every member
+ * knows it as soon as the node joins. Stateless.
  */
 public final class NodeName {
   private static final String ROLE = "starling-name=";
 
-  /** Of a node that is in no cluster with others. */
+  /** The name of a standalone node, which forms no cluster with others. */
   public static final String ALONE = "alone";
 
   private NodeName() {}
 
-  /** The role that tells {@code name}. */
+  /** Returns the cluster role that encodes {@code name}. */
   public static String role(String name) {
     return ROLE + name;
   }
 
-  /** The name of a member; its address where it tells none. */
+  /** Returns the name of a member, or its address if no role carries a name. */
   public static String of(Member member) {
     for (String role : member.getRoles()) {
       if (role.startsWith(ROLE)) {
@@ -29,13 +29,15 @@ public final class NodeName {
     return NodeAddress.text(member.address());
   }
 
-  /** What a node says of itself, as it is told elsewhere: with its name, if it has one. */
+  /**
+   * Prefixes a node's message with the node's name, unless it is standalone or already named there.
+   */
   public static String before(String name, String message) {
     String whose = "node " + name;
     return name.equals(ALONE) || message.startsWith(whose) ? message : whose + ": " + message;
   }
 
-  /** The one form in which logs speak of a node: {@code n2 (10.0.0.2:25520)}. */
+  /** Formats a node the way all logs do: {@code n2 (10.0.0.2:25520)}. */
   public static String withAddress(String name, String address) {
     return name.equals(address) ? address : name + " (" + address + ")";
   }

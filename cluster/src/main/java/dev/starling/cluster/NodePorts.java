@@ -2,15 +2,15 @@ package dev.starling.cluster;
 
 /** The ports of a node: one for the control plane over TCP, the next one for frames over UDP. */
 public final class NodePorts {
-  /** Port of the control plane where nothing else is said. */
+  /** Default TCP port of the control plane. */
   public static final int DEFAULT_CONTROL = 25_520;
 
-  /** The highest port of a control plane: the one after it is a port too. */
+  /** Highest control-plane port that leaves a valid data port above it. */
   public static final int MAX_CONTROL = 65_534;
 
   private NodePorts() {}
 
-  /** The UDP port of frames of the node whose control plane has this TCP port. */
+  /** Returns the UDP data port that goes with a TCP control-plane port. */
   public static int data(int controlPort) {
     if (controlPort < 1 || controlPort > MAX_CONTROL) {
       throw new IllegalArgumentException(

@@ -18,24 +18,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's way to other nodes, and to itself: learners of the same JVM are reached in the same way
- * as any other. The control plane adds and removes routes while lanes run; lanes read without a
- * lock. When the Aeron client is closed under the node, since its driver died or the whole process
- * stood still for too long, a thread that tends it replaces it while lanes go on: pushes find
- * nothing connected then, and nothing comes in. A driver in the node's own JVM dies only with the
- * node.
+ * A node's Aeron transport for frames, to other nodes and to itself: learners in the same JVM are
+ * reached like any other. The control plane adds and removes routes while lanes run; lanes read
+ * them without a lock.
+ *
+ * <p>The Aeron client closes if its media driver dies or the whole process is paused for too long.
+ * A maintenance thread then replaces the client while the lanes keep running. During such an
+ * outage, pushes find no connected stream and no frames arrive. An embedded driver dies only with
+ * its node.
  */
 public final class DataPlane implements AutoCloseable {
-  /** What a local network takes in one packet, less a tunnel's overhead. */
+  /** The payload of one packet on a local network, less the overhead of a tunnel. */
   public static final int DEFAULT_UDP_MTU_BYTES = 1408;
 
   /**
-   * An image that went away stays mapped for so long, which is more than a lane can be in one poll
-   * of it. A whole process that stands still for longer loses its client, and the gates hold then.
+   * How long an unavailable image stays mapped; longer than a lane can spend in one poll of it. A
+   * process that is paused for longer loses its client, and {@link LaneGates} then protects the
+   * lanes.
    */
   private static final long IMAGE_LINGER_NS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The index of the node itself. */
+  /** Route index of this node. */
   private static final int LOCAL = 0;
 
   private static final Logger LOG = LoggerFactory.getLogger(DataPlane.class);
@@ -50,7 +53,7 @@ public final class DataPlane implements AutoCloseable {
   private final KnownRoutes routes = new KnownRoutes();
   private final Queue<Retired> retired = new ArrayDeque<>();
 
-  /** Held by threads other than lanes while they read Aeron's memory. */
+  /** Held by threads other than lanes while they read Aeron's mapped memory. */
   private final Object outsiders = new Object();
 
   private volatile Streams streams;
@@ -62,13 +65,13 @@ public final class DataPlane implements AutoCloseable {
   private record Retired(SendStream[][] streams, long[] mark) {}
 
   /**
-   * Connects to the media driver, subscribes every lane and opens the node's streams to itself. An
-   * embedded driver runs meanwhile, so the lanes must not have started.
+   * Connects to the media driver, subscribes every lane and opens the node's streams to itself. The
+   * calling thread runs an embedded driver meanwhile, so the lanes must not have started.
    *
-   * @param udpMtuBytes largest fragment that is sent to another machine, with Aeron's header
-   * @param faults receives what goes wrong on Aeron's own thread and cannot be mended; the default
+   * @param udpMtuBytes largest fragment sent to another machine, including Aeron's header
+   * @param faults receives unrecoverable errors from Aeron's own thread; Aeron's default handler
    *     would exit the JVM
-   * @throws DataPlaneException when the driver cannot be had or refuses a stream
+   * @throws DataPlaneException if the driver is unavailable or refuses a stream
    */
   public DataPlane(
       NodeDriver driver, Route local, int udpMtuBytes, NanoClock clock, ErrorHandler faults) {
@@ -92,12 +95,12 @@ public final class DataPlane implements AutoCloseable {
   }
 
   /**
-   * Opens this node's streams to another node. A route that is known keeps its index, also when it
-   * was removed in between. During an outage the route is noted, and opened when that ends. Blocks;
-   * any thread but a lane's.
+   * Opens this node's streams to another node. A known route keeps its index, even if it was
+   * removed in between. During an outage the route is recorded, and opened when the outage ends.
+   * Blocks; must not be called on a lane.
    *
-   * @return the index of the node in the routes
-   * @throws DataPlaneException when the node cannot be reached from here in any way
+   * @return the route index of the node
+   * @throws DataPlaneException if no transport can reach the node from here
    */
   public synchronized int addRoute(Route route) {
     return addRoute(route, withKnownRoutes(List.of(route)));
@@ -119,7 +122,7 @@ public final class DataPlane implements AutoCloseable {
     return node;
   }
 
-  /** Closes the streams to another node; any thread but a lane's. */
+  /** Closes the streams to another node. Must not be called on a lane. */
   public synchronized void removeRoute(Route route) {
     if (!routes.isWanted(route) || route.equals(local)) {
       return;
@@ -131,7 +134,7 @@ public final class DataPlane implements AutoCloseable {
     routes.remove(route);
   }
 
-  /** Adds {@code wanted}, and removes all others but this node's own. */
+  /** Adds the {@code wanted} routes and removes all others except this node's own. */
   public synchronized void setRoutes(Collection<Route> wanted) {
     routes.wanted().stream().filter(route -> !wanted.contains(route)).forEach(this::removeRoute);
     Collection<Route> cluster = withKnownRoutes(wanted);
@@ -145,8 +148,8 @@ public final class DataPlane implements AutoCloseable {
   }
 
   /**
-   * Looks after the Aeron client: frees what no lane can be in any more, and replaces a client that
-   * was closed; blocks while a driver starts.
+   * Maintains the Aeron client: frees retired streams that no lane can still be using, and replaces
+   * a closed client. Blocks while a driver starts.
    */
   private synchronized void tend() {
     if (closed) {
@@ -166,46 +169,47 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  /** Whether an outage goes on. */
+  /** Returns whether an outage is in progress. */
   public boolean isDown() {
     return outages.isOpen();
   }
 
-  /** Outages of this data plane so far, with one that goes on. */
+  /** Returns the number of outages so far, including one in progress. */
   public int outages() {
     return outages.count();
   }
 
-  /** Nanoseconds of all outages so far, with one that goes on. */
+  /** Returns the total duration of all outages so far, including one in progress. */
   public long outageNs() {
     return outages.totalNs(clock.nanoTime());
   }
 
   /**
-   * Runs what the media driver and the Aeron client have no thread for, once the lanes have
-   * started; the first lane does.
+   * Invokes the agents of the media driver and the Aeron client that have no thread of their own.
+   * Once the lanes have started, lane 0 does this; for other lanes the call does nothing.
    */
   public int runDriver(int lane) {
     return lane == 0 ? streams.run() : 0;
   }
 
-  /** Which lanes are in a duty cycle. */
+  /** Returns the tracker of which lanes are inside a duty cycle. */
   public LaneGates gates() {
     return gates;
   }
 
-  /** Hands {@code handler} what came for {@code lane} from this machine; for its thread. */
+  /** Polls the IPC subscription of {@code lane}. Must be called on that lane. */
   public int pollIpc(int lane, FragmentHandler handler, int maxFragments) {
     return streams.pollIpc(lane, handler, maxFragments);
   }
 
-  /** Hands {@code handler} what came for {@code lane} from other machines; for its thread. */
+  /** Polls the UDP subscription of {@code lane}. Must be called on that lane. */
   public int pollUdp(int lane, FragmentHandler handler, int maxFragments) {
     return streams.pollUdp(lane, handler, maxFragments);
   }
 
   /**
-   * The stream from {@code sendingLane} to wherever {@code learner} lives on {@code node}.
+   * Returns the stream from {@code sendingLane} to the lane that hosts {@code learner} on {@code
+   * node}.
    *
    * @return null for {@link Directory#UNKNOWN} and for a node without a route
    */
@@ -213,23 +217,23 @@ public final class DataPlane implements AutoCloseable {
     return streams.to(node, learner, sendingLane);
   }
 
-  /** The largest frame that comes from, or goes to, another machine. */
+  /** Returns the size of the largest frame to or from another machine. */
   public int maxUdpPayloadBytes() {
     return UdpMtu.payloadBytes(udpMtuBytes);
   }
 
   /**
-   * Sum of the positions of all publications: every byte that this node put on a stream since the
-   * last outage.
+   * Returns the sum of all publication positions: the bytes that this node has written to streams
+   * since the last outage.
    */
   public long sentPosition() {
     return streams.sentPosition();
   }
 
   /**
-   * Sum of the subscribers' positions as the media driver counts them: every byte that was taken
-   * off a stream of this driver, whoever shares it. Equal to {@link #sentPosition()} when nothing
-   * is in flight and nobody does.
+   * Returns the sum of the media driver's subscriber positions: the bytes consumed from all of its
+   * streams, by any node that shares it. Equals {@link #sentPosition()} if nothing is in flight and
+   * the driver is not shared.
    */
   public long receivedPosition() {
     synchronized (outsiders) {
@@ -237,7 +241,7 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  /** Whether each of this node's streams to {@code wanted} has found its subscriber. */
+  /** Returns whether each of this node's streams to {@code wanted} has a subscriber. */
   public boolean isConnectedTo(Collection<Route> wanted) {
     List<Integer> nodes = wanted.stream().map(routes::indexOf).toList();
     synchronized (outsiders) {
@@ -245,12 +249,12 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  /** Whether each of this node's streams has found its subscriber. */
+  /** Returns whether each of this node's streams has a subscriber. */
   public boolean isConnected() {
     return isConnectedTo(routes.wanted());
   }
 
-  /** Closes all streams; after the lanes have ended. */
+  /** Closes all streams. The lanes must have stopped. */
   @Override
   public void close() {
     closed = true;
@@ -271,7 +275,7 @@ public final class DataPlane implements AutoCloseable {
     return new Streams(driver, context, local, udpMtuBytes, clock);
   }
 
-  /** Called by Aeron between the closing of its streams and the unmapping of their logs. */
+  /** Called by Aeron after it closes its streams and before it unmaps their log buffers. */
   private void awaitLanes() {
     gates.awaitPassage(driver.isReplaceable() ? LaneGates.NOBODY : 0);
     synchronized (outsiders) {
@@ -283,14 +287,15 @@ public final class DataPlane implements AutoCloseable {
     boolean isOfDriver =
         error instanceof AeronException || error instanceof AgentTerminationException;
     if (driver.isReplaceable() && isOfDriver) {
-      // It may have closed the client, or end it now, which the next tending sees.
+      // The error may have closed the client, or may close it now; the next maintenance pass
+      // detects that.
       LOG.info("Aeron of {} has a fault: {}", local.node(), error.toString());
     } else {
       faults.onError(error);
     }
   }
 
-  /** One node that cannot be reached any more must not keep the others from being reached. */
+  /** Opens the missing routes. One unreachable node must not prevent reaching the others. */
   private void openOthers(Streams next) {
     for (int node : routes.missing()) {
       try {
@@ -311,7 +316,7 @@ public final class DataPlane implements AutoCloseable {
   /**
    * Opens the streams to a node.
    *
-   * @return whether that was possible; otherwise an outage has begun
+   * @return true on success; false if an outage has begun instead
    */
   private boolean open(int node, Route route, Collection<Route> cluster) {
     try {
@@ -326,7 +331,7 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  /** Tries again what was refused, such as a name that nobody knew. */
+  /** Retries routes that were refused, for example because a host name did not resolve. */
   private void openMissing(long nowNs) {
     if (nowNs - openedNs < Outages.MAX_WAIT_NS) {
       return;
@@ -350,7 +355,7 @@ public final class DataPlane implements AutoCloseable {
     outages.begin(clock.nanoTime());
     lastFailure = "";
     LOG.warn("The data plane of {} is down: {}", local.node(), reason);
-    // The logs of what was retired go with the client.
+    // Closing the client also frees the log buffers of retired streams.
     retired.clear();
     CloseHelper.quietClose(streams);
   }

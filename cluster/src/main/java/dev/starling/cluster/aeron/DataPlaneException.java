@@ -2,11 +2,11 @@ package dev.starling.cluster.aeron;
 
 import java.nio.file.Path;
 
-/** The data plane cannot do its work; the message is one line for the user, with a remedy. */
+/** Thrown when the data plane fails. The message is one line for the user, with a remedy. */
 public final class DataPlaneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** How Java tells that memory which is mapped from a file is not to be had. */
+  /** The JVM's error text for an access to a memory-mapped file that has no storage behind it. */
   private static final String NO_MEMORY_BEHIND = "unsafe memory access";
 
   DataPlaneException(String message, Throwable cause) {
@@ -14,10 +14,10 @@ public final class DataPlaneException extends RuntimeException {
   }
 
   /**
-   * What {@code fault} of a lane means, where it comes from the files that streams lie in; else
-   * itself.
+   * Translates a lane's {@code fault} into a user-facing error if it comes from the memory-mapped
+   * log buffers. Returns any other fault unchanged.
    *
-   * @param directory with the files of the media driver
+   * @param directory the media driver's directory
    */
   public static Throwable explaining(Throwable fault, Path directory) {
     boolean isOfFiles =

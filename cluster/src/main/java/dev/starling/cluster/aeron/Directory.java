@@ -3,9 +3,9 @@ package dev.starling.cluster.aeron;
 import java.util.Arrays;
 
 /**
- * Which node hosts each learner. Written by the control plane as shards move, read by every lane
- * for each push; a stale entry costs one dropped frame, which gossip forgives. Homes are published
- * whole, so readers need no lock.
+ * The routing table from learners to their host nodes. The control plane writes it as shards move,
+ * and every lane reads it for each push. A stale entry costs one dropped frame, which gossip
+ * tolerates. The table is replaced as a whole, so readers need no lock.
  */
 public final class Directory {
   /** No node is known to host the learner. */
@@ -13,7 +13,7 @@ public final class Directory {
 
   private volatile int[] homes = {};
 
-  /** Forgets everything and makes room for {@code learners}. */
+  /** Marks the hosts of all {@code learners} as unknown. */
   public void reset(int learners) {
     int[] unknown = new int[learners];
     Arrays.fill(unknown, UNKNOWN);
@@ -21,16 +21,16 @@ public final class Directory {
   }
 
   /**
-   * Replaces all homes.
+   * Replaces the whole table.
    *
-   * @param updated for each learner an index into the data plane's routes, or {@link #UNKNOWN}; not
-   *     to be changed any more
+   * @param updated for each learner an index into the data plane's routes, or {@link #UNKNOWN};
+   *     must not be modified afterwards
    */
   public void publish(int[] updated) {
     homes = updated;
   }
 
-  /** The node of {@code learner}, or {@link #UNKNOWN}. */
+  /** Returns the route index of the node that hosts {@code learner}, or {@link #UNKNOWN}. */
   public int nodeOf(int learner) {
     int[] current = homes;
     return learner < current.length ? current[learner] : UNKNOWN;

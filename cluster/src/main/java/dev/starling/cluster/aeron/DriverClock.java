@@ -5,9 +5,9 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * By which a media driver and its clients tell each other that they live: milliseconds since the
- * machine has started, the same in all of its processes. Aeron would take the time of day, and
- * whoever sets that by some seconds, as is done after a start, would end them all.
+ * The clock for heartbeats between a media driver and its clients: milliseconds since boot, the
+ * same in all processes of a machine. Aeron defaults to wall-clock time, where a step of a few
+ * seconds, common after boot, would time out the driver and all its clients.
  */
 public enum DriverClock implements EpochClock {
   INSTANCE;

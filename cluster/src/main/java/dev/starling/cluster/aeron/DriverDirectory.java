@@ -12,27 +12,29 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Where media drivers keep their files, and who still uses them. An embedded driver's directory is
- * named after its process; a shared one's has a lock file beside it.
+ * Names, measures and cleans up the directories of media drivers. An embedded driver's directory is
+ * named after its process; a shared driver's has a lock file beside it.
  */
 final class DriverDirectory {
   static final String LOCK_SUFFIX = ".lock";
   static final String LOG_SUFFIX = ".log";
 
-  /** Below which the driver takes little space for a fault; what is needed is checked before. */
+  /** Disables Aeron's low-storage warning; the required space is checked beforehand. */
   static final long NO_WARNING = 0;
 
-  /** Drivers that go by another clock than {@link DriverClock} look dead: they need another one. */
+  /**
+   * A driver with a clock other than {@link DriverClock} looks dead, so it needs another prefix.
+   */
   static final String PREFIX = "starling-driver-";
 
   private DriverDirectory() {}
 
-  /** Of the driver in a node's own process. */
+  /** Returns the directory of an embedded driver. */
   static Path ofProcess(Path parent, String node, long pid) {
     return parent.resolve(ownPrefix() + node + "-" + pid);
   }
 
-  /** Of the driver that the nodes of a cluster share on one address. */
+  /** Returns the directory of the driver that a cluster's nodes share on one host address. */
   static Path ofHost(Path parent, String cluster, String host) {
     return parent.resolve(ownPrefix() + asFileName(cluster + "-" + host));
   }
@@ -56,7 +58,7 @@ final class DriverDirectory {
     }
   }
 
-  /** What the file system knows a directory by, on all paths that lead there. */
+  /** Returns the file key of a directory, which is the same for all paths that lead to it. */
   static String keyOf(Path parent) {
     requireUsable(parent);
     try {
@@ -99,7 +101,7 @@ final class DriverDirectory {
   /**
    * Returns the bytes that are free for a driver's files.
    *
-   * @throws DataPlaneException when that cannot be told
+   * @throws DataPlaneException if the free space cannot be determined
    */
   static long usableBytes(Path parent) {
     try {
@@ -147,10 +149,10 @@ final class DriverDirectory {
     }
   }
 
-  /** Whoever holds the lock is about to start a driver there, or to end it. */
+  /** Skips a locked directory: the lock holder is about to start or stop a driver there. */
   private static void removeUnlessAlive(Path directory) {
     Path lockFile = beside(directory, LOCK_SUFFIX);
-    // A user whose name begins with this one's has files that look like ours.
+    // The files of a user whose name starts with this user's name also match our prefix.
     if (DriverLife.isAlive(directory) || !Files.isWritable(lockFile)) {
       return;
     }
@@ -161,7 +163,7 @@ final class DriverDirectory {
     }
   }
 
-  /** Removes a shared driver's directory with all that lies beside it. */
+  /** Removes a shared driver's directory, its log file and its lock file. */
   static void removeAll(Path directory, DriverLock lock) {
     remove(directory);
     IoUtil.delete(beside(directory, LOG_SUFFIX).toFile(), true);

@@ -14,45 +14,45 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
-/** Whether a media driver lives, by its file and its process. Stateless. */
+/** Checks a media driver's liveness by the heartbeat in its CnC file and its process. Stateless. */
 final class DriverLife {
-  /** A driver whose heart has not beaten for so long is dead, whatever its process does. */
+  /** A driver without a heartbeat for this long is dead, even if its process exists. */
   static final long LIVENESS_MS = TimeUnit.SECONDS.toMillis(10);
 
-  /** One whose process is gone is dead after this; it may be one that cannot be seen from here. */
+  /** Heartbeat timeout if the driver's process is not found; it may only be invisible from here. */
   private static final long GONE_MS = 2_500;
 
   private DriverLife() {}
 
-  /** Whether a driver lives in {@code directory}. */
+  /** Returns whether a live driver uses {@code directory}. */
   static boolean isAlive(Path directory) {
     return isAlive(directory, DriverClock.INSTANCE);
   }
 
   /**
-   * Whether a driver lives in {@code directory}.
+   * Returns whether a live driver uses {@code directory}.
    *
-   * @param clock that such a driver has
+   * @param clock the clock that the driver uses for its heartbeat
    */
   static boolean isAlive(Path directory, EpochClock clock) {
     OptionalLong beatMs = beatMs(directory);
     if (beatMs.isEmpty()) {
       return false;
     }
-    // Either way: the file may be of a time before the machine was started anew.
+    // Absolute value, because the file may date from before a reboot.
     long silentMs = Math.abs(clock.time() - beatMs.getAsLong());
     return silentMs <= GONE_MS || (silentMs <= LIVENESS_MS && hasProcess(directory));
   }
 
-  /** Whether {@code directory} is what a dead driver has left, of this user or another. */
+  /** Returns whether {@code directory} was left behind by a dead driver of any user. */
   static boolean isLeftover(Path directory) {
-    // What is there and cannot be read is being made or removed, or of a version that is not ours.
+    // An unreadable CnC file is being created or removed, or belongs to another Aeron version.
     return beatMs(directory).isPresent()
         ? !isAlive(directory)
         : !Files.exists(directory.resolve(CncFileDescriptor.CNC_FILE));
   }
 
-  /** The process of the driver that last lived in {@code directory}. */
+  /** Returns the process id of the driver that last used {@code directory}. */
   static OptionalLong pidOf(Path directory) {
     return read(
         directory, file -> CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(file)));
@@ -67,7 +67,7 @@ final class DriverLife {
     return pid.isPresent() && isProcess(pid.getAsLong());
   }
 
-  /** When the driver last showed that it lives, by its clock; absent before the first time. */
+  /** Returns the driver's last heartbeat on its own clock; empty before the first heartbeat. */
   private static OptionalLong beatMs(Path directory) {
     OptionalLong beatMs = read(directory, DriverLife::beatMs);
     return beatMs.isPresent() && beatMs.getAsLong() == 0 ? OptionalLong.empty() : beatMs;
@@ -95,7 +95,7 @@ final class DriverLife {
       file = IoUtil.mapExistingFile(cnc, FileChannel.MapMode.READ_ONLY, "the media driver's file");
       return OptionalLong.of(reader.applyAsLong(file));
     } catch (Exception vanished) {
-      // A driver that ends removes its file; Agrona throws checked exceptions without saying so.
+      // A stopping driver removes its file, and Agrona throws undeclared checked exceptions.
       return OptionalLong.empty();
     } finally {
       IoUtil.unmap(file);

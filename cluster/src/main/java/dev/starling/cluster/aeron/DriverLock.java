@@ -17,8 +17,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * The right to start or to end the driver of one directory, among all threads and processes of the
- * machine. The kernel gives it back when a process dies.
+ * A file lock that grants the exclusive right to start or stop the driver of one directory, among
+ * all threads and processes of the machine. The kernel releases the lock when its process dies.
  */
 final class DriverLock implements AutoCloseable {
   /** Longer than a driver takes to start. */
@@ -26,7 +26,7 @@ final class DriverLock implements AutoCloseable {
 
   private static final long RETRY_MS = 10;
 
-  /** A file lock belongs to the whole process, so threads take turns by this. */
+  /** A file lock belongs to the whole process, so this map provides exclusion between threads. */
   private static final Map<Path, Boolean> HELD = new ConcurrentHashMap<>();
 
   private final Path file;
@@ -38,9 +38,9 @@ final class DriverLock implements AutoCloseable {
   }
 
   /**
-   * Waits for the lock.
+   * Acquires the lock, waiting if necessary.
    *
-   * @throws DataPlaneException when somebody keeps it, or the file cannot be had
+   * @throws DataPlaneException if the wait times out or the lock file cannot be used
    */
   static DriverLock take(Path file, NanoClock clock) {
     long beganNs = clock.nanoTime();
@@ -64,7 +64,7 @@ final class DriverLock implements AutoCloseable {
     }
   }
 
-  /** The lock, or null when somebody else has it. */
+  /** Acquires the lock without waiting; returns null if it is already held. */
   static DriverLock tryTake(Path file) {
     if (HELD.putIfAbsent(file, true) != null) {
       return null;
@@ -74,7 +74,7 @@ final class DriverLock implements AutoCloseable {
     try {
       Object created = keyOfExisting(file);
       channel = FileChannel.open(file, StandardOpenOption.WRITE);
-      // Whoever removed the file meanwhile has left us with one that nobody else will ever see.
+      // If the file was removed meanwhile, we locked a file that no other process can see.
       taken = channel.tryLock() != null && Objects.equals(created, keyOf(file));
       return taken ? new DriverLock(file, channel) : null;
     } catch (NoSuchFileException removed) {
@@ -97,12 +97,12 @@ final class DriverLock implements AutoCloseable {
     return keyOf(file);
   }
 
-  /** What the file system knows a file by. */
+  /** Returns the file system's identity of a file. */
   private static Object keyOf(Path file) throws IOException {
     return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
   }
 
-  /** Removes the file when there is nothing left that it guards; the lock is still to be closed. */
+  /** Deletes the lock file once it guards nothing. The caller must still close the lock. */
   void removeFile() {
     try {
       Files.deleteIfExists(file);

@@ -7,24 +7,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a media driver takes of its machine, for its start and for the check before. Stateless. */
+/** A media driver's resource requirements, used at startup and by preflight checks. Stateless. */
 public final class DriverNeeds {
   /**
-   * Bytes of small packets that are let be on their way to a receiver before it is heard from,
-   * which its socket must hold. Of larger packets more are, as far as the system allows such a
-   * socket.
+   * The receiver window for small packets: the unacknowledged bytes in flight that a receiver's
+   * socket buffer must hold. Larger packets get a larger window, up to the system's socket limit.
    */
   public static final int RECEIVE_WINDOW_BYTES = Configuration.INITIAL_WINDOW_LENGTH_DEFAULT;
 
-  /** Bytes of a datagram, headers of IP and UDP aside. */
+  /** Size of a datagram without its IP and UDP headers. */
   public static final int MTU_BYTES = Configuration.MTU_LENGTH_DEFAULT;
 
   private DriverNeeds() {}
 
   /**
-   * Directories of drivers that no longer run.
+   * Lists the directories of drivers that no longer run.
    *
-   * @throws IOException when {@code parent} cannot be read
+   * @throws IOException if {@code parent} cannot be read
    */
   public static List<Path> leftovers(Path parent) throws IOException {
     try (Stream<Path> entries = Files.list(parent)) {

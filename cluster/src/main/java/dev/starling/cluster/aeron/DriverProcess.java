@@ -20,8 +20,9 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The process of a {@link SharedDriver}. It runs one media driver until it has had no client for a
- * while, or until its directory is no longer its own, which is how it learns that it was given up.
+ * The main class of a {@link SharedDriver}'s process. Runs one media driver until it has had no
+ * client for a while, or until its directory is removed or replaced, which signals that the nodes
+ * have abandoned this driver.
  */
 public final class DriverProcess {
   private static final long FIRST_CLIENT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -31,8 +32,8 @@ public final class DriverProcess {
   private static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
   /**
-   * What was lost is sent again once in so long. A packet may wait for that long in the queue
-   * before a slow link; asked for sooner it would be sent many times over and fill the link.
+   * Minimum interval between retransmissions of a lost packet. A packet may be queued this long
+   * before a slow link; earlier NAKs would resend it many times and saturate the link.
    */
   private static final long MAX_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -53,9 +54,10 @@ public final class DriverProcess {
   }
 
   /**
-   * Runs a driver until nobody needs it.
+   * Runs a driver until no node needs it.
    *
-   * @param arguments directory of the driver; most bytes of a term; of a packet to another machine
+   * @param arguments the driver's directory, the maximum term length in bytes, and the UDP MTU in
+   *     bytes
    */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);
@@ -102,7 +104,10 @@ public final class DriverProcess {
     }
   }
 
-  /** A node that connects holds the lock until the driver has seen it. */
+  /**
+   * Stops the driver unless a node needs it. A connecting node holds the lock until the driver has
+   * registered it.
+   */
   private boolean endUnlessWanted() {
     try (DriverLock lock = DriverLock.tryTake(lockFile())) {
       if (lock == null || hasClients()) {
@@ -133,7 +138,7 @@ public final class DriverProcess {
     return Objects.equals(cncKey, keyOfCnc());
   }
 
-  /** What the file system knows the driver's file by; null when it is gone. */
+  /** Returns the file key of the driver's CnC file, or null if the file is gone. */
   private Object keyOfCnc() throws IOException {
     Path cnc = directory.resolve(CncFileDescriptor.CNC_FILE);
     return Files.exists(cnc)
@@ -144,7 +149,7 @@ public final class DriverProcess {
   private static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
       throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();
-    // Aeron cuts both windows to half the term length of each stream.
+    // Aeron caps both windows at half the term length of each stream.
     UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, TransportBudget.TERM_BYTES);
     MediaDriver.Context context = new MediaDriver.Context();
     return context
@@ -160,7 +165,7 @@ public final class DriverProcess {
         .ipcMtuLength(TransportBudget.mtuBytes(NodeDriver.IPC_MTU_BYTES, termBytes))
         .ipcTermBufferLength(termBytes)
         .publicationTermBufferLength(Math.min(termBytes, TransportBudget.TERM_BYTES))
-        // A directory that fills up later must not take memory from under a stream.
+        // Preallocate, so that a directory that fills up later cannot leave a log without storage.
         .termBufferSparseFile(false)
         .lowStorageWarningThreshold(DriverDirectory.NO_WARNING)
         .socketRcvbufLength(socketBytes)

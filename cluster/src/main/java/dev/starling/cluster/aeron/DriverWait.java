@@ -6,20 +6,20 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How a media driver in a process of its own waits. Frames between lanes of its machine do not pass
- * through it: it only has to make room before a sender has filled half a term, and each time that
- * it wakes it takes a core from a lane. Packets do pass through it, so from the first of them on it
- * looks again at once. Used by one thread.
+ * The idle strategy of a media driver in its own process. IPC frames do not pass through the
+ * driver: it only has to advance the publication limit before a sender fills half a term, and each
+ * wake-up takes a core from a lane. UDP packets do pass through the driver, so after the first
+ * packet it polls eagerly. Used by one thread.
  */
 final class DriverWait implements IdleStrategy {
   private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-  /** Short: its clients say that they live a few times a second, which is work too. */
+  /** Kept short, because client heartbeats arrive a few times a second and count as work. */
   private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * More than a lane writes. Streams that got smaller terms for lack of room may wait for the
-   * driver, but those are many, and share their lane.
+   * An upper bound on a lane's write rate. Streams whose terms were shortened for lack of space may
+   * wait for the driver, but there are then many of them, and they share their lane.
    */
   private static final int BYTES_PER_NS = 12;
 
@@ -36,7 +36,9 @@ final class DriverWait implements IdleStrategy {
   }
 
   /**
-   * @param hasPackets whether the driver has ever sent or received any
+   * Creates the strategy for a driver with this term length.
+   *
+   * @param hasPackets whether the driver has ever sent or received a UDP packet
    */
   static IdleStrategy of(int termBytes, BooleanSupplier hasPackets) {
     long fillNs = termBytes / 2 / BYTES_PER_NS;
@@ -47,8 +49,8 @@ final class DriverWait implements IdleStrategy {
   }
 
   /**
-   * Of the thread that helps any driver. It has work only when a stream is opened or closed, and
-   * would wake each millisecond.
+   * Creates the strategy for a driver's async executor thread, which has work only when a stream is
+   * opened or closed and would by default wake every millisecond.
    */
   static IdleStrategy ofHelper() {
     return new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 16, HELPER_PARK_NS);

@@ -9,15 +9,15 @@ import java.util.Collection;
 import org.agrona.ErrorHandler;
 
 /**
- * The media driver of a node that has its machine, or its run, to itself: it lives in this JVM and
- * has no thread of its own. The first lane runs it once in each duty cycle, because on a machine
- * whose cores all belong to lanes a driver's thread gets its turn late, and publications then stand
- * still until it has moved their limits on. Its directory is named after the user, the node and the
- * process, so that nothing is shared by accident; directories that dead processes left behind are
- * removed at the start.
+ * An in-process media driver, for a node that has its machine or its run to itself. The driver has
+ * no thread of its own: lane 0 invokes it once per duty cycle. When lanes occupy all cores, a
+ * driver thread is scheduled late, and publications stall until it advances their limits.
+ *
+ * <p>The directory is named after the user, the node and the process, so that nothing is shared by
+ * accident. Directories left by dead processes are removed at startup.
  */
 public final class EmbeddedDriver extends NodeDriver {
-  /** A lane may be away for long, in an evaluation or a pause of the JVM, without being dead. */
+  /** Generous, because an evaluation or a JVM pause can keep a live lane from polling for long. */
   static final long LIVENESS_NS = 60_000_000_000L;
 
   private final MediaDriver driver;
@@ -30,8 +30,8 @@ public final class EmbeddedDriver extends NodeDriver {
    * Starts a driver.
    *
    * @param parent directory for the driver's files, preferably in memory
-   * @param lanes of the node; its streams are the square of it
-   * @throws DataPlaneException when the directory cannot hold the streams' logs
+   * @param lanes the node's number of lanes; the number of streams is its square
+   * @throws DataPlaneException if the directory cannot hold the streams' log buffers
    */
   public static EmbeddedDriver launch(Path parent, String node, int lanes, ErrorHandler faults) {
     DriverDirectory.requireUsable(parent);
@@ -52,7 +52,8 @@ public final class EmbeddedDriver extends NodeDriver {
             .publicationUnblockTimeoutNs(LIVENESS_NS + LIVENESS_NS / 2)
             .ipcMtuLength(TransportBudget.mtuBytes(IPC_MTU_BYTES, termBytes))
             .ipcTermBufferLength(termBytes)
-            // A directory that fills up later must not take memory from under a stream.
+            // Preallocate, so that a directory that fills up later cannot leave a log without
+            // storage.
             .termBufferSparseFile(false)
             .lowStorageWarningThreshold(DriverDirectory.NO_WARNING)
             .errorHandler(faults)
@@ -70,7 +71,7 @@ public final class EmbeddedDriver extends NodeDriver {
     return driver.aeronDirectoryName();
   }
 
-  /** None: no other node uses it. */
+  /** Returns an empty key, since no other node uses this driver. */
   @Override
   public String key() {
     return "";
@@ -90,7 +91,7 @@ public final class EmbeddedDriver extends NodeDriver {
     return driver.context().ipcTermBufferLength();
   }
 
-  /** None: it reaches no other machine. */
+  /** Returns empty windows, since this driver reaches no other machine. */
   @Override
   UdpWindows udpWindows(int termBytes) {
     return new UdpWindows(0, 0);
@@ -116,7 +117,7 @@ public final class EmbeddedDriver extends NodeDriver {
     driver.close();
   }
 
-  /** The directory that drivers use when nothing else is said: memory where the system has it. */
+  /** Returns the default parent of driver directories: shared memory if the system has it. */
   public static Path defaultParent() {
     Path memory = Path.of("/dev/shm");
     return Files.isDirectory(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir"));

@@ -6,14 +6,14 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * How lanes and media drivers wait for work: they look again a few times, and then sleep for longer
- * and longer; when there has been none for a while, for {@value #NAP_MILLIS} ms at a time, or a
- * node would take a good part of a core for as long as it is there.
+ * The idle strategy of lanes and media drivers: spin a few times, then park with exponential
+ * backoff. After a while without work, the thread sleeps {@value #NAP_MILLIS} ms at a time;
+ * otherwise an idle node would permanently use a good part of a core.
  *
- * <p>They never yield: on a machine whose cores are taken Linux puts a thread that yields behind
- * all that can run, while one that wakes from a sleep gets the core soon, since it has used less
- * than its share. With twenty yields before each sleep a driver beside two busy lanes stood in the
- * queue for 72 % of its time, and publications waited for it. Used by one thread.
+ * <p>The strategy never yields. When all cores are busy, Linux queues a yielding thread behind all
+ * runnable ones, whereas a thread that wakes from sleep is scheduled soon, since it has used less
+ * than its share. With twenty yields before each sleep, a driver beside two busy lanes spent 72 %
+ * of its time in the run queue, and publications waited for it. Used by one thread.
  */
 public final class IdleWait implements IdleStrategy {
   private static final int LOOKS = 10;
@@ -33,16 +33,16 @@ public final class IdleWait implements IdleStrategy {
   }
 
   /**
-   * A new strategy for one thread.
+   * Creates a strategy for one thread.
    *
-   * @param maxParkNs the longest sleep while there is work now and then
-   * @param awakeNs after so long without any, at the earliest, it sleeps for longer
+   * @param maxParkNs the longest park while work arrives now and then
+   * @param awakeNs the minimum time without work before the longer sleeps begin
    */
   public static IdleStrategy upTo(long maxParkNs, long awakeNs) {
     return between(MIN_PARK_NS, maxParkNs, awakeNs);
   }
 
-  /** As {@link #upTo}, with a first sleep of {@code minParkNs}. */
+  /** Creates a strategy like {@link #upTo} whose first park lasts {@code minParkNs}. */
   static IdleStrategy between(long minParkNs, long maxParkNs, long awakeNs) {
     return new IdleWait(
         new BackoffIdleStrategy(LOOKS, NO_YIELDS, minParkNs, maxParkNs),

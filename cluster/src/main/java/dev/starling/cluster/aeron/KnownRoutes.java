@@ -5,16 +5,16 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The routes that a data plane was told of, each with an index that it keeps for good, since lanes
- * and directories hold it. Changed under the data plane's lock; any thread may ask for an index and
- * for what is wanted.
+ * The route table of a data plane. A route keeps its index permanently, because lanes and
+ * directories store it. Modified under the data plane's lock; any thread may look up an index or
+ * the wanted routes.
  */
 final class KnownRoutes {
   private volatile List<Route> routes = List.of();
   private volatile List<Route> wanted = List.of();
   private final BitSet missing = new BitSet();
 
-  /** The index of a route, or -1 when it was never added. */
+  /** Returns the index of a route, or -1 if it was never added. */
   int indexOf(Route route) {
     return routes.indexOf(route);
   }
@@ -23,7 +23,7 @@ final class KnownRoutes {
     return routes.get(node);
   }
 
-  /** Routes to whose nodes frames are to go. */
+  /** Returns the routes that frames should currently be sent on. */
   List<Route> wanted() {
     return wanted;
   }
@@ -32,13 +32,13 @@ final class KnownRoutes {
     return wanted.contains(route);
   }
 
-  /** The index that a route has, or would have. */
+  /** Returns the index that a route has, or would get if added. */
   int indexFor(Route route) {
     int node = indexOf(route);
     return node >= 0 ? node : routes.size();
   }
 
-  /** Wants a route that was not wanted, and notes that it has no streams yet. */
+  /** Marks a route that was not wanted as wanted, and as having no streams yet. */
   int add(Route route) {
     int node = indexFor(route);
     if (node == routes.size()) {
@@ -49,18 +49,18 @@ final class KnownRoutes {
     return node;
   }
 
-  /** Wants a route no more; its index stays. */
+  /** Marks a route as no longer wanted. The route keeps its index. */
   void remove(Route route) {
     wanted = wanted.stream().filter(each -> !each.equals(route)).toList();
     missing.clear(indexOf(route));
   }
 
-  /** The route's streams are there. */
+  /** Records that the route's streams are open. */
   void onOpened(int node) {
     missing.clear(node);
   }
 
-  /** No wanted route has streams any more. */
+  /** Records that all wanted routes have lost their streams. */
   void onOutage() {
     wanted.forEach(route -> missing.set(indexOf(route)));
   }
@@ -69,7 +69,7 @@ final class KnownRoutes {
     return missing.get(node);
   }
 
-  /** Indices of the wanted routes that have no streams. */
+  /** Returns the indices of the wanted routes that have no streams. */
   List<Integer> missing() {
     return missing.stream().boxed().toList();
   }

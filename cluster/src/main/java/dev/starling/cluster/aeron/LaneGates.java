@@ -6,23 +6,23 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * Says which lanes are in a duty cycle, where they may touch Aeron's mapped memory. Memory that is
- * no longer handed out may be unmapped when every lane has been seen outside, or in a later cycle:
- * a touch after that would crash the JVM. A lane enters and leaves by one store each; any thread
- * may wait.
+ * Quiescent-state tracking, as in RCU, for Aeron's mapped memory, which a lane accesses only inside
+ * a duty cycle. Retired memory may be unmapped once every lane has been seen outside a cycle or in
+ * a later one; an access after unmapping would crash the JVM. A lane enters and leaves with one
+ * store each. Any thread may wait.
  */
 public final class LaneGates {
-  /** No lane is the caller's. */
+  /** Stands for a caller that is not a lane. */
   static final int NOBODY = -1;
 
-  /** Longs of a lane: two lines of a cache, so that lanes do not slow each other. */
+  /** Longs per lane: two cache lines, to avoid false sharing. */
   private static final int STRIDE = 16;
 
   private static final long WAIT_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
   private final int lanes;
 
-  /** Passages of each lane: odd while it is inside. */
+  /** A counter per lane, odd while the lane is inside a duty cycle. */
   private final AtomicLongArray passages;
 
   LaneGates(int lanes) {
@@ -30,21 +30,21 @@ public final class LaneGates {
     passages = new AtomicLongArray((lanes + 1) * STRIDE);
   }
 
-  /** The lane begins a duty cycle; for its own thread. */
+  /** Marks the start of a duty cycle. Must be called on that lane. */
   public void enter(int lane) {
     int slot = slot(lane);
-    // A full fence, so that whoever closes something sees the lane inside, or the lane sees it
+    // A full fence: either the closing thread sees the lane inside, or the lane sees the resource
     // closed.
     passages.set(slot, passages.getPlain(slot) + 1);
   }
 
-  /** The lane ends a duty cycle, or will never begin another. */
+  /** Marks the end of a duty cycle, which may be the lane's last. */
   public void leave(int lane) {
     int slot = slot(lane);
     passages.setRelease(slot, passages.getPlain(slot) + 1);
   }
 
-  /** Where the lanes are now, to be held against {@link #havePassed}. */
+  /** Returns a snapshot of the lanes' counters for {@link #havePassed}. */
   long[] mark() {
     long[] mark = new long[lanes];
     for (int lane = 0; lane < lanes; lane++) {
@@ -53,7 +53,7 @@ public final class LaneGates {
     return mark;
   }
 
-  /** Whether every lane has been outside since {@code mark}. */
+  /** Returns whether every lane has been outside a duty cycle since {@code mark}. */
   boolean havePassed(long[] mark) {
     for (int lane = 0; lane < lanes; lane++) {
       if (isInside(mark[lane]) && passages.get(slot(lane)) == mark[lane]) {
@@ -64,7 +64,7 @@ public final class LaneGates {
   }
 
   /**
-   * Waits until every lane has been outside, however long its cycle is.
+   * Waits, without a timeout, until every lane has been outside a duty cycle.
    *
    * @param caller the lane on whose thread this is called, or {@link #NOBODY}
    */

@@ -4,32 +4,32 @@ import io.aeron.Aeron;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.util.Collection;
 
-/** The media driver that carries a node's frames, as the node's data plane sees it. */
+/** A data plane's handle on the Aeron media driver that carries its frames. */
 public abstract sealed class NodeDriver implements AutoCloseable
     permits EmbeddedDriver, SharedDriver {
-  /** The largest fragment that Aeron takes over IPC. */
+  /** Aeron's maximum MTU over IPC. */
   static final int IPC_MTU_BYTES = 65504;
 
-  /** What is left of such a fragment for a frame. */
+  /** The largest frame that fits in one IPC fragment. */
   public static final int MAX_PAYLOAD_BYTES = IPC_MTU_BYTES - DataHeaderFlyweight.HEADER_LENGTH;
 
   NodeDriver() {}
 
-  /** Where clients find the driver. */
+  /** Returns the Aeron directory through which clients connect. */
   public abstract String directory();
 
   /**
-   * What tells the driver from others on its host, for {@link Route#driver}.
+   * Returns a key that distinguishes this driver from others on its host, for {@link Route#driver}.
    *
-   * @throws DataPlaneException when there is no directory for its files
+   * @throws DataPlaneException if there is no directory for the driver's files
    */
   public abstract String key();
 
   /**
-   * Connects a client, and starts the driver first where that is needed; blocks.
+   * Connects a client, starting the driver first if necessary. Blocks.
    *
-   * @param context of the client, used once
-   * @throws DataPlaneException when no driver can be had
+   * @param context the client's context; used once
+   * @throws DataPlaneException if no driver is available
    */
   abstract Aeron connect(Aeron.Context context);
 
@@ -44,16 +44,16 @@ public abstract sealed class NodeDriver implements AutoCloseable
   /** Returns the flow-control windows of a stream to another machine with this term length. */
   abstract UdpWindows udpWindows(int termBytes);
 
-  /** Whether the driver still runs, as far as can be told from outside. */
+  /** Returns whether the driver appears to be running, as seen from outside. */
   abstract boolean isRunning();
 
-  /** Whether the driver, and a client of it that was closed, can be replaced under the node. */
+  /** Returns whether the driver and a closed client can be replaced while the node runs. */
   abstract boolean isReplaceable();
 
   /**
-   * Runs once what has no thread of its own; for lane 0.
+   * Invokes once the agents that have no thread of their own. Called on lane 0.
    *
-   * @return work done
+   * @return the work count
    */
   abstract int run(Aeron client);
 

@@ -3,11 +3,11 @@ package dev.starling.cluster.aeron;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times in which a node's data plane was down, and when the next attempt to mend it is due. Any
- * thread may call it.
+ * Tracks the outages of a node's data plane and schedules reconnection attempts with exponential
+ * backoff. Thread-safe.
  */
 final class Outages {
-  /** Before the second attempt; each failure doubles it. */
+  /** Delay before the second attempt; each further failure doubles it. */
   static final long FIRST_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(4);
@@ -23,7 +23,7 @@ final class Outages {
     return open;
   }
 
-  /** An outage begins; the first attempt is due at once. */
+  /** Starts an outage. The first attempt is due immediately. */
   synchronized void begin(long nowNs) {
     beganNs = nowNs;
     dueNs = nowNs;
@@ -32,21 +32,21 @@ final class Outages {
     open = true;
   }
 
-  /** Whether an attempt is due. */
+  /** Returns whether a reconnection attempt is due. */
   synchronized boolean isDue(long nowNs) {
     return open && nowNs - dueNs >= 0;
   }
 
-  /** An attempt failed. */
+  /** Records a failed attempt and schedules the next. */
   synchronized void onFailure(long nowNs) {
     dueNs = nowNs + waitNs;
     waitNs = Math.min(2 * waitNs, MAX_WAIT_NS);
   }
 
   /**
-   * An attempt succeeded.
+   * Ends the outage after a successful attempt.
    *
-   * @return nanoseconds for which the outage lasted
+   * @return the duration of the outage in nanoseconds
    */
   synchronized long end(long nowNs) {
     long lastedNs = nowNs - beganNs;
@@ -55,12 +55,12 @@ final class Outages {
     return lastedNs;
   }
 
-  /** Outages so far, with the one that goes on. */
+  /** Returns the number of outages so far, including one in progress. */
   synchronized int count() {
     return count;
   }
 
-  /** Nanoseconds of all outages, with the one that goes on. */
+  /** Returns the total duration of all outages, including one in progress. */
   synchronized long totalNs(long nowNs) {
     return endedNs + (open ? nowNs - beganNs : 0);
   }

@@ -37,7 +37,7 @@ final class PlaneMaintenance implements Agent, AutoCloseable {
     return "data-plane-tender";
   }
 
-  /** Interrupts what it is waiting for, and waits for its end. */
+  /** Interrupts the thread and waits for it to end. */
   @Override
   public void close() {
     closed = true;
@@ -45,7 +45,7 @@ final class PlaneMaintenance implements Agent, AutoCloseable {
   }
 
   private void onError(Throwable error) {
-    // An interruption makes much fail that is of no interest any more.
+    // Errors after close come from the interrupt and are irrelevant.
     if (!closed) {
       faults.onError(error);
     }

@@ -1,17 +1,17 @@
 package dev.starling.cluster.aeron;
 
 /**
- * Where a node takes frames.
+ * The data-plane endpoint at which a node receives frames.
  *
  * @param node name of the node
- * @param host address of its machine
- * @param driver tells its media driver from others on that host, of other users or containers;
- *     nodes that have both in common reach each other by it
- * @param port for UDP from other machines, or {@link #NO_PORT}
- * @param streamBase stream id of lane 0, drawn at random by the node, so that nodes that share a
- *     driver do not hear each other's frames
- * @param lanes its lanes
- * @param availableBytes space for its media driver's files when the node started; senders size
+ * @param host address of the node's machine
+ * @param driver distinguishes the node's media driver from those of other users or containers on
+ *     that host; nodes with equal host and driver reach each other over IPC
+ * @param port UDP port for frames from other machines, or {@link #NO_PORT}
+ * @param streamBase stream id of lane 0, drawn at random by the node so that nodes that share a
+ *     driver do not receive each other's frames
+ * @param lanes the node's number of lanes
+ * @param availableBytes space for the media driver's files when the node started; senders size
  *     their streams by it, see {@link TransportBudget}
  */
 public record Route(
@@ -22,10 +22,10 @@ public record Route(
     int streamBase,
     int lanes,
     long availableBytes) {
-  /** Exclusive bound of stream bases: room for every lane above the largest. */
+  /** Exclusive upper bound of stream bases; leaves room above it for the ids of all lanes. */
   public static final int STREAM_BASES = 1 << 30;
 
-  /** Of a node that takes no UDP. */
+  /** The port of a node that does not listen on UDP. */
   public static final int NO_PORT = 0;
 
   static final String IPC = "aeron:ipc";
@@ -53,22 +53,22 @@ public record Route(
     this(node, host, driver, port, streamBase, lanes, Long.MAX_VALUE);
   }
 
-  /** A node whose frames all come through its own machine's media driver. */
+  /** Creates the route of a node that receives frames over IPC only. */
   public static Route local(String node, String host, int streamBase, int lanes) {
     return new Route(node, host, "", NO_PORT, streamBase, lanes);
   }
 
-  /** The lane of a learner, on whichever node it lives. */
+  /** Returns the lane that runs {@code learner} if this node hosts it. */
   public int laneOf(int learner) {
     return Math.floorMod(learner, lanes);
   }
 
-  /** Stream id of a lane. */
+  /** Returns the stream id of a lane. */
   public int streamOf(int lane) {
     return streamBase + lane;
   }
 
-  /** Whether the node also takes frames from other machines, and other drivers of its own. */
+  /** Returns whether the node also receives frames from other machines and other local drivers. */
   public boolean hasUdp() {
     return port != NO_PORT;
   }
@@ -78,19 +78,19 @@ public record Route(
     return host.equals(other.host) && driver.equals(other.driver);
   }
 
-  /** Where the node listens to other machines; only when {@link #hasUdp()}. */
+  /** Returns the UDP channel on which the node listens. Requires {@link #hasUdp()}. */
   String udpChannel() {
-    // An IPv6 address as it is written holds colons, and a URI wants brackets around it.
+    // An IPv6 literal contains colons, so a URI needs brackets around it.
     String address = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
     return "aeron:udp?endpoint=" + address + ":" + port;
   }
 
   /**
-   * The channel on which {@code sender} reaches this node.
+   * Returns the channel on which {@code sender} reaches this node.
    *
-   * @param udpMtuBytes largest fragment over UDP, with Aeron's header
+   * @param udpMtuBytes largest fragment over UDP, including Aeron's header
    * @param termBytes term length of the stream; short terms also limit the size of a fragment
-   * @throws DataPlaneException when the node has another driver and takes no UDP
+   * @throws DataPlaneException if the node uses another driver and does not listen on UDP
    */
   String channelFrom(Route sender, int udpMtuBytes, int termBytes) {
     if (sharesDriverWith(sender)) {

@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The stream from one lane to another. It counts as not connected while the receiver has taken
- * nothing for {@link #STUCK_NS}: Aeron itself gives up a receiver that has died only after its
- * client's time-out of 10 s, and one that only stands still never, and a learner whose push waited
- * for that would be silent towards all others too. Used by the sending lane's thread; any thread
- * may retire it.
+ * The Aeron publication from one lane to another. The stream counts as disconnected while the
+ * receiver has consumed nothing for {@link #STUCK_NS}. Aeron drops a dead receiver only after the
+ * client timeout of 10 s, and a stalled one never, and a learner whose push waited that long would
+ * send nothing to its other peers either. Used by the sending lane's thread; any thread may retire
+ * it.
  */
 public final class SendStream {
-  /** A claim may be refused for so long before the stream counts as stuck. */
+  /** Duration of continuous back-pressure after which the stream counts as stuck. */
   static final long STUCK_NS = TimeUnit.SECONDS.toNanos(3);
 
-  /** The rate at which a stream drains is its mean over at least so long. */
+  /** Minimum window over which the drain rate is averaged. */
   private static final long RATE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final ExclusivePublication publication;
@@ -36,8 +36,8 @@ public final class SendStream {
   private double nsPerByte;
 
   /**
-   * @param bytesUnderWay that the stream holds between a claim that is refused and the receiver; 0
-   *     where it leads to none on another machine
+   * @param bytesUnderWay bytes in flight to the receiver when the stream is back-pressured; 0 for
+   *     an IPC stream
    */
   SendStream(ExclusivePublication publication, int bytesUnderWay, NanoClock clock) {
     this.publication = publication;
@@ -46,25 +46,25 @@ public final class SendStream {
     rateFromNs = clock.nanoTime();
   }
 
-  /** Whether a push may begin. */
+  /** Returns whether a push may begin. */
   public boolean isConnected() {
     return !retired && publication.isConnected() && !(stuck && publication.availableWindow() <= 0);
   }
 
-  /** Whether the last claim found no room. */
+  /** Returns whether the last claim was back-pressured. */
   public boolean isFull() {
     return refused;
   }
 
-  /** Whether the receiver has taken nothing for {@link #STUCK_NS}. */
+  /** Returns whether the receiver has consumed nothing for {@link #STUCK_NS}. */
   public boolean isStuck() {
     return stuck;
   }
 
   /**
-   * Claims room for a frame, as {@link ExclusivePublication#tryClaim} does.
+   * Claims space for a frame, as {@link ExclusivePublication#tryClaim} does.
    *
-   * @return {@link Publication#NOT_CONNECTED} also when the stream is stuck
+   * @return Aeron's result, or {@link Publication#NOT_CONNECTED} if the stream is stuck
    */
   public long tryClaim(int bytes, BufferClaim claim) {
     if (retired) {
@@ -91,11 +91,12 @@ public final class SendStream {
   }
 
   /**
-   * The time that what was claimed last has still to go. Where a claim was refused since this was
-   * asked last the stream is full: as much as it holds is ahead, and as much as the receiver allows
-   * is under way, in the queue before a slow link above all; it drains as it has done of late.
+   * Estimates the remaining queueing delay of the frame claimed last. If a claim was back-pressured
+   * since the previous call, the stream is full: the unsent window and the receiver window are both
+   * ahead of the frame, mostly queued before a slow link. The estimate assumes that they drain at
+   * the recent rate.
    *
-   * @return nanoseconds; 0 where nothing had to wait
+   * @return nanoseconds; 0 if there was no back-pressure
    */
   public long transitNs() {
     if (bytesUnderWay == 0 || retired) {
@@ -114,7 +115,7 @@ public final class SendStream {
     return wasFull ? (long) (bytesUnderWay * nsPerByte) : 0;
   }
 
-  /** What seals the frames of a run on their way; null where they go as they are. */
+  /** Returns the sealer that encrypts this stream's frames for a run, or null for plaintext. */
   public FrameSealer sealerFor(RunSeal seal) {
     if (bytesUnderWay == 0 || !seal.isOn()) {
       return null;
@@ -135,17 +136,17 @@ public final class SendStream {
     return publication.position();
   }
 
-  /** Lets no frame through any more; what is claimed can still be committed. */
+  /** Rejects all further claims. A pending claim can still be committed. */
   void retire() {
     retired = true;
   }
 
-  /** Frees the log, once no lane can be in it. */
+  /** Frees the log buffer. No lane may still be using it. */
   void close() {
     publication.close();
   }
 
-  /** As Aeron has it, for threads other than the lane's. */
+  /** Returns Aeron's own connection state, ignoring stalls; for threads other than the lane's. */
   boolean hasSubscriber() {
     return !retired && publication.isConnected();
   }

@@ -18,9 +18,10 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * The media driver that all nodes of a cluster share on one address of a machine, as one of them
- * sees it: a process of its own, since a driver in one of the nodes would end them all with it. A
- * node that connects starts it when there is none; it ends by itself when its last client has left.
+ * A node's handle on the media driver that all nodes of a cluster share on one host address. The
+ * driver runs in its own process, because a driver embedded in one node would take the others down
+ * with that node. A connecting node starts the driver if none runs, and the driver exits after its
+ * last client has left.
  */
 public final class SharedDriver extends NodeDriver {
   private static final long MAX_START_NS = TimeUnit.SECONDS.toNanos(30);
@@ -30,12 +31,12 @@ public final class SharedDriver extends NodeDriver {
   /** The logs for one more node take at most an eighth of the space that is still free. */
   private static final int FREE_SPACE_PER_ROUTE = 8;
 
-  /** Type of the counter by which a node shows itself to the driver; the first that is free. */
+  /** Type id of the counter that registers a node with the driver; the first id not reserved. */
   private static final int NODE_COUNTER_TYPE = 1001;
 
   /**
-   * Ctrl-C in the terminal of the node that started the driver must not end it under the others.
-   * Java leaves a signal alone that was ignored when it began.
+   * Keeps Ctrl-C in the terminal of the node that started the driver from killing it while others
+   * use it. The JVM installs no handler for a signal that is ignored at its start.
    */
   private static final String DEAF_TO_THE_TERMINAL = "trap '' INT HUP; exec \"$@\"";
 
@@ -48,13 +49,13 @@ public final class SharedDriver extends NodeDriver {
   private final NanoClock clock;
 
   /**
-   * A driver that may not run yet.
+   * Creates a handle on a driver that need not be running yet.
    *
    * @param parent directory for the driver's files, preferably in memory
-   * @param cluster name that the nodes share
+   * @param cluster name of the cluster
    * @param host address to which the nodes bind
-   * @param lanes of the node
-   * @param mtuBytes of a packet to another machine
+   * @param lanes the node's number of lanes
+   * @param mtuBytes size of a UDP packet to another machine
    */
   public SharedDriver(
       Path parent, String cluster, String host, int lanes, int mtuBytes, NanoClock clock) {
@@ -73,7 +74,7 @@ public final class SharedDriver extends NodeDriver {
     return directory.toString();
   }
 
-  /** Not the path alone: containers may have different directories under the same one. */
+  /** Includes the file key, because containers may have different directories at the same path. */
   @Override
   public String key() {
     return DriverDirectory.keyOf(parent) + directory.getFileName();
@@ -94,7 +95,7 @@ public final class SharedDriver extends NodeDriver {
     }
   }
 
-  /** A driver that had died a moment before still looked alive to the first attempt. */
+  /** Retries once, because a driver that has just died still looks alive to the first attempt. */
   private Aeron connectTwice(Aeron.Context context) {
     try {
       return connectOrStart(context);
@@ -151,11 +152,11 @@ public final class SharedDriver extends NodeDriver {
     return 0;
   }
 
-  /** Leaves the driver to the others. */
+  /** Leaves the driver running for the other nodes. */
   @Override
   public void close() {}
 
-  /** Makes the driver know the client before the lock is free, and the driver may end. */
+  /** Registers the client before the lock is released, after which an unused driver may exit. */
   private static Aeron register(Aeron client) {
     try {
       client.addCounter(NODE_COUNTER_TYPE, "starling node");
@@ -198,7 +199,7 @@ public final class SharedDriver extends NodeDriver {
     }
   }
 
-  /** A driver that stands still keeps its ports; nobody will use it again. */
+  /** Kills the previous driver: if it hangs, it keeps its ports, and no node will use it again. */
   private void endPredecessor() {
     OptionalLong pid = DriverLife.pidOf(directory);
     if (pid.isPresent()) {
@@ -215,14 +216,15 @@ public final class SharedDriver extends NodeDriver {
 
   private Process launch(Path log, int termBytes) {
     ProcessBuilder builder = new ProcessBuilder(command(termBytes));
-    // Its own files throughout: a shell that waits for the end of a pipe would wait for the driver.
+    // Redirect all standard streams: a shell waiting for a pipe to close would wait for the
+    // driver.
     builder.redirectInput(new File("/dev/null"));
     builder.redirectErrorStream(true);
     builder.redirectOutput(log.toFile());
     builder.directory(parent.toFile());
-    // Not an argument: Java shows the arguments of a process only where they are short.
+    // Not passed as an argument: ProcessHandle reports the arguments only of short command lines.
     builder.environment().put("CLASSPATH", absoluteClassPath());
-    // They are for the node: a heap of its size, or a debugger that waits.
+    // These options are meant for the node, such as its heap size or a suspended debugger.
     builder.environment().keySet().removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"));
     try {
       return builder.start();
@@ -246,7 +248,7 @@ public final class SharedDriver extends NodeDriver {
     return command;
   }
 
-  /** The driver works in another directory, so that it keeps nobody from removing this one. */
+  /** Needed because the driver runs in another directory, so that this one stays removable. */
   private static String absoluteClassPath() {
     List<String> entries = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

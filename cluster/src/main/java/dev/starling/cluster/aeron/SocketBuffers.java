@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The sizes of a driver's socket buffers, as far as the system allows them. */
+/** The sizes of a driver's socket buffers, capped by the system limits. */
 final class SocketBuffers {
   /**
-   * Enough for a dozen senders' windows of small packets while the driver waits for a core; of the
-   * largest packets for one window, which is never more than the buffer.
+   * Holds a dozen senders' windows of small packets while the driver waits for a core. With the
+   * largest packets it holds one window, which never exceeds the buffer.
    */
   private static final int WANTED_BYTES = 2 * 1024 * 1024;
 
@@ -25,7 +25,7 @@ final class SocketBuffers {
   }
 
   private static int allowed(String setting) {
-    // The kernel gives such a file in one read or not at all, which Files.readString does not do.
+    // A sysctl file must be read in a single read call, which Files.readString does not do.
     try (BufferedReader file = Files.newBufferedReader(Path.of(setting))) {
       long most = Long.parseLong(String.valueOf(file.readLine()).strip());
       return (int) Math.min(WANTED_BYTES, most);

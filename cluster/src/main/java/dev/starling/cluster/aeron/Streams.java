@@ -13,13 +13,13 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * One Aeron client of a node with all its streams: for each lane a subscription by IPC, and one by
- * UDP where the node has a port; and from each lane a publication to each lane of each known node.
- * It is replaced whole when the client was closed: everything in it then takes nothing and gives
- * nothing, and lanes may go on using it until they see the next.
+ * One Aeron client of a node with all its streams: an IPC subscription per lane, a UDP subscription
+ * per lane if the node has a port, and a publication from each lane to each lane of each known
+ * node. The instance is replaced as a whole when its client closes. A closed instance sends and
+ * receives nothing, so lanes may keep using it until they see its replacement.
  */
 final class Streams implements AutoCloseable {
-  /** Of nodes that are known but not to be reached. */
+  /** Placeholder for a known node without open streams. */
   private static final SendStream[][] NONE = {};
 
   private final NodeDriver driver;
@@ -34,9 +34,9 @@ final class Streams implements AutoCloseable {
   private volatile SendStream[][][] outgoing = {};
 
   /**
-   * Connects to the driver and subscribes every lane; blocks.
+   * Connects to the driver and subscribes every lane. Blocks.
    *
-   * @throws DataPlaneException when the driver cannot be had, or refuses a stream
+   * @throws DataPlaneException if the driver is unavailable or refuses a stream
    */
   Streams(NodeDriver driver, Aeron.Context context, Route local, int udpMtuBytes, NanoClock clock) {
     this.driver = driver;
@@ -57,30 +57,33 @@ final class Streams implements AutoCloseable {
     return aeron.isClosed();
   }
 
-  /** Runs what has no thread of its own; for lane 0. */
+  /** Invokes the agents that have no thread of their own. Called on lane 0. */
   int run() {
     return driver.run(aeron);
   }
 
   /**
-   * Hands out the fragments that came for {@code lane} from this machine.
+   * Polls the IPC subscription of {@code lane}.
    *
-   * @return fragments
+   * @return the number of fragments received
    */
   int pollIpc(int lane, FragmentHandler handler, int maxFragments) {
     return ipc[lane].poll(handler, maxFragments);
   }
 
   /**
-   * Hands out the fragments that came for {@code lane} from other machines.
+   * Polls the UDP subscription of {@code lane}, if there is one.
    *
-   * @return fragments
+   * @return the number of fragments received
    */
   int pollUdp(int lane, FragmentHandler handler, int maxFragments) {
     return udp.length == 0 ? 0 : udp[lane].poll(handler, maxFragments);
   }
 
-  /** The stream from {@code sendingLane} to wherever {@code learner} lives on {@code node}. */
+  /**
+   * Returns the stream from {@code sendingLane} to the lane of {@code learner} on {@code node}, or
+   * null if none is open.
+   */
   SendStream to(int node, int learner, int sendingLane) {
     SendStream[][][] current = outgoing;
     if (node < 0 || node >= current.length || current[node].length == 0) {
@@ -91,7 +94,7 @@ final class Streams implements AutoCloseable {
   }
 
   /**
-   * Opens the publications to a node; for one thread at a time.
+   * Opens the publications to a node. Must not be called concurrently.
    *
    * @param node index of the route
    * @param cluster all nodes, including this one and {@code route}; their lanes size the logs
@@ -120,10 +123,10 @@ final class Streams implements AutoCloseable {
   }
 
   /**
-   * Lets no frame through to a node any more; for one thread at a time.
+   * Stops all sending to a node. Must not be called concurrently.
    *
-   * @return the publications, to be given to {@link #close(SendStream[][])} when no lane can be in
-   *     them
+   * @return the publications, to be passed to {@link #close(SendStream[][])} once no lane can be
+   *     using them
    */
   SendStream[][] retire(int node) {
     SendStream[][] retired = outgoing[node];
@@ -136,7 +139,7 @@ final class Streams implements AutoCloseable {
     return retired;
   }
 
-  /** Frees the logs of publications. */
+  /** Frees the log buffers of these publications. */
   static void close(SendStream[][] streams) {
     for (SendStream[] lane : streams) {
       for (SendStream stream : lane) {
@@ -147,7 +150,7 @@ final class Streams implements AutoCloseable {
     }
   }
 
-  /** Sum of the positions of all publications. */
+  /** Returns the sum of all publication positions. */
   long sentPosition() {
     long total = 0;
     for (SendStream[][] node : outgoing) {
@@ -160,7 +163,7 @@ final class Streams implements AutoCloseable {
     return total;
   }
 
-  /** Sum of the driver's subscribers' positions. */
+  /** Returns the sum of the driver's subscriber positions. */
   long receivedPosition() {
     long[] total = {0};
     CountersReader counters = aeron.countersReader();
@@ -173,7 +176,7 @@ final class Streams implements AutoCloseable {
     return total[0];
   }
 
-  /** Whether every stream to each of {@code nodes} has found its subscriber. */
+  /** Returns whether every stream to each of {@code nodes} has a subscriber. */
   boolean isConnectedTo(Collection<Integer> nodes) {
     SendStream[][][] current = outgoing;
     return !isClosed()
@@ -188,7 +191,7 @@ final class Streams implements AutoCloseable {
                             .allMatch(SendStream::hasSubscriber));
   }
 
-  /** Closes the client; its logs stay mapped until no lane can be in them. */
+  /** Closes the client. Its log buffers stay mapped until no lane can be using them. */
   @Override
   public void close() {
     CloseHelper.close(aeron);

@@ -13,10 +13,10 @@ public final class UdpMtu {
   private UdpMtu() {}
 
   /**
-   * Checks an MTU.
+   * Validates an MTU.
    *
    * @return {@code bytes}
-   * @throws IllegalArgumentException with what would be right
+   * @throws IllegalArgumentException if the MTU is invalid; the message gives the valid values
    */
   public static int require(int bytes) {
     if (bytes < MIN_BYTES || bytes > MAX_BYTES || bytes % FrameDescriptor.FRAME_ALIGNMENT != 0) {
@@ -33,7 +33,7 @@ public final class UdpMtu {
     return bytes;
   }
 
-  /** What is left for a frame. */
+  /** Returns the largest frame that fits in one fragment. */
   static int payloadBytes(int mtuBytes) {
     return mtuBytes - DataHeaderFlyweight.HEADER_LENGTH;
   }

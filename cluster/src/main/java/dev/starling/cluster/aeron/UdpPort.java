@@ -4,7 +4,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 
-/** Finds the UDP port on which a node takes frames from other machines. */
+/** Chooses the UDP port on which a node receives frames from other machines. */
 public final class UdpPort {
   /** Any free port. */
   public static final int ANY = 0;
@@ -12,10 +12,10 @@ public final class UdpPort {
   private UdpPort() {}
 
   /**
-   * A port of {@code host} that is free now.
+   * Returns a port of {@code host} that is currently free.
    *
-   * @param wanted the port to have, or {@link #ANY}
-   * @throws DataPlaneException when it is taken, or the host is none of this machine
+   * @param wanted the requested port, or {@link #ANY}
+   * @throws DataPlaneException if the port is in use or {@code host} is not a local address
    */
   public static int choose(String host, int wanted) {
     InetSocketAddress address = new InetSocketAddress(host, wanted);

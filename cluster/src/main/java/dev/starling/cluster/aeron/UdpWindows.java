@@ -1,17 +1,17 @@
 package dev.starling.cluster.aeron;
 
 /**
- * How much may be on its way to another machine: a number of packets, since a receiver answers, and
- * a driver is run, once in so many packets and not bytes; but never less than what a link of a
- * gigabit per second takes in small packets. More would only wait in the queue before a link that
- * is full, or in the receiver's buffer: pushes are to wait with the learner, which then sends newer
- * ones, fewer, and knows the delay.
+ * The flow-control windows of a UDP stream. They are sized in packets, because status messages and
+ * driver cycles occur per number of packets rather than bytes, but are never smaller than a 1
+ * Gbit/s link needs with small packets. Larger windows would only queue data before a saturated
+ * link or in the receiver's buffer. Pushes should wait at the learner instead, which then sends
+ * fewer and fresher ones and knows the delay.
  *
- * @param receiverBytes that one sender may have under way to a receiver
- * @param unsentBytes of a stream that may not have left yet
+ * @param receiverBytes bytes that one sender may have in flight to a receiver
+ * @param unsentBytes bytes that a stream may hold written but not yet sent
  */
 record UdpWindows(int receiverBytes, int unsentBytes) {
-  /** A gigabit per second, at a millisecond there and back. */
+  /** The bandwidth-delay product of 1 Gbit/s at a round-trip time of 1 ms. */
   private static final int LEAST_RECEIVER_BYTES = 128 * 1024;
 
   private static final int LEAST_UNSENT_BYTES = LEAST_RECEIVER_BYTES / 2;
@@ -19,12 +19,12 @@ record UdpWindows(int receiverBytes, int unsentBytes) {
   private static final int UNSENT_PACKETS = RECEIVER_PACKETS / 2;
 
   /**
-   * The windows of a driver.
+   * Computes the windows of a driver.
    *
-   * @param mtuBytes of a packet
-   * @param socketBytes of a socket's buffer, as the system allows it: it must hold a receiver's
-   *     window, which is therefore smaller than the number of packets asks where the buffer is
-   * @param termBytes of a term, half of which must hold each
+   * @param mtuBytes size of a packet
+   * @param socketBytes socket buffer size that the system allows; caps the receiver window, which
+   *     must fit in the buffer
+   * @param termBytes term length; each window is capped at half of it
    */
   static UdpWindows of(int mtuBytes, int socketBytes, int termBytes) {
     int most = Math.min(socketBytes, termBytes / 2);
@@ -33,7 +33,7 @@ record UdpWindows(int receiverBytes, int unsentBytes) {
         Math.min(termBytes / 2, Math.max(LEAST_UNSENT_BYTES, UNSENT_PACKETS * mtuBytes)));
   }
 
-  /** Between a claim that is refused and the receiver. */
+  /** Returns the bytes in flight to the receiver when the stream is back-pressured. */
   int bytesUnderWay() {
     return receiverBytes + unsentBytes;
   }

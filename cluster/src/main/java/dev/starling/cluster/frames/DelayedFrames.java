@@ -13,22 +13,24 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Copies of frames that are to be delivered later, for tests and experiments, outside the heap and
- * within {@value #MAX_BYTES} bytes. Frames that are due at one instant come out in the order in
- * which they went in. Used by the lane's thread.
+ * A delay queue of frame copies for fault injection in tests and experiments, stored off-heap
+ * within {@value #MAX_BYTES} bytes. Frames with the same due time are delivered in insertion order.
+ * Used by the lane's thread.
  */
 final class DelayedFrames {
-  /** Of all copies at a time, each counted with its room: a power of two. */
+  /** Limit on the total capacity of all buffers; each capacity is a power of two. */
   static final int MAX_BYTES = 64 << 20;
 
-  /** Keeps the copies of small frames from being far more than their bytes tell. */
+  /**
+   * Minimum buffer size, so that the overhead of many small copies stays near their counted bytes.
+   */
   static final int LEAST_ROOM_BYTES = 512;
 
   private final Queue<Held> waiting =
       new PriorityQueue<>(
           Comparator.comparingLong((Held held) -> held.dueNs).thenComparing(held -> held.order));
 
-  /** By the power of two of their room; the frames of a run have few sizes. */
+  /** Free lists indexed by log2 of the capacity; the frames of a run have few sizes. */
   private final List<Deque<Held>> free =
       Stream.generate(() -> (Deque<Held>) new ArrayDeque<Held>()).limit(Integer.SIZE).toList();
 
@@ -40,9 +42,9 @@ final class DelayedFrames {
   }
 
   /**
-   * Copies a frame, to be delivered at {@code dueNs}.
+   * Copies a frame for delivery at {@code dueNs}.
    *
-   * @return whether there was room
+   * @return false if the memory limit is reached
    */
   boolean hold(DirectBuffer buffer, int offset, int length, int session, long dueNs) {
     Held held = copy(buffer, offset, length, session);
@@ -53,7 +55,10 @@ final class DelayedFrames {
     return true;
   }
 
-  /** Copies a frame, to be given to {@link #deliverAt} or back; null when there is no room. */
+  /**
+   * Copies a frame, or returns null at the memory limit. The caller must pass the copy to {@link
+   * #deliverAt} or {@link #giveBack}.
+   */
   Held copy(DirectBuffer buffer, int offset, int length, int session) {
     int room = BitUtil.findNextPositivePowerOfTwo(Math.max(LEAST_ROOM_BYTES, length));
     Held held = freeOf(room).poll();
@@ -70,14 +75,14 @@ final class DelayedFrames {
     return held;
   }
 
-  /** A copy is due at {@code dueNs}. */
+  /** Schedules a copy for delivery at {@code dueNs}. */
   void deliverAt(Held held, long dueNs) {
     held.dueNs = dueNs;
     held.order = orders++;
     waiting.add(held);
   }
 
-  /** A frame that is due, to be given back by {@link #giveBack}; null when there is none. */
+  /** Removes and returns a due frame, or null. The caller must pass it to {@link #giveBack}. */
   Held pollDue(long nowNs) {
     Held next = waiting.peek();
     return next == null || next.dueNs > nowNs ? null : waiting.poll();
@@ -87,14 +92,14 @@ final class DelayedFrames {
     freeOf(held.bytes.capacity()).add(held);
   }
 
-  /** Forgets all copies, and the memory that they were in. */
+  /** Discards all copies and their buffers. */
   void clear() {
     waiting.clear();
     free.forEach(Deque::clear);
     madeBytes = 0;
   }
 
-  /** Of the copies that wait and of room that was used before. */
+  /** Returns the allocated bytes, both queued and on the free lists. */
   long bytes() {
     return madeBytes;
   }
@@ -103,7 +108,7 @@ final class DelayedFrames {
     return free.get(Integer.numberOfTrailingZeros(room));
   }
 
-  /** One frame. */
+  /** A copy of one frame. */
   static final class Held {
     private final UnsafeBuffer bytes;
     private int length;

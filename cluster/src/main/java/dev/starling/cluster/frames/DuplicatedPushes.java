@@ -8,27 +8,28 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The second copies of pushes that come twice, kept until the push is there whole: a frame of the
- * copy that came between two of the push would end it. The copy of a push that its source gave up
- * is forgotten when that source begins the next. Used by the lane's thread.
+ * Buffers the injected duplicate of a push until the original has fully arrived, because a
+ * duplicate frame between two original frames would abort the push. The duplicate of an abandoned
+ * push is discarded when its source begins the next push. Used by the lane's thread.
  */
 final class DuplicatedPushes {
   private final DelayedFrames held;
   private final Long2ObjectHashMap<Copy> bySource = new Long2ObjectHashMap<>();
 
   /**
-   * @param held where the frames wait
+   * @param held the delay queue that stores the copies
    */
   DuplicatedPushes(DelayedFrames held) {
     this.held = held;
   }
 
   /**
-   * Copies a frame of a push, at {@code offset} of {@code buffer}. With the last frame all of them
-   * are due at {@code dueNs}; a copy of which a frame finds no room is forgotten whole.
+   * Copies one frame of a push from {@code offset} of {@code buffer}. After the last frame, all
+   * copies are scheduled for {@code dueNs}. If one frame does not fit, the whole duplicate is
+   * discarded.
    *
-   * @param parameters of the whole model
-   * @return how many frames of the copy are lost by this
+   * @param parameters the model's number of parameters
+   * @return the number of duplicate frames that this call discarded
    */
   int keep(
       FrameView frame, int parameters, DirectBuffer buffer, int offset, int length, long dueNs) {
@@ -50,12 +51,12 @@ final class DuplicatedPushes {
     return 0;
   }
 
-  /** Forgets all, when the frames have been. */
+  /** Forgets all partial duplicates, after the delay queue has been cleared. */
   void clear() {
     bySource.clear();
   }
 
-  /** A source has one push under way at a time, and a session keeps its frames in order. */
+  /** A source has one push in flight at a time, and a session keeps its frames in order. */
   private Copy copyOf(FrameView frame) {
     long key = (long) frame.session() << Integer.SIZE | frame.source();
     Copy copy = bySource.get(key);
@@ -75,7 +76,7 @@ final class DuplicatedPushes {
     copy.frames.clear();
   }
 
-  /** Of the push that a source began last, as far as it has come. */
+  /** The frames copied so far of a source's latest push. */
   private static final class Copy {
     private final List<DelayedFrames.Held> frames = new ArrayList<>();
     private long sequence;

@@ -3,17 +3,17 @@ package dev.starling.cluster.frames;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A slow link out of one node, for tests and experiments: what leaves it takes its bytes over a
- * rate, one frame after the other, and a frame is refused while the one before is still on its way
- * out. Lanes ask in each duty cycle and not at every moment, so up to {@value #CREDIT_NS} ns in
- * which nobody asked count as time in which the link went on: over longer times the rate is exact,
- * and an idle link saves no more than that up. Shared by the lanes of a node; any thread may ask.
+ * A rate limiter that emulates a slow outgoing link of one node, for tests and experiments. Frames
+ * leave one after another, each taking size / rate, and a frame is refused while the previous one
+ * is still being sent. Lanes check only once per duty cycle, so the link accrues up to {@value
+ * #CREDIT_NS} ns of unused time as credit: the long-run rate is exact, and the burst after an idle
+ * period is bounded. Shared by the lanes of a node; thread-safe.
  */
 public final class EgressLimit {
   private static final long CREDIT_NS = 20_000_000;
   private static final double NS_PER_SECOND = 1e9;
 
-  /** A link that takes whatever Aeron takes. */
+  /** No rate limit. */
   static final EgressLimit NONE = new EgressLimit(0);
 
   private final double nsPerByte;
@@ -24,7 +24,7 @@ public final class EgressLimit {
   }
 
   /**
-   * A link that is free as yet.
+   * Creates an idle link.
    *
    * @param bytesPerSecond 1 or more, or 0 for no limit
    */
@@ -36,12 +36,12 @@ public final class EgressLimit {
     return nsPerByte > 0;
   }
 
-  /** Whether the link is free to take a frame; always, without a limit. */
+  /** Returns whether the link can take a frame; always true without a limit. */
   boolean isFree(long nowNs) {
     return nowNs >= freeAtNs.get();
   }
 
-  /** A frame leaves; what it occupies is {@code bytes} of the stream. */
+  /** Charges the link for a frame that occupies {@code bytes} of the stream. */
   void occupy(long bytes, long nowNs) {
     long takesNs = (long) (bytes * nsPerByte);
     freeAtNs.updateAndGet(

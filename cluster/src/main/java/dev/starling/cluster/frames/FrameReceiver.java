@@ -14,12 +14,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A lane's end of its stream: reads each fragment where it lies in the image's term buffer and
- * hands it to the learner that it names, who mixes it before this call returns. What does not fit
- * is dropped and counted by reason. Used by the lane's thread.
+ * The receiving end of a lane's stream. Reads each fragment in place in the image's term buffer and
+ * passes it to the target learner, which mixes it before the callback returns. Invalid or
+ * undeliverable frames are dropped and counted by reason. Used by the lane's thread.
  */
 public final class FrameReceiver implements FragmentHandler {
-  /** More than a round of ticks asks for, so that mixing keeps up with them. */
+  /** More than one round of ticks produces, so that mixing keeps up with sending. */
   private static final int MAX_PUSHES_PER_POLL = 8;
 
   private final DataPlane plane;
@@ -31,7 +31,7 @@ public final class FrameReceiver implements FragmentHandler {
   private final DuplicatedPushes copies = new DuplicatedPushes(held);
   private FragmentHandler handler = this;
 
-  /** Of frames from other machines. */
+  /** Handles frames that arrive over UDP. */
   private FragmentHandler outerHandler = this;
 
   private FrameRun run;
@@ -45,7 +45,7 @@ public final class FrameReceiver implements FragmentHandler {
     this.log = log;
   }
 
-  /** Frames are for {@code run} from now on; null drops all. */
+  /** Accepts frames of {@code run} from now on; null drops all frames. */
   public void listenTo(FrameRun run) {
     this.run = run;
     held.clear();

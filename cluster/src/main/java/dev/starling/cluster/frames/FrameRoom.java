@@ -7,34 +7,34 @@ import io.aeron.logbuffer.BufferClaim;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Room for one frame after the other in a stream's term buffer. Where frames are sealed on their
- * way, there is room for the seal too, and it is put on as the frame is committed. Used by the
- * lane's thread.
+ * Claims space in a stream's term buffer, one frame at a time. On an encrypted stream the claim
+ * includes the seal's header and tag, and the frame is encrypted on commit. Used by the lane's
+ * thread.
  */
 final class FrameRoom {
   private final RunSeal seal;
   private final BufferClaim claim = new BufferClaim();
   private SendStream stream;
 
-  /** Null where frames go as they are. */
+  /** Null if frames are sent as plaintext. */
   private FrameSealer sealer;
 
   FrameRoom(RunSeal seal) {
     this.seal = seal;
   }
 
-  /** The next frames go there. */
+  /** Selects the stream for the following frames. */
   void moveTo(SendStream next) {
     stream = next;
     sealer = next.sealerFor(seal);
   }
 
-  /** The largest frame that there can be room for. */
+  /** Returns the size of the largest frame that can be claimed. */
   int maxFrameBytes() {
     return stream.maxPayloadLength() - (sealer == null ? 0 : FrameSealer.OVERHEAD_BYTES);
   }
 
-  /** As {@link SendStream#tryClaim}. */
+  /** Claims space for a frame; the result is that of {@link SendStream#tryClaim}. */
   long tryClaim(int frameBytes) {
     return stream.tryClaim(
         sealer == null ? frameBytes : frameBytes + FrameSealer.OVERHEAD_BYTES, claim);
@@ -44,12 +44,12 @@ final class FrameRoom {
     return claim.buffer();
   }
 
-  /** Where the frame begins in {@link #buffer}. */
+  /** Returns the offset of the frame in {@link #buffer}. */
   int offset() {
     return sealer == null ? claim.offset() : claim.offset() + FrameSealer.FRAME_OFFSET;
   }
 
-  /** Lets the frame go. */
+  /** Encrypts the frame if required, and publishes it. */
   void commit() {
     if (sealer != null) {
       try {

@@ -4,45 +4,45 @@ import dev.starling.cluster.seal.RunSeal;
 import dev.starling.learning.message.FrameView;
 import dev.starling.version.Origins;
 
-/** A run as those need to know it who send and receive its frames. Used by the lane's thread. */
+/** The view of a run that frame senders and receivers need. Used by the lane's thread. */
 public interface FrameRun {
-  /** By which its frames are told from those of other runs. */
+  /** Returns the key that distinguishes this run's frames from those of other runs. */
   long key();
 
-  /** Frames of one push whose frames have up to {@code payloadBytes}. */
+  /** Returns the number of frames in one push, at up to {@code payloadBytes} per frame. */
   int framesPerPush(int payloadBytes);
 
-  /** Mean absolute parameter above which a model counts as diverged. */
+  /** Returns the mean absolute parameter value above which a model counts as diverged. */
   double parameterBound();
 
-  /** What happens to pushes on their way in. */
+  /** Returns the faults to inject into incoming pushes. */
   InjectedFaults faults();
 
-  /** The link out of this node. */
+  /** Returns the rate limiter of this node's outgoing link. */
   EgressLimit egress();
 
-  /** What frames between machines are closed with. */
+  /** Returns the authenticated encryption for frames between machines. */
   RunSeal seal();
 
-  /** Whom version vectors tell of. */
+  /** Returns the learners that version vectors track. */
   Origins origins();
 
-  /** Which versions in frames of other machines can be true. */
+  /** Returns the plausibility limits for versions in frames from other machines. */
   VersionLimits limits();
 
   FrameWatch watch();
 
-  /** Who takes the frames for a learner; null when it has no slot on this lane. */
+  /** Returns the frame consumer of a learner, or null if the learner has no slot on this lane. */
   Taker takerOf(int learner);
 
-  /** Takes the frames for one learner. */
+  /** Consumes the frames addressed to one learner. */
   interface Taker {
     /**
-     * @param frame valid only in this call
+     * @param frame valid only during this call
      */
     void onFrame(FrameView frame, long nowNs);
 
-    /** Parameters of the whole model. */
+    /** Returns the model's number of parameters. */
     int parameters();
   }
 }

@@ -18,24 +18,25 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What one learner is sending on its way into Aeron: a push, or a message of the difference
- * exchange. In this order go a frame with a value where there is one, the frames of the versions,
- * and those of the parameters, each written straight into a claimed part of the publication's term
- * buffer. θ is copied as it is when its frame leaves, and may change while the cursor waits; the
- * versions of a push were captured before its first frame, so they are a lower bound for every one
- * of them. Used by the lane's thread.
+ * A resumable cursor that writes one learner's outgoing push, or message of the difference
+ * exchange, into Aeron. It sends an optional value frame, then the version frames, then the
+ * parameter frames, each written directly into a claimed range of the publication's term buffer.
+ *
+ * <p>Each slice of θ is copied when its frame is sent, so θ may change while the cursor is
+ * back-pressured. The versions of a push are captured before its first frame, so they are a lower
+ * bound for every frame. Used by the lane's thread.
  */
 public final class FrameSender {
   private static final long[] NO_VERSIONS = {};
 
   /**
-   * For how long a push waits for its first frame to be taken. Where one machine in three has a
-   * tenth of the speed, every third push goes to it; learners that waited for each of them would
-   * hardly talk to the others either.
+   * How long a push waits for its first frame to be accepted. If one machine in three runs at a
+   * tenth of the speed, every third push goes to that straggler, and learners that waited for each
+   * of them would hardly gossip with the others either.
    */
   private static final long TIMEOUT_NS = 20_000_000;
 
-  /** Beside Aeron's own reasons why nothing was sent, which are small. */
+  /** A send result that cannot collide with Aeron's small negative error codes. */
   private static final long DIVERGED = Long.MIN_VALUE;
 
   private final Learner learner;
@@ -108,7 +109,7 @@ public final class FrameSender {
     }
   }
 
-  /** Begins a message, which must stay as it is until the outcome has been taken. */
+  /** Begins sending a message, which must not be modified until the outcome has been taken. */
   public void send(PeerMessage peerMessage) {
     isPush = peerMessage.isPush();
     isChecked = peerMessage.isChecked();
@@ -133,12 +134,12 @@ public final class FrameSender {
     }
   }
 
-  /** Whether what was sent last is a push, packed or not. */
+  /** Returns whether the latest message is a push, compressed or not. */
   public boolean isPush() {
     return isPush;
   }
 
-  /** To whom it was sent. */
+  /** Returns the target learner of the latest message. */
   public int target() {
     return target;
   }
@@ -151,7 +152,7 @@ public final class FrameSender {
     return outcome != null;
   }
 
-  /** The time that the last frame of what was sent has still to go; see {@link SendStream}. */
+  /** Returns the remaining network delay of the last frame sent; see {@link SendStream}. */
   public long transitNs() {
     return stream.transitNs();
   }
@@ -163,9 +164,9 @@ public final class FrameSender {
   }
 
   /**
-   * Sends frames until nothing is left or Aeron takes no more.
+   * Sends frames until the message is complete or Aeron refuses a claim.
    *
-   * @return frames sent
+   * @return the number of frames sent
    */
   public int advance() {
     int frames = 0;
@@ -277,18 +278,23 @@ public final class FrameSender {
     return result;
   }
 
-  /** The learner looks at θ as a push begins; it may train while the rest of it waits. */
+  /**
+   * Returns whether the divergence check can be skipped. The learner checks θ when a push begins,
+   * but may train while the rest of the push waits.
+   */
   private boolean isVouchedFor() {
     return isChecked || (isPush && learner.isKnownSane());
   }
 
-  /** As the learner's own: a bound on the mean absolute parameter of a model. */
+  /**
+   * Scales the learner's bound on the mean absolute parameter to a sum over {@code count} values.
+   */
   private float bound(int count) {
-    // Below infinity, so that an infinite sum never passes.
+    // Keep the bound finite, so that an infinite sum never passes.
     return (float) Math.min(run.parameterBound() * count, Float.MAX_VALUE);
   }
 
-  /** Counts what the claim moves the stream by, which includes the padding at the end of a term. */
+  /** Claims space and counts the advance of the stream position, including end-of-term padding. */
   private long claim(int bytes) {
     long before = stream.position();
     long result = room.tryClaim(bytes);

@@ -4,11 +4,12 @@ import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Is shown where the parameters of each frame lie as they leave and as they are mixed, so that a
- * test can hold those addresses against the maps of Aeron's logs. Called on the lane's thread.
+ * A test hook that observes the memory address of each frame's parameters as they are sent and
+ * mixed, so that a test can verify zero-copy transfer against the mappings of Aeron's log buffers.
+ * Called on the lane's thread.
  */
 public interface FrameWatch {
-  /** Watches nothing. */
+  /** A no-op hook. */
   FrameWatch NONE =
       new FrameWatch() {
         @Override
@@ -18,18 +19,20 @@ public interface FrameWatch {
         public void onMixed(long address, int bytes) {}
       };
 
-  /** Parameters were written at {@code address}, to be sent. */
+  /** Called after outgoing parameters were written at {@code address}. */
   void onWritten(long address, int bytes);
 
-  /** The parameters at {@code address} are about to be mixed. */
+  /** Called before the parameters at {@code address} are mixed. */
   void onMixed(long address, int bytes);
 
-  /** Where a frame is written: {@code claimed}, unless a test puts a copy between. */
+  /** Returns the buffer to write a frame to: {@code claimed}, unless a test interposes a copy. */
   default MutableDirectBuffer room(MutableDirectBuffer claimed) {
     return claimed;
   }
 
-  /** Who takes fragments from Aeron: {@code receiver}, unless a test puts a copy between. */
+  /**
+   * Returns the handler for Aeron's fragments: {@code receiver}, unless a test interposes a copy.
+   */
   default FragmentHandler before(FragmentHandler receiver) {
     return receiver;
   }

@@ -7,12 +7,12 @@ import dev.starling.run.LinkSelection;
 import dev.starling.run.RunDescription;
 
 /**
- * What a test or an experiment does to the pushes that a node receives. Every fate is drawn from
- * the run's seed and the identity of the push, so that all its frames share it and a second run
- * with the same pushes has the same faults. Immutable; any thread may ask.
+ * Fault injection for incoming pushes in tests and experiments: loss, duplication and delay. Each
+ * decision is drawn from the run's seed and the identity of the push, so all frames of a push share
+ * it, and a second run with the same pushes has the same faults. Immutable.
  */
 public final class InjectedFaults {
-  /** So much later than the last frame of a push, delayed as that is, comes its second copy. */
+  /** Delay of a duplicate after the (possibly delayed) last frame of the original push. */
   static final long SECOND_COPY_LAG_NS = 1_000_000;
 
   private final long seed;
@@ -31,22 +31,22 @@ public final class InjectedFaults {
     links = run.faults().selectedLinks();
   }
 
-  /** Whether frames may have to be held for later. */
+  /** Returns whether frames may have to be buffered for later delivery. */
   boolean hold() {
     return duplication > 0 || !delay.isNone();
   }
 
-  /** Whether the push that {@code frame} belongs to gets lost. */
+  /** Returns whether the push that {@code frame} belongs to is dropped. */
   boolean isLost(FrameView frame) {
     return loss > 0 && happens(frame, "loss", loss);
   }
 
-  /** Whether the push that {@code frame} belongs to arrives twice. */
+  /** Returns whether the push that {@code frame} belongs to is duplicated. */
   boolean isDoubled(FrameView frame) {
     return duplication > 0 && happens(frame, "duplication", duplication);
   }
 
-  /** For how long the push that {@code frame} belongs to is held back. */
+  /** Returns the delay of the push that {@code frame} belongs to. */
   long delayNs(FrameView frame) {
     return delay.isNone() || !links.contains(frame.source(), frame.target())
         ? 0

@@ -13,9 +13,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Opens what other machines send to a lane, and hands on what nodes of the run have sealed for it,
- * without the versions that cannot be true. All else is counted by reason. Used by the lane's
- * thread.
+ * Decrypts and authenticates the frames that a lane receives from other machines. Forwards frames
+ * that a node of the run sealed for this lane, with implausible versions removed. All other frames
+ * are dropped and counted by reason. Used by the lane's thread.
  */
 final class SealedFrames implements FragmentHandler {
   private final FrameOpener opener;
@@ -44,7 +44,10 @@ final class SealedFrames implements FragmentHandler {
     }
   }
 
-  /** Strikes out what the frame cannot know of others. What has no header is not for here. */
+  /**
+   * Returns whether the source's own version is plausible, and erases implausible versions of other
+   * learners. A frame without a header is left for the receiver to reject.
+   */
   private boolean isTrue(MutableDirectBuffer frame, int frameBytes) {
     if (!SentVersions.hasHeader(frameBytes)) {
       return true;

@@ -7,25 +7,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Which versions in frames can be true, by what nodes tell each other of their own learners over
- * the control plane, several times a second:
+ * Plausibility limits for the versions in frames, derived from the progress that nodes report for
+ * their own learners over the control plane several times a second:
  *
  * <ul>
- *   <li>nobody has made more than {@value #LEAP} times the updates that the foremost learner was
- *       last told to have made, and {@value #HEAD_START};
- *   <li>nobody lives again before the node where it does has said so.
+ *   <li>an update count is at most {@value #LEAP} times the highest reported count, plus {@value
+ *       #HEAD_START};
+ *   <li>a new incarnation is valid only after its host node has reported it.
  * </ul>
  *
- * <p>Otherwise one made-up number would be believed until the end of the run, for versions only
- * rise. What no node has told of yet is believed. One thread hears, any may ask.
+ * <p>Versions only increase, so without these limits one fabricated number would persist until the
+ * end of the run. A value is accepted while no report covers it. One thread writes; any thread may
+ * read.
  */
 public final class VersionLimits implements SentVersions.Judge {
-  /** Far more than is made between two words of a node, but for the very first updates. */
+  /** Far more than the growth between two reports of a node, except for the very first updates. */
   static final int LEAP = 4;
 
   static final long HEAD_START = 1024;
 
-  /** In this time after the first word every node has told of its learners. */
+  /** Every node has reported its learners within this time after the first report. */
   static final long ALL_TOLD_NS = TimeUnit.SECONDS.toNanos(2);
 
   private static final int UNTOLD = Integer.MAX_VALUE;
@@ -39,7 +40,7 @@ public final class VersionLimits implements SentVersions.Judge {
   private long firstNs;
 
   /**
-   * @param columns of the run's version vectors
+   * @param columns the length of the run's version vectors
    */
   public VersionLimits(int columns) {
     lives = new AtomicIntegerArray(columns);
@@ -48,7 +49,7 @@ public final class VersionLimits implements SentVersions.Judge {
     }
   }
 
-  /** A node tells how far learners of its own are. */
+  /** Records a node's progress report for its own learners. */
   public void hear(OwnProgress told, long nowNs) {
     for (int i = 0; i < told.columns().length; i++) {
       int column = told.columns()[i];

@@ -1,15 +1,16 @@
 /**
- * Sending frames, and checking those that come: what of a model is on its way between two lanes.
+ * Sends the frames that carry a model between two lanes, and validates received ones.
  *
- * <p>A push goes from θ straight into a claimed part of a term buffer, and from there straight into
- * the receiver's θ, inside the fragment callback: no array, no intermediate buffer, no allocation.
+ * <p>A push is copied from θ directly into a claimed range of a term buffer, and mixed from there
+ * directly into the receiver's θ inside the fragment callback: no array, no intermediate buffer, no
+ * allocation.
  *
  * <pre>
  *   θ ──FrameSender──▶ term buffer ──FrameReceiver──▶ Learner.onFrame ──▶ θ
  *      (one copy)        (Aeron)        (in place)         (mix)
  * </pre>
  *
- * <p>How a frame looks as bytes stands in {@link dev.starling.wire}. The other classes do to frames
- * what a bad network does, for tests and experiments.
+ * <p>{@link dev.starling.wire} defines the byte layout of a frame. The fault-injection classes here
+ * emulate a bad network for tests and experiments.
  */
 package dev.starling.cluster.frames;

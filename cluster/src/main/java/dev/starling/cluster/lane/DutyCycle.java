@@ -10,33 +10,33 @@ import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What a lane does, over and over. A cycle runs, in this order: the clock ticks that are due,
- * Aeron's fragments, the pushes that are waiting to go on, and then one mailbox, which is at most
- * one mini-batch. A mini-batch is thus the longest thing between two polls; with all mailboxes
- * drained first, gossip would wait for every learner's step and staleness would grow with the
- * number of learners on the lane. A push that waits for room keeps no mini-batch from its turn, as
- * long as some learner has one to do.
+ * The event loop of a lane. A cycle runs, in this order: due clock ticks, Aeron's fragments,
+ * back-pressured pushes, and then one mailbox, which is at most one mini-batch. A mini-batch is
+ * thus the longest gap between two polls. If all mailboxes were drained first, gossip would wait
+ * for every learner's step, and staleness would grow with the number of learners on the lane. A
+ * back-pressured push never blocks a pending mini-batch.
  *
- * <p>Each moment between the start and the stop of the clocks is counted as one thing that the lane
- * did, or as time in which it had nothing to do.
+ * <p>All time between the start and the stop of the clocks is attributed to exactly one activity,
+ * or to idling.
  *
- * <p>Any thread may {@link #add} a task; all else belongs to the lane's own.
+ * <p>Any thread may {@link #add} a task; all other methods are confined to the lane's thread.
  */
 final class DutyCycle {
   /**
-   * Gossip that is due is dealt with in rounds of a few ticks, each polled for before the next: a
-   * lane that sends to itself would otherwise fill its own log, and learners whose push waits there
-   * count their next ticks as busy.
+   * Due gossip is processed in rounds of a few ticks, with a poll after each round. Otherwise a
+   * lane that sends to itself would fill its own log buffer, and learners whose push is
+   * back-pressured there would count their next ticks as busy.
    */
   private static final int MAX_TICKS_PER_ROUND = 4;
 
   /**
-   * After so many rounds a mini-batch gets its turn, whatever else is due. With 4 ticks each this
-   * is twice what the law asks of a lane per mini-batch at a million learners.
+   * After this many rounds a mini-batch runs, whatever else is due. At 4 ticks per round this is
+   * twice the gossip per mini-batch that the analytical prediction requires of a lane at a million
+   * learners.
    */
   private static final int MAX_ROUNDS = 8;
 
-  /** Far more than the sleep of a lane that has nothing to do, and than most mini-batches. */
+  /** Much longer than the sleep of an idle lane, and than most mini-batches. */
   private static final long MAX_POLL_GAP_NS = 5_000_000;
 
   private final int lane;
@@ -68,20 +68,20 @@ final class DutyCycle {
     this.receiver = receiver;
   }
 
-  /** Queues a task behind those that wait already. */
+  /** Appends a task to the queue. */
   void add(Runnable task) {
     tasks.offer(task);
   }
 
-  /** Runs {@code slice} once in the next cycle, beside a mini-batch. */
+  /** Runs {@code slice} once in the next cycle, in addition to a mini-batch. */
   void addSlice(Runnable slice) {
     slices.add(slice);
   }
 
   /**
-   * Time in which this lane has looked for frames and found none, since there were some. Of a time
-   * in which its thread stood still no more than {@value #MAX_POLL_GAP_NS} ns count: frames may
-   * have come meanwhile that whoever drives the streams has still to bring.
+   * Returns the time spent polling since the last frame arrived. A pause of the thread counts for
+   * at most {@value #MAX_POLL_GAP_NS} ns, because frames sent meanwhile may still await delivery by
+   * the media driver.
    */
   long quietNs() {
     return quietNs;
@@ -90,12 +90,12 @@ final class DutyCycle {
   /**
    * Runs one cycle.
    *
-   * @param run null while the lane has none; a task may end it, and begin the next
-   * @return work done
+   * @param run null while the lane has no run; a task may end the run and begin the next
+   * @return the work count
    */
   int run(LaneRun run) {
     laneClock.beginCycle(busy);
-    // The thread may have slept since the last one.
+    // The thread may have slept since the last cycle.
     log.spend(idleness(run), laneClock.cycleStartNs());
     int work = run == null ? plane.runDriver(lane) + receiver.poll() : gossip(run);
     work += runOne(tasks.poll()) + runOne(slices.poll());
@@ -104,9 +104,9 @@ final class DutyCycle {
   }
 
   /**
-   * Runs what is due of clocks, frames and pushes. A time of the staleness grid takes its place
-   * among the ticks by its own deadline: the ticks before it are dealt with, the versions are
-   * recorded, and the rest follows.
+   * Processes due ticks, frames and pushes. A sample time of the staleness grid is ordered among
+   * the ticks by its deadline: earlier ticks run first, then the versions are recorded, then the
+   * remaining ticks run.
    */
   private int gossip(LaneRun run) {
     SlotTable slots = run.learnerSlots();
@@ -119,7 +119,7 @@ final class DutyCycle {
       int progress = gossipRound(run, untilNs);
       goesOn = progress > 0 && slots.isWaiting(untilNs);
       if (isRowDue && (!goesOn || round == MAX_ROUNDS - 1)) {
-        // A saturated lane never comes to the end of its ticks; its row is then of this cycle.
+        // A saturated lane never drains its ticks, so it records the row in this cycle anyway.
         run.recordRow();
         log.spend(LaneCounter.CHORES_NS, clock.nanoTime());
         goesOn = true;
@@ -137,7 +137,8 @@ final class DutyCycle {
     long polledNs = spend(LaneCounter.POLL_NS, frames, run);
     quietNs = frames > 0 ? 0 : quietNs + Math.min(polledNs - lastPollNs, MAX_POLL_GAP_NS);
     lastPollNs = polledNs;
-    // Now it makes room for the pushes that wait, and cleans what is still in a cache.
+    // Running the driver now frees space for waiting pushes, and cleans log memory that is still
+    // in the CPU cache.
     int driverWork = plane.runDriver(lane);
     if (driverWork > 0) {
       spend(LaneCounter.DRIVER_NS, driverWork, run);
@@ -156,7 +157,7 @@ final class DutyCycle {
     return 1;
   }
 
-  /** The time up to now went into {@code kind} if that found work, else into nothing. */
+  /** Attributes the time up to now to {@code kind} if work was done, and to idling otherwise. */
   private long spend(LaneCounter kind, int work, LaneRun run) {
     long nowNs = clock.nanoTime();
     log.spend(work > 0 ? kind : idleness(run), nowNs);

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Evaluates the learners of a lane, one in each duty cycle, so that no learner's step or frame
- * waits for more than one evaluation and a round takes as many cycles as there are learners. Used
- * by the lane's thread.
+ * Evaluates the learners of a lane, one per duty cycle, so that no step or frame waits for more
+ * than one evaluation. A round takes as many cycles as there are learners. Used by the lane's
+ * thread.
  */
 final class EvaluationRound implements Runnable {
   private final Lane lane;
@@ -31,7 +31,7 @@ final class EvaluationRound implements Runnable {
 
   /**
    * @param onScored called after each learner
-   * @param run null for a lane without learners, whose scores are none
+   * @param run null for a lane without learners, which yields no scores
    */
   EvaluationRound(
       Lane lane,
@@ -69,7 +69,7 @@ final class EvaluationRound implements Runnable {
 
   private void score(LearnerSlot slot) {
     Learner learner = slot.learner();
-    // Of one that waits for the model to go on from there is nothing to be scored yet.
+    // A learner that is still waiting for a model has nothing to evaluate.
     boolean hasModel = !slot.isAwaitingModel();
     Evaluation evaluation =
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);

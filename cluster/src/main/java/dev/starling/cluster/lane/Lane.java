@@ -31,19 +31,19 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * One thread that owns a set of learners and polls their stream, so that a frame is mixed into a
- * learner's θ where it lies, with no lock and no copy.
+ * A worker thread that owns a set of learners and polls their Aeron stream, so that a frame is
+ * mixed into a learner's θ in place, with no lock and no copy.
  *
- * <p>What it does in which order is said by its {@link DutyCycle}. When there is nothing to do the
- * thread sleeps and never spins, since the media driver needs the core too.
+ * <p>{@link DutyCycle} defines the order of the work. An idle lane parks instead of busy-spinning,
+ * since the media driver needs the core too.
  *
- * <p>{@link #execute} and {@link #ask} may be called from any thread; all else belongs to the
- * lane's own.
+ * <p>{@link #execute} and {@link #ask} may be called from any thread; all other state is confined
+ * to the lane's thread.
  */
 public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   private static final int MAX_PARK_NS = 100_000;
 
-  /** Two updates of a slow learner. */
+  /** The duration of two updates of a slow learner. */
   private static final int AWAKE_NS = 100_000_000;
 
   private final String node;
@@ -58,7 +58,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   private final DutyCycle cycle;
   private final AgentRunner runner;
 
-  /** What the node has prepared; written by the control plane. */
+  /** The run that the node has prepared; written by the control plane. */
   private volatile PreparedRun prepared;
 
   private volatile boolean closed;
@@ -101,7 +101,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     }
   }
 
-  /** Runs {@code slice} once in the next cycle, beside a mini-batch; for the lane's thread. */
+  /** Runs {@code slice} once in the next cycle, in addition to a mini-batch. Lane thread only. */
   void nextCycle(Runnable slice) {
     cycle.addSlice(slice);
   }
@@ -111,13 +111,13 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     return "lane-" + index;
   }
 
-  /** Queues a mailbox, or a chore of the control plane, behind those that wait already. */
+  /** Appends a mailbox or a control-plane task to the lane's queue. */
   @Override
   public void execute(Runnable task) {
     cycle.add(task);
   }
 
-  /** Runs {@code question} on the lane; what it throws completes the answer. */
+  /** Runs {@code question} on the lane; an exception completes the result exceptionally. */
   public <T> CompletionStage<T> ask(Callable<T> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     execute(() -> answer(question, answer));
@@ -139,8 +139,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * Makes a run known, so that its learners may take slots; done once the learners of a former run
-   * have gone. Any thread may call it.
+   * Registers a run, so that its learners may take slots. Completes once the learners of the
+   * previous run are closed. Any thread may call this.
    */
   public CompletionStage<Boolean> prepare(PreparedRun next) {
     prepared = next;
@@ -192,14 +192,14 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       run = new LaneRun(placedRun, lanes, clock, laneClock, log);
       receiver.listenTo(run);
       if (placedRun.hasBegun()) {
-        // The clocks of this node started when the lane had no learner yet.
+        // This node's clocks started before the lane had a learner.
         run.begin();
       }
     }
     return run.take(learner, incarnation, state, self, plane, directory, index);
   }
 
-  /** Starts the clocks of the learners that are seated, and of those that will be. */
+  /** Starts the clocks of the learners that have a slot now or take one later. */
   public CompletionStage<Boolean> begin() {
     return ask(
         () -> {
@@ -211,8 +211,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * Lets learners of this lane come, go and change their speed; all of them can reach {@code known}
-   * from now on.
+   * Applies joins, departures and speed changes to this lane's learners, and sets their reachable
+   * peers to {@code known}.
    */
   public CompletionStage<Boolean> change(List<LearnerChange> changes, BitSet known) {
     return ask(
@@ -224,7 +224,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
         });
   }
 
-  /** Stops all clocks; no θ of this lane changes any more. */
+  /** Stops all clocks; afterwards no θ on this lane changes. */
   public CompletionStage<Boolean> stopClocks() {
     return ask(
         () -> {
@@ -236,9 +236,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * Takes a last checkpoint of every learner whose clock has stopped.
+   * Saves a final checkpoint of every learner after the clocks have stopped.
    *
-   * @return whether there was time for all
+   * @return whether all learners were saved before the timeout
    */
   public CompletionStage<Boolean> saveLast() {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
@@ -253,18 +253,18 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     return answer;
   }
 
-  /** Nanoseconds for which nothing has been sent or received; frames in flight have drained. */
+  /** Returns the nanoseconds without sending or receiving, to detect that frames have drained. */
   public CompletionStage<Long> quietNs() {
     return ask(
         () -> run == null ? Long.MAX_VALUE : run.learnerSlots().isSending() ? 0 : cycle.quietNs());
   }
 
-  /** How far its learners have come. */
+  /** Returns the progress of this lane's learners. */
   public CompletionStage<OwnProgress> progress() {
     return ask(() -> run == null ? OwnProgress.NONE : run.learnerSlots().progress());
   }
 
-  /** What this lane has done so far. */
+  /** Returns a snapshot of this lane's statistics. */
   public CompletionStage<LaneSnapshot> snapshot() {
     return ask(
         () -> {
@@ -277,9 +277,9 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * Scores every learner of this lane on {@code part}, one at a time.
+   * Evaluates every learner of this lane on {@code part}, one at a time.
    *
-   * @param onScored called on the lane after each
+   * @param onScored called on the lane after each learner
    */
   public CompletionStage<LaneScores> score(DataSet part, Runnable onScored) {
     CompletableFuture<LaneScores> answer = new CompletableFuture<>();
@@ -288,8 +288,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   /**
-   * What each link has carried in the run of this lane, beside its staleness; null where nothing
-   * was measured.
+   * Returns the traffic and staleness of each link in this lane's run, or null if nothing was
+   * measured.
    */
   public CompletionStage<LinkTable> links() {
     return ask(
@@ -302,7 +302,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /**
    * Copies up to {@code most} parameters of a learner of this lane.
    *
-   * @return null when the learner is not here
+   * @return null if the learner is not on this lane
    */
   public CompletionStage<float[]> parameters(int learner, int from, int most) {
     return ask(
@@ -320,7 +320,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     return values;
   }
 
-  /** Runs {@code action} on each learner of this lane, for reading only. */
+  /** Runs {@code action} on each learner of this lane. The action must not modify the learner. */
   public CompletionStage<Boolean> visit(Consumer<Learner> action) {
     return ask(
         () -> {

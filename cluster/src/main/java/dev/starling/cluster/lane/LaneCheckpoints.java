@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Saves the learners of a lane in turn, one in each duty cycle at most and at even distances, so
- * that each is saved once in an interval and the disk sees an even load. Where the disk does not
- * follow, the turn waits: all learners are then saved as often as each other, and less often. Used
- * by the lane's thread.
+ * Checkpoints the learners of a lane round-robin, at most one per duty cycle and evenly spaced, so
+ * that each is saved once per interval and the disk load is even. If the disk falls behind, the
+ * rotation waits: all learners are then saved less often, but equally often. Used by the lane's
+ * thread.
  */
 final class LaneCheckpoints {
   private static final double NANOS = 1e9;
@@ -42,7 +42,7 @@ final class LaneCheckpoints {
     partStartNs = (long) (prepared.description().checkpoints().fromSeconds() * NANOS);
   }
 
-  /** The clocks of the learners have started. */
+  /** Starts the schedule when the learners' clocks start. */
   void begin() {
     if (saver != null) {
       nextNs = clock.nanoTime();
@@ -50,12 +50,12 @@ final class LaneCheckpoints {
     }
   }
 
-  /** The clocks have stopped: nothing is due any more. */
+  /** Cancels the schedule when the clocks stop. */
   void stop() {
     nextNs = Long.MAX_VALUE;
   }
 
-  /** Saves the learner whose turn it is, if it is time. */
+  /** Saves the next learner in the rotation if a checkpoint is due. */
   int saveDue() {
     if (nextNs > clock.nanoTime()) {
       return 0;
@@ -76,7 +76,7 @@ final class LaneCheckpoints {
     return 1;
   }
 
-  /** Returns whether there was room for it. */
+  /** Queues a checkpoint; returns false if the queue is full. */
   boolean trySave(LearnerSlot learnerSlot) {
     long startNs = clock.nanoTime();
     long before = log.track().turnTo(Occupation.SAVE, learnerSlot.learnerId(), Span.NOBODY);
@@ -91,7 +91,10 @@ final class LaneCheckpoints {
     return true;
   }
 
-  /** Saves a learner that goes; completes without a fault, when it is safe or given up. */
+  /**
+   * Saves a departing learner. Always completes normally, once the save has finished or been
+   * abandoned.
+   */
   CompletionStage<Void> saveLast(LearnerSlot learnerSlot) {
     if (saver == null) {
       return CompletableFuture.completedFuture(null);
@@ -104,7 +107,7 @@ final class LaneCheckpoints {
         .exceptionally(slow -> null);
   }
 
-  /** Takes over what the disk has refused since the last time. */
+  /** Counts the writes that have failed since the last check. */
   void noteFailures() {
     if (saver != null) {
       log.add(LaneCounter.CHECKPOINTS_FAILED, saver.takeFailed());
@@ -115,7 +118,10 @@ final class LaneCheckpoints {
     return saver != null;
   }
 
-  /** The incarnation stands above: what comes later has the higher sequence, on every node. */
+  /**
+   * Serializes a learner. The incarnation is in the high bits of the sequence number, so later
+   * checkpoints have higher numbers, whichever node writes them.
+   */
   private void fill(CheckpointImage image, LearnerSlot learnerSlot) {
     Learner learner = learnerSlot.learner();
     long nowNs = run.laneTimeNs();
@@ -129,7 +135,7 @@ final class LaneCheckpoints {
   }
 
   private void schedule() {
-    // After a pause what was missed is not made up for.
+    // Checkpoints missed during a pause are not made up for.
     nextNs =
         Math.max(nextNs + intervalNs / Math.max(1, run.learnerSlots().size()), clock.nanoTime());
   }

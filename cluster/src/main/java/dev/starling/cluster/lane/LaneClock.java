@@ -3,22 +3,21 @@ package dev.starling.cluster.lane;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The time that the learners of a lane live by.
+ * The time source of a lane's learners.
  *
- * <p>Paced clocks live by the machine's time. Natural clocks live by the time that the lane has:
- * with them learners and gossip share a core, and while the operating system gives that core to
- * somebody else, or the lane evaluates, neither moves. Were gossip to live by the machine's time
- * all the same, the ticks that fell due meanwhile would all run at once, when the models have not
- * moved: pushes that tell nobody anything, and samples of staleness that are too low. So a duty
- * cycle counts at most {@value #MAX_STRETCH} times the usual one, and what is beyond that is left
- * out.
+ * <p>Paced (rate-limited) clocks use the machine's time. Natural (free-running) clocks use the
+ * lane's own time, which excludes stalls: training and gossip share a core, and neither advances
+ * while the lane is descheduled or evaluating. On machine time, the gossip ticks missed during a
+ * stall would all fire at once on unchanged models, giving redundant pushes and staleness samples
+ * that are too low. A duty cycle therefore counts for at most {@value #MAX_STRETCH} times the
+ * average cycle, and the excess is dropped.
  *
  * <p>Read once per cycle; used by the lane's thread.
  */
 final class LaneClock implements NanoClock {
   private static final double MAX_STRETCH = 4;
 
-  /** Weight of one cycle in the average of what is usual. */
+  /** Smoothing factor of the exponential moving average of the cycle time. */
   private static final double RECENT = 0.02;
 
   private static final double FIRST_GUESS_NS = 100_000;
@@ -40,7 +39,7 @@ final class LaneClock implements NanoClock {
     nowNs = lastNs;
   }
 
-  /** For a new run: whether its learners live by the lane's own time. */
+  /** Resets the clock for a new run; {@code leavesStallsOut} selects the lane's own time. */
   void reset(boolean leavesStallsOut) {
     this.leavesStallsOut = leavesStallsOut;
     usualNs = FIRST_GUESS_NS;
@@ -50,9 +49,9 @@ final class LaneClock implements NanoClock {
   }
 
   /**
-   * A duty cycle begins.
+   * Advances the clock at the start of a duty cycle.
    *
-   * @param wasBusy whether the one before did anything
+   * @param wasBusy whether the previous cycle did any work
    */
   void beginCycle(boolean wasBusy) {
     long machineNs = machine.nanoTime();
@@ -62,17 +61,17 @@ final class LaneClock implements NanoClock {
     lastNs = machineNs;
   }
 
-  /** When this cycle began, in the machine's time. */
+  /** Returns the start of this cycle in machine time. */
   long cycleStartNs() {
     return lastNs;
   }
 
-  /** The machine's time as of this cycle, or of this moment for paced clocks. */
+  /** Returns the machine time at the start of this cycle, or now for paced clocks. */
   long machineTime() {
     return leavesStallsOut ? lastNs : machine.nanoTime();
   }
 
-  /** The lane's time at a time of the machine in the cycle that has just ended. */
+  /** Converts a machine time within the previous cycle to lane time. */
   long at(long machineNs) {
     if (!leavesStallsOut || cycleNs == 0) {
       return leavesStallsOut ? nowNs : machineNs;
@@ -81,7 +80,7 @@ final class LaneClock implements NanoClock {
     return nowNs - (long) (left * countedNs);
   }
 
-  /** The time of this cycle, or of this moment for paced clocks. */
+  /** Returns the lane time at the start of this cycle, or the current time for paced clocks. */
   @Override
   public long nanoTime() {
     return leavesStallsOut ? nowNs : machine.nanoTime();

@@ -7,12 +7,12 @@ import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * What {@code executor} of the learners' dispatcher names in the configuration. Akka makes it by
- * reflection and hands it configuration alone, so it finds the node's lanes by the key that the
- * node wrote there.
+ * The executor configurator named by the {@code executor} setting of the learners' Akka dispatcher.
+ * Akka creates it by reflection and passes only configuration, so it finds the node's lanes through
+ * a key that the node writes into the configuration.
  */
 public final class LaneDispatcher extends ExecutorServiceConfigurator {
-  /** Where the node writes the key of its {@link LaneGroup}. */
+  /** Configuration path at which the node writes the key of its {@link LaneGroup}. */
   public static final String LANES_KEY = "starling.lanes-key";
 
   private final LaneExecutor executor;

@@ -6,12 +6,12 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Routes each learner's mailbox to the learner's own lane. A sharded entity cannot choose its
- * dispatcher by its id, so all learners share one dispatcher, and this executor of it looks at the
- * name of the actor that a mailbox belongs to.
+ * An executor that routes each learner's mailbox to the learner's lane. A sharded entity cannot
+ * choose its dispatcher by id, so all learners share one dispatcher, whose executor picks the lane
+ * from the name of the mailbox's actor.
  *
- * <p>It is a facade: Akka shuts a dispatcher's executor down a second after its last actor stops,
- * and the lanes outlive that. Any thread may call it.
+ * <p>Shutting this executor down does not stop the lanes: Akka shuts a dispatcher's executor down
+ * one second after its last actor stops, and the lanes must outlive that. Thread-safe.
  */
 final class LaneExecutor extends AbstractExecutorService {
   private static final int DECIMAL = 10;
@@ -36,11 +36,13 @@ final class LaneExecutor extends AbstractExecutorService {
         return lanes.laneOf(Integer.parseInt(name, 0, digits, DECIMAL));
       }
     }
-    // The dispatcher's own chores, such as completing a future; any lane will do.
+    // The dispatcher's own tasks, such as completing a future, can run on any lane.
     return lanes.lane(0);
   }
 
-  /** A learner's name begins with its index; that of one who is pinned goes on with its node. */
+  /**
+   * A learner's actor name starts with its index; a pinned learner's name continues with its node.
+   */
   private static int leadingDigits(String name) {
     int digits = 0;
     while (digits < name.length() && name.charAt(digits) >= '0' && name.charAt(digits) <= '9') {

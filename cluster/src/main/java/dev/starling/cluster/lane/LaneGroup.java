@@ -12,8 +12,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The lanes of one node. It belongs to the node, not to Akka's dispatcher, and is closed after the
- * actor system has ended, when no learner is left to free.
+ * The lanes (worker threads) of one node. The node owns the group, not Akka's dispatcher, and
+ * closes it after the actor system has terminated, when no learner is left to free.
  */
 public final class LaneGroup implements AutoCloseable {
   private static final Map<String, LaneGroup> GROUPS = new ConcurrentHashMap<>();
@@ -26,12 +26,12 @@ public final class LaneGroup implements AutoCloseable {
   }
 
   /**
-   * Starts {@code plane}'s lanes.
+   * Starts the lanes of {@code plane}.
    *
    * @param node name of the node, for the control plane
-   * @param key under which the dispatcher finds them; unique in this JVM
-   * @param timeline hears what the lanes do
-   * @param faults receives what escapes a lane's duty cycle, and must end the node
+   * @param key the key by which the dispatcher finds the group; unique in this JVM
+   * @param timeline records the lanes' activity
+   * @param faults receives errors that escape a duty cycle, and must stop the node
    */
   public static LaneGroup start(
       String key,
@@ -69,7 +69,7 @@ public final class LaneGroup implements AutoCloseable {
     return lanes.get(index);
   }
 
-  /** The lane that runs {@code learner}. */
+  /** Returns the lane that runs {@code learner}. */
   public Lane laneOf(int learner) {
     return lanes.get(Math.floorMod(learner, lanes.size()));
   }
@@ -78,7 +78,7 @@ public final class LaneGroup implements AutoCloseable {
     return List.copyOf(lanes);
   }
 
-  /** Stops the threads; learners that are still seated are freed. */
+  /** Stops the threads and frees the learners that still have a slot. */
   @Override
   public void close() {
     GROUPS.remove(key);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which learners of a lane are away, and how they come and go. One that is away keeps its slot's
- * mailbox but is not in the lane's table, so nothing wakes it, measures it or reaches it. Used by
- * the lane's thread.
+ * Applies joins and departures to a lane's learners and tracks the absent ones. An absent learner
+ * keeps its slot's mailbox but is not in the lane's table, so it is not woken, measured or sent
+ * frames. Used by the lane's thread.
  */
 final class LaneMembership {
   private final SlotTable slots;
@@ -19,7 +19,7 @@ final class LaneMembership {
     this.slots = slots;
   }
 
-  /** A learner has its slot, and is there at once or will come. */
+  /** Registers a learner's slot, as present or as joining later. */
   void admit(LearnerSlot slot, boolean isThere) {
     if (isThere) {
       slots.enter(slot);
@@ -28,7 +28,7 @@ final class LaneMembership {
     }
   }
 
-  /** Its actor has ended, or the lane has. */
+  /** Removes a slot whose actor or lane has stopped. */
   void dismiss(LearnerSlot slot) {
     slots.leave(slot);
     away.remove(slot.learnerId(), slot);
@@ -39,7 +39,7 @@ final class LaneMembership {
     List.copyOf(away.values()).forEach(LearnerSlot::leave);
   }
 
-  /** Lets happen what concerns this lane, and tells all that are here who can be reached. */
+  /** Applies the changes for this lane, and tells present learners which peers are reachable. */
   void apply(List<LearnerChange> changes, BitSet known, LaneRun run, long nowNs) {
     for (LearnerChange change : changes) {
       LearnerSlot present = slots.get(change.learner());

@@ -3,11 +3,11 @@ package dev.starling.cluster.lane;
 import dev.starling.learning.Learner;
 
 /**
- * Learners of a lane that go on after they were lost or have moved: each is scored on the model
- * that it goes on with, and told. Used by the lane's thread.
+ * Evaluates and reports the learners of a lane that resume after a failure or a migration, each on
+ * the model that it resumes with. Used by the lane's thread.
  */
 final class LaneReturns {
-  /** Frames wait for each evaluation: learners that come by the thousand are not all scored. */
+  /** Caps the evaluations, because each one delays frames and thousands of learners may resume. */
   private static final int MAX_SCORED = 256;
 
   private final PreparedRun prepared;
@@ -20,10 +20,10 @@ final class LaneReturns {
   }
 
   /**
-   * A learner has the model that it goes on with, and has done nothing with it; of one that begins
-   * with its run nothing is said.
+   * Reports a learner that has obtained its model and not yet used it. A learner in its first
+   * incarnation of the run is not reported.
    *
-   * @param giver the peer whose push it was, or {@link ResumedLearner#NOBODY}
+   * @param giver the peer that pushed the model, or {@link ResumedLearner#NOBODY}
    */
   void note(LearnerSlot slot, ModelOrigin origin, int giver) {
     if (slot.incarnation() > prepared.description().checkpoints().firstIncarnation()) {

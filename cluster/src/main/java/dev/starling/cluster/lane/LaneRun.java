@@ -35,8 +35,8 @@ import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * One lane's part of a run: its slots, the workspace that they share, and what is read off them.
- * Used by the lane's thread.
+ * One lane's state for a run: its slots, their shared workspace, and their measurements. Used by
+ * the lane's thread.
  */
 public final class LaneRun implements FrameRun, AutoCloseable {
   private final PreparedRun prepared;
@@ -52,7 +52,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private final FrameWatch watch;
   private Function<Learner, FrameSender> cursors;
 
-  /** Who can be reached; null while all can. */
+  /** The reachable learners; null while all are reachable. */
   private BitSet known;
 
   private boolean begun;
@@ -82,7 +82,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return checkpoints;
   }
 
-  /** The lane's time. */
+  /** Returns the time on the lane's clock. */
   long laneTimeNs() {
     return laneClock.nanoTime();
   }
@@ -176,10 +176,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /**
-   * Updates of the model in a saved state, found by a learner that takes it and is gone: what does
-   * not fit is known before anybody is told where the model comes from.
+   * Returns the update count of a saved state by restoring it into a throwaway learner. An
+   * incompatible state is thus detected before the model's origin is reported.
    *
-   * @throws IllegalArgumentException when the learner cannot take it
+   * @throws IllegalArgumentException if the state is incompatible with the learner
    */
   private long updatesIn(StartingState state, int learner, int incarnation) {
     try (Learner trial = prepared.assembly().newLearner(learner, incarnation, workspace)) {
@@ -188,14 +188,14 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
   }
 
-  /** Starts the clocks of all learners; those that take a slot later start at once. */
+  /** Starts the clocks of all learners. Learners that take a slot later start immediately. */
   void begin() {
     if (!begun) {
       begun = true;
       grid = prepared.grid();
       machineStartNs = clock.nanoTime();
       log.startTimes(machineStartNs);
-      // On a node that joins in mid-run the others have been measured for a while.
+      // On a node that joins mid-run, the grid has already been running for a while.
       nextGridIndex = grid.firstIndexFrom(machineStartNs);
       long nowNs = laneClock.nanoTime();
       startNs = nowNs - (machineStartNs - grid.timeNs(0));
@@ -204,7 +204,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
   }
 
-  /** Lets learners come, go and change their speed; {@code known} can be reached from now on. */
+  /** Applies joins, departures and speed changes, and sets the reachable peers to {@code known}. */
   void change(List<LearnerChange> changes, BitSet known) {
     know(known);
     membershipEvents.apply(changes, known, this, laneClock.nanoTime());
@@ -214,7 +214,9 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     known = reachable.cardinality() == prepared.description().learners() ? null : reachable;
   }
 
-  /** Gives a learner that comes its model, unless it has one that nobody has used. */
+  /**
+   * Gives a joining learner's slot a new learner, unless the current one has never been started.
+   */
   void renew(LearnerSlot slot, int incarnation) {
     int learner = slot.learnerId();
     finished.clear(learner);
@@ -229,19 +231,19 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /**
-   * Run time at {@code nowNs} of this lane's clock; 0 before the start, when lanes that started
-   * earlier may push here already.
+   * Converts {@code nowNs} on this lane's clock to time since the run started. Returns 0 before
+   * this lane starts, when lanes that started earlier may already push to it.
    */
   long sinceStartNs(long nowNs) {
     return begun ? nowNs - startNs : 0;
   }
 
-  /** What each link has carried. */
+  /** Returns the traffic counters of each link. */
   LinkLog links() {
     return prepared.links();
   }
 
-  /** Updates per second that the paced clock of a learner is set to; NaN with natural clocks. */
+  /** Returns the target updates per second of a learner's paced clock; NaN with natural clocks. */
   double pacedRate(int learner) {
     RunDescription run = prepared.description();
     return run.clock().isPaced()
@@ -249,10 +251,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
         : Double.NaN;
   }
 
-  /**
-   * Share of the time between its start and its stop that this lane worked; NaN with natural
-   * clocks.
-   */
+  /** Returns the lane's utilization between its start and its stop; NaN with natural clocks. */
   double busyShare() {
     if (stopped) {
       return busyShareAtStop;
@@ -262,12 +261,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
         : Double.NaN;
   }
 
-  /** Time since this lane started its clocks, until they stopped; 0 before. */
+  /** Returns the time for which this lane's clocks have run; 0 before they start. */
   long elapsedNs() {
     return begun ? (stopped ? machineStopNs : clock.nanoTime()) - machineStartNs : 0;
   }
 
-  /** Stops all clocks; from here on no θ changes. */
+  /** Stops all clocks; afterwards no θ changes. */
   void stopClocks() {
     prepared.endMeasuring();
     busyShareAtStop = busyShare();
@@ -279,7 +278,10 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     slots.forEach(slot -> slot.stopClocks(nowNs));
   }
 
-  /** When the next row of the staleness grid is due; never while nothing is measured. */
+  /**
+   * Returns when the next row of the staleness grid is due; {@code Long.MAX_VALUE} if not
+   * measuring.
+   */
   long nextRowNs() {
     return grid == null || !prepared.isMeasuring() ? Long.MAX_VALUE : grid.timeNs(nextGridIndex);
   }
@@ -311,7 +313,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     prepared.listener().onQuarantined(learner, reason);
   }
 
-  /** A learner has waited for models, and goes on with what it was given, or with its own. */
+  /** Reports a learner that has stopped waiting and resumes with a peer's model or a fresh one. */
   void onModelAwaited(LearnerSlot slot) {
     int giver = slot.learner().modelGiver();
     if (giver == ResumedLearner.NOBODY) {
@@ -324,8 +326,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   /**
-   * Evaluates one learner on a part of the data; a lane does one at a time between two tasks. A
-   * stage of a model alone says nothing of any sample.
+   * Evaluates one learner on a data set; a lane runs one evaluation at a time between two tasks.
+   * Returns NaN for a pipeline stage, which cannot predict on its own.
    */
   Evaluation evaluate(Learner learner, DataSet part) {
     if (prepared.description().isStaged()) {
@@ -336,7 +338,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     Evaluation evaluation = workspace.evaluate(learner.parameters(), part);
     log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
-    // Nothing may follow in this run, and another lane may begin the next one first.
+    // This may be the run's last event, and another lane may begin the next run first.
     log.track().flush();
     return evaluation;
   }
@@ -367,20 +369,20 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   ConsensusSample newConsensusSample() {
-    // Parts of models are not held against each other.
+    // Pipeline stages hold different parts of the model, so they are not compared.
     int compared = prepared.description().isStaged() ? 0 : workspace.parameters();
     return new ConsensusSample(compared, prepared.description().seed());
   }
 
-  /** The learners that have a slot, in ascending order. */
+  /** Returns the learners that have a slot, in ascending order of id. */
   List<Learner> learners() {
     return slots.taken().stream().map(LearnerSlot::learner).toList();
   }
 
-  /** A learner goes on from what it was. */
+  /** Reports a learner that was restored from a checkpoint. */
   void onRestored(LearnerSlot slot) {
     if (slot.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
-      // Where it was before, all that was counted once.
+      // The learner's previous host has already counted the restored counter values.
       log.forget(slot.learner().counters());
     }
     returns.note(slot, ModelOrigin.CHECKPOINT, ResumedLearner.NOBODY);

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Saves every learner of a lane whose clocks have stopped, one in each duty cycle, as fast as the
- * disk takes them; gives up after a while. Used by the lane's thread.
+ * Saves a final checkpoint of every learner of a stopped lane, one per duty cycle, as fast as the
+ * disk accepts them, until a timeout. Used by the lane's thread.
  */
 final class LastCheckpoints implements Runnable {
   private static final long MAX_NS = 30_000_000_000L;

@@ -3,37 +3,36 @@ package dev.starling.cluster.lane;
 import dev.starling.actor.ControlMessage;
 
 /**
- * What happens to one learner in mid-run.
+ * A churn event for one learner during a run.
  *
- * @param incarnation of a learner that comes; 0 for others
- * @param speed times its normal speed, of {@link Kind#SPEED}; 1 for others
+ * @param incarnation the incarnation of a joining learner; 0 otherwise
+ * @param speed for {@link Kind#SPEED}, the factor on the learner's normal speed; 1 otherwise
  */
 public record LearnerChange(int learner, Kind kind, int incarnation, double speed)
     implements ControlMessage {
 
-  /** What can happen. */
   public enum Kind {
-    /** It comes, and starts its clocks from its own starting model. */
+    /** The learner joins and starts from its own initial model. */
     START,
-    /** It comes back, and waits for the model of another. */
+    /** The learner rejoins and waits for a peer's model. */
     AWAIT_MODEL,
-    /** It goes, and its model with it. */
+    /** The learner leaves, and its model is discarded. */
     LEAVE,
-    /** It becomes slower or faster. */
+    /** The learner slows down or speeds up. */
     SPEED
   }
 
-  /** {@code learner} comes, as {@code kind} has it. */
+  /** Creates a join of the given {@code kind}. */
   public static LearnerChange coming(int learner, Kind kind, int incarnation) {
     return new LearnerChange(learner, kind, incarnation, 1);
   }
 
-  /** {@code learner} goes. */
+  /** Creates a departure. */
   public static LearnerChange leaving(int learner) {
     return new LearnerChange(learner, Kind.LEAVE, 0, 1);
   }
 
-  /** From now on {@code learner} goes at {@code speed} times its normal speed. */
+  /** Creates a change to {@code speed} times the learner's normal speed. */
   public static LearnerChange speed(int learner, double speed) {
     return new LearnerChange(learner, Kind.SPEED, 0, speed);
   }

@@ -9,8 +9,8 @@ import dev.starling.run.InputLog;
 import java.util.BitSet;
 
 /**
- * The way of a learner's inputs from its host: each is logged, where there is a log, and then
- * handed to the learner with the effects of its host. Used by the learner's thread.
+ * Forwards a host's inputs to a learner, together with the host's effects, and first records each
+ * input if the learner has an input log. Used by the learner's thread.
  */
 final class LearnerInputs {
   private final Learner learner;
@@ -21,9 +21,9 @@ final class LearnerInputs {
   private final LearnerEffects effects;
 
   /**
-   * @param learner stays the caller's
-   * @param log null when nobody logs the inputs of this learner
-   * @param host performs what the learner wants done
+   * @param learner remains owned by the caller
+   * @param log null if this learner's inputs are not recorded
+   * @param host performs the learner's effects
    */
   LearnerInputs(Learner learner, InputLog log, LearnerEffects host) {
     this.learner = learner;
@@ -46,7 +46,9 @@ final class LearnerInputs {
     learner.awaitModel(updatesMade, elapsedNs, nowNs, effects);
   }
 
-  /** See {@link Learner#onRestored}; a log has to begin with its learner, so there is none. */
+  /**
+   * See {@link Learner#onRestored}. A log must start with its learner, so a restored one has none.
+   */
   void onRestored(StateReader saved, long nowNs) {
     learner.onRestored(saved, nowNs, effects);
   }
@@ -65,7 +67,7 @@ final class LearnerInputs {
     learner.onGossipTick(nowNs, effects);
   }
 
-  /** {@code frame} is borrowed for the length of this call. */
+  /** {@code frame} is valid only during this call. */
   void onFrame(FrameView frame, long nowNs) {
     if (log != null) {
       log.onFrame(frame, nowNs);
@@ -95,7 +97,7 @@ final class LearnerInputs {
     learner.stop(nowNs);
   }
 
-  /** The learner has stopped, and will be closed: the log is complete. */
+  /** Completes the log after the learner has stopped and before it is closed. */
   void end() {
     if (log != null) {
       log.onEnd(learner);

@@ -27,9 +27,10 @@ import java.util.concurrent.CompletionStage;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * One learner on its lane: brings it its inputs and performs its effects. A push is begun at once,
- * inside the tick that asked for it, and goes on in later duty cycles only where Aeron pushes back.
- * Where the learner's inputs are logged, each is, with the time that it is given.
+ * Hosts one learner on its lane: delivers its inputs and performs its effects. A push starts
+ * immediately, inside the tick that requested it, and continues in later duty cycles only under
+ * back-pressure from Aeron. If inputs are recorded, each is logged with the time passed to the
+ * learner.
  */
 final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, FrameRun.Taker {
   private final ActorRef<LearnerMessage> self;
@@ -50,9 +51,8 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
   private boolean left;
 
   /**
-   * @param incarnation that the learner has
-   * @param updates of the model in {@code state}
-   * @param inputLog null when nobody logs the inputs of this learner
+   * @param updates update count of the model in {@code state}
+   * @param inputLog null if this learner's inputs are not recorded
    */
   LearnerSlot(
       Learner learner,
@@ -94,7 +94,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
 
   @Override
   public CompletionStage<Void> handOver() {
-    // When the run is over, what it left has been saved already.
+    // After the run has ended, the final checkpoints have already been saved.
     boolean goesOnElsewhere = presence.isRunning() && isSaveable();
     CompletionStage<Void> safe =
         goesOnElsewhere
@@ -104,7 +104,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     return safe;
   }
 
-  /** Whether the learner has a model that is worth saving. */
+  /** Returns whether the learner has a model that is worth saving. */
   boolean isSaveable() {
     return learner.state().isActive() || presence.stoppedActive();
   }
@@ -122,25 +122,28 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     return learner;
   }
 
-  /** Whether the learner has diverged and not recovered. */
+  /** Returns whether the learner has diverged and not recovered. */
   boolean isQuarantined() {
     return presence.isOrStoppedAs(LearnerState.QUARANTINED, learner.state());
   }
 
-  /** Whether the learner waits for a model to go on from, or did so when the clocks stopped. */
+  /** Returns whether the learner is waiting for a model, or was when the clocks stopped. */
   boolean isAwaitingModel() {
     return presence.isOrStoppedAs(LearnerState.AWAITING_MODEL, learner.state());
   }
 
-  /** For how long the learner has been there, until the clocks stopped; 0 before it began. */
+  /**
+   * Returns how long the learner has been present, up to the stop of the clocks; 0 before it
+   * starts.
+   */
   long thereNs() {
     return presence.thereNs();
   }
 
   /**
-   * What the learner has done since it began, until the clocks stopped.
+   * Returns the learner's activity from its start up to the stop of the clocks.
    *
-   * @param laneBusy share of its time that the lane worked; NaN where that says nothing
+   * @param laneBusy the lane's utilization; NaN if that is not meaningful
    */
   LearnerActivity activity(double laneBusy) {
     return LearnerActivity.of(
@@ -152,7 +155,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
         run.links().lostShare(learner.id()));
   }
 
-  /** A learner that comes by the plan of its run begins, unless it has. */
+  /** Starts a learner that joins by the run's churn schedule, unless it has already started. */
   void beginIfNew(StartingState itsState, BitSet known, long nowNs) {
     if (learner.state() == LearnerState.CREATED) {
       beginning.changeTo(itsState);
@@ -161,9 +164,9 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
   }
 
   /**
-   * Starts the clocks, as the state has it that the learner begins with.
+   * Starts the learner's clocks from its initial state.
    *
-   * @param known who can be reached; null while all can
+   * @param known the reachable learners; null while all are reachable
    */
   void begin(BitSet known, long nowNs) {
     presence.begin();
@@ -187,13 +190,13 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     run.learnerSlots().clearClocks(this);
   }
 
-  /** The learner goes, and its model with it. */
+  /** Closes a departing learner and discards its model. */
   void goAway(long nowNs) {
     away = true;
     closeLearner(nowNs);
   }
 
-  /** The learner comes back as {@code fresh}, which has a cursor and a log of its own. */
+  /** Installs {@code fresh} as the rejoining learner, with its own sender and input log. */
   void sitDown(Learner fresh, FrameSender itsCursor, InputLog itsLog) {
     take(fresh, itsCursor, itsLog);
     away = false;
@@ -210,7 +213,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     settlePush();
   }
 
-  /** From now on it goes at {@code factor} times its normal speed; paced clocks only. */
+  /** Sets the learner's speed to {@code factor} times normal; paced clocks only. */
   void changeSpeed(double factor, boolean isThere, long nowNs) {
     if (pace.change(factor, nowNs) && isThere) {
       run.learnerSlots().wakeAt(this, Wake.STEP, pace.passesNs());
@@ -267,7 +270,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     settlePush();
   }
 
-  /** Tells with which model a learner goes on that has waited for one. */
+  /** Reports the origin of the model if the learner has just stopped waiting for one. */
   private void noteModel(boolean awaited) {
     if (awaited && learner.state() != LearnerState.AWAITING_MODEL) {
       run.onModelAwaited(this);
@@ -297,7 +300,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
 
   private void closeLearner(long nowNs) {
     try {
-      // Its pushes that are half there count as partial once it has stopped.
+      // Stop first, so that the learner's incomplete pushes are counted as partial.
       stopLearner(nowNs);
       log.keep(learner.counters());
       log.add(LaneCounter.LEARNER_NS, thereNs());
@@ -333,7 +336,9 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     return frames;
   }
 
-  /** At once, unless others wait already: then in this duty cycle, behind them. */
+  /**
+   * Sends immediately, unless other pushes are waiting; then sends after them in this duty cycle.
+   */
   private void sendNow() {
     if (!run.learnerSlots().isSending()) {
       advance();
@@ -370,7 +375,7 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
     run.noteQuarantine(learner.id(), reason);
   }
 
-  /** A second one in the mailbox would be a second chain of steps. */
+  /** Queues at most one step message; a second would start a second chain of steps. */
   private void queueStep() {
     if (!stepQueued) {
       stepQueued = true;
@@ -379,11 +384,12 @@ final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, Fram
   }
 
   /**
-   * Answers for a push that ended inside the input or the duty cycle just past. After any of them
-   * the learner may be through: in rounds it is when the last model of a neighbour is mixed.
+   * Tells the learner the outcome of a push that ended during the last input or duty cycle. The
+   * learner may have finished after any of these: a synchronous learner finishes when it mixes its
+   * last neighbour's model.
    */
   private void settlePush() {
-    // An answer may bring the next message, which may leave at once.
+    // An outcome may trigger the next message, which may complete immediately.
     while (cursor.hasOutcome()) {
       Offer outcome = cursor.takeOutcome();
       if (outcome == Offer.SENT) {

@@ -1,13 +1,15 @@
 package dev.starling.cluster.lane;
 
-/** Where the model came from with which a learner went on that had been lost or had moved. */
+/** The source of the model with which a learner resumed after a failure or a migration. */
 public enum ModelOrigin {
-  /** The newest of its checkpoints that could be read. */
+  /** The learner's newest readable checkpoint. */
   CHECKPOINT,
-  /** What it was when it left its last node in good order, by way of a checkpoint. */
+  /**
+   * The learner's state when it left its previous node gracefully, passed on through a checkpoint.
+   */
   HANDED_OVER,
-  /** The mean of the first models that peers pushed to it. */
+  /** The mean of the first models that peers pushed to the learner. */
   PUSH,
-  /** A fresh one: no peer pushed a model to it in time. */
+  /** A newly initialized model, because no peer pushed one in time. */
   FRESH
 }

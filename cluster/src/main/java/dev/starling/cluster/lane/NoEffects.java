@@ -4,7 +4,7 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 
-/** Performs nothing: for a learner that is only read, and then closed. */
+/** No-op effects, for a learner that is only inspected and then closed. */
 enum NoEffects implements LearnerEffects {
   INSTANCE;
 

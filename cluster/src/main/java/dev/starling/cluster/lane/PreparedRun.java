@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A run as one node has prepared it: the assembly that its lanes build learners from, and the grid
- * on which they record staleness once the clocks have started. Shared by all lanes.
+ * One node's state for a run, shared by all its lanes: the assembly from which they build learners,
+ * and the grid on which they record staleness once the clocks have started.
  */
 public final class PreparedRun {
   private static final double NANOS = 1e9;
@@ -32,7 +32,7 @@ public final class PreparedRun {
   private final LinkLog links;
   private final Listener listener;
 
-  /** Null when nobody is saved. */
+  /** Null if checkpointing is off. */
   private final CheckpointQueue saver;
 
   private final BitSet liveAtFirst;
@@ -45,9 +45,9 @@ public final class PreparedRun {
   private final VersionLimits limits;
 
   /**
-   * @param secret that all nodes of the run have, or none
-   * @param inputLogs whose inputs the lanes log
-   * @param listener hears of what needs an answer before the next report
+   * @param secret shared by all nodes of the run, or {@link RunSecret#NONE}
+   * @param inputLogs selects the learners whose inputs are recorded
+   * @param listener receives events that cannot wait for the next report
    */
   public PreparedRun(
       RunAssembly assembly, RunSecret secret, InputLogs inputLogs, Listener listener) {
@@ -72,12 +72,12 @@ public final class PreparedRun {
     return assembly;
   }
 
-  /** Learners that are there from the start; not to be changed. */
+  /** Returns the learners that are present from the start. The set must not be modified. */
   public BitSet liveAtFirst() {
     return liveAtFirst;
   }
 
-  /** Starts the grid; before the first lane starts its clocks. */
+  /** Starts the staleness grid. Must be called before the first lane starts its clocks. */
   public void beginMeasuring(long startNs) {
     RunDescription run = description();
     long intervalNs = (long) (run.measuring().gridSeconds() * NANOS);
@@ -86,27 +86,30 @@ public final class PreparedRun {
     measuring = true;
   }
 
-  /** Whether the run's clocks have started on this node. */
+  /** Returns whether the run's clocks have started on this node. */
   boolean hasBegun() {
     return grid != null;
   }
 
-  /** No row is recorded from here on: some learner's clock stands still. */
+  /** Stops recording staleness rows, because some learner's clock has stopped. */
   public void endMeasuring() {
     measuring = false;
   }
 
-  /** The grid; null before the clocks have started. */
+  /** Returns the staleness grid, or null before the clocks have started. */
   public StalenessGrid grid() {
     return grid;
   }
 
-  /** What each link has carried; to be read once the lanes have answered after their stop. */
+  /**
+   * Returns the traffic counters of each link. Read them only after the lanes have confirmed their
+   * stop.
+   */
   public LinkLog links() {
     return links;
   }
 
-  /** Shows every frame of lanes that slot their first learner from now on to {@code watch}. */
+  /** Installs {@code watch} on every lane that gets its first learner after this call. */
   void watchFrames(FrameWatch watch) {
     this.watch = watch;
   }
@@ -115,12 +118,12 @@ public final class PreparedRun {
     return watch;
   }
 
-  /** Whether rows are recorded. */
+  /** Returns whether staleness rows are being recorded. */
   public boolean isMeasuring() {
     return measuring;
   }
 
-  /** What a learner that comes back can go on from; blocks nothing. */
+  /** Looks up, without blocking, the state from which a restarted learner can resume. */
   CompletionStage<StartingState> find(int learner) {
     return saver == null
         ? CompletableFuture.completedFuture(StartingState.NEXT_PUSH)
@@ -139,12 +142,12 @@ public final class PreparedRun {
         .orElse(StartingState.NEXT_PUSH);
   }
 
-  /** Saves the learners of this node; null when nobody is saved. */
+  /** Returns this node's checkpoint queue, or null if checkpointing is off. */
   CheckpointQueue saver() {
     return saver;
   }
 
-  /** Completes when every checkpoint that was taken is on disk, or given up. */
+  /** Completes when every queued checkpoint has been written or abandoned. */
   public CompletionStage<Void> flushCheckpoints() {
     return saver == null ? CompletableFuture.completedFuture(null) : saver.flush();
   }
@@ -158,7 +161,7 @@ public final class PreparedRun {
         CheckpointFiles.ofRun(directory, run.id(), run.key()), listener::onUnsaved);
   }
 
-  /** What frames of this run carry. */
+  /** Returns the run key that frames carry. */
   long key() {
     return key;
   }
@@ -171,54 +174,55 @@ public final class PreparedRun {
     return listener;
   }
 
-  /** What happens to pushes on their way in. */
+  /** Returns the faults to inject into incoming pushes. */
   InjectedFaults faults() {
     return faults;
   }
 
-  /** Whether frames between machines are sealed. */
+  /** Returns whether frames between machines are encrypted. */
   public boolean isSealed() {
     return seal.isOn();
   }
 
-  /** Which versions in frames of other machines can be true. */
+  /** Returns the plausibility limits for versions in frames from other machines. */
   public VersionLimits limits() {
     return limits;
   }
 
-  /** What frames between machines are closed with. */
+  /** Returns the authenticated encryption for frames between machines. */
   RunSeal seal() {
     return seal;
   }
 
-  /** The link out of this node. */
+  /** Returns the rate limiter of this node's outgoing link. */
   EgressLimit egress() {
     return egress;
   }
 
   /**
-   * Hears, on a lane's thread or the saver's, what cannot wait for the next report; must not block.
+   * Receives events that cannot wait for the next report, on a lane's thread or the checkpoint
+   * writer's. Must not block.
    */
   public interface Listener {
-    /** A learner of this node has made its last update. */
+    /** Called when a learner of this node has made its last update. */
     void onFinished(int learner);
 
-    /** A learner that was lost or has moved has a model again, and goes on with it. */
+    /** Called when a learner resumes with a model after a failure or a migration. */
     void onResumed(ResumedLearner learner);
 
-    /** A learner that has come back was sent no model, and begins with one of its own. */
+    /** Called when a restarted learner received no model from peers and starts from a fresh one. */
     void onAlone(int learner);
 
-    /** A learner has thrown {@code fault}; returns the line that other machines may be told. */
+    /** Called when a learner throws; returns a line that is safe to send to other machines. */
     String onFailed(int learner, Throwable fault);
 
-    /** A learner was quarantined. */
+    /** Called when a learner is quarantined. */
     void onQuarantined(int learner, String reason);
 
-    /** A saved state of a learner that comes back is damaged, or of no use to it. */
+    /** Called when the checkpoint of a restarted learner is corrupt or incompatible. */
     void onUnfit(int learner, String reason);
 
-    /** A checkpoint could not be saved; comes once in a run. */
+    /** Called, at most once per run, when a checkpoint could not be saved. */
     void onUnsaved(String reason);
   }
 }

@@ -3,23 +3,22 @@ package dev.starling.cluster.lane;
 import dev.starling.actor.ControlMessage;
 
 /**
- * A learner that had been lost or had moved, at the moment when it goes on.
+ * A learner at the moment it resumes after a failure or a migration.
  *
- * @param incarnation as which it goes on
- * @param updates that it counts, those of former incarnations included
- * @param origin of its model
- * @param giver the peer whose push that was, or {@link #NOBODY}
- * @param accuracy of that model on the part that curves are drawn from, before the learner has
- *     taken a step with it or mixed it with another; NaN for regression, and where too many came
- *     back to score them all
+ * @param incarnation the learner's new incarnation
+ * @param updates the learner's update count, including earlier incarnations
+ * @param origin the source of the learner's model
+ * @param giver the peer that pushed the model, or {@link #NOBODY}
+ * @param accuracy accuracy of that model on the data set used for learning curves, before any step
+ *     or mixing; NaN for regression, and if too many learners resumed to evaluate them all
  */
 public record ResumedLearner(
     int learner, int incarnation, long updates, ModelOrigin origin, int giver, double accuracy)
     implements ControlMessage {
-  /** Of a model that no peer has pushed. */
+  /** The giver of a model that no peer pushed. */
   public static final int NOBODY = -1;
 
-  /** The same with a model from elsewhere. */
+  /** Returns a copy with another origin. */
   public ResumedLearner from(ModelOrigin other) {
     return new ResumedLearner(learner, incarnation, updates, other, giver, accuracy);
   }

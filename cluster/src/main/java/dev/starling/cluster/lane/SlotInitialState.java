@@ -5,19 +5,22 @@ import dev.starling.actor.StateSource;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounters;
 
-/** What a learner begins with on its slot, and what of it was done before. Used by one thread. */
+/**
+ * The state from which a slot's learner starts, and the counters that it inherits. Used by one
+ * thread.
+ */
 final class SlotInitialState {
   private final StateSource source;
   private final long updates;
 
-  /** Forgotten when the learner has begun, with the image that it holds. */
+  /** Dropped once a restored learner has started, to free the checkpoint image. */
   private StartingState state;
 
-  /** What it had counted when it was saved; null for one that was not restored. */
+  /** The learner's counters in the checkpoint; null if the learner was not restored. */
   private LearnerCounters restored;
 
   /**
-   * @param updates of the model in {@code state}
+   * @param updates update count of the model in {@code state}
    */
   SlotInitialState(StartingState state, long updates) {
     this.state = state;
@@ -25,22 +28,22 @@ final class SlotInitialState {
     source = state.source();
   }
 
-  /** Where the model came from that the learner took its slot with. */
+  /** Returns the source of the model with which the learner took its slot. */
   StateSource source() {
     return source;
   }
 
-  /** Updates of that model. */
+  /** Returns the update count of the initial model. */
   long updates() {
     return updates;
   }
 
-  /** The learner comes by the plan of its run, with something else. */
+  /** Replaces the starting state of a learner that joins by the run's churn schedule. */
   void changeTo(StartingState next) {
     state = next;
   }
 
-  /** Whether the learner will go on from what was saved. */
+  /** Returns whether the learner will resume from a checkpoint. */
   boolean isRestored() {
     return state.source() == StateSource.CHECKPOINT;
   }
@@ -48,8 +51,8 @@ final class SlotInitialState {
   /**
    * Starts the clocks of {@code learner}.
    *
-   * @param inputs of {@code learner}
-   * @param elapsedNs since the run's clocks started
+   * @param inputs the input port of {@code learner}
+   * @param elapsedNs time since the run's clocks started
    */
   void begin(Learner learner, LearnerInputs inputs, long elapsedNs, long nowNs) {
     switch (state.source()) {
@@ -64,7 +67,7 @@ final class SlotInitialState {
     }
   }
 
-  /** Without what was counted before the learner was saved. */
+  /** Returns {@code counters} minus the values restored from the checkpoint. */
   LearnerCounters countedSince(LearnerCounters counters) {
     return restored == null ? counters : counters.minus(restored);
   }

@@ -4,8 +4,8 @@ import dev.starling.learning.LearnerState;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * For how long a learner has been there on its slot, and what it was as the clocks stopped; in the
- * machine's time, by which learners of several lanes compare. Used by the lane's thread.
+ * Tracks how long a learner has been present in its slot, and its state when the clocks stopped.
+ * Uses machine time, which is comparable across lanes. Used by the lane's thread.
  */
 final class SlotPresence {
   private static final double NS_PER_SECOND = 1e9;
@@ -23,39 +23,42 @@ final class SlotPresence {
     this.clock = clock;
   }
 
-  /** The learner begins, or a new one in its place. */
+  /** Records the start of the learner or of its replacement. */
   void begin() {
     begunNs = clock.nanoTime();
     begun = true;
   }
 
-  /** The learner has gone, and was there for no time unless it begins again. */
+  /** Records the learner's departure; its time present is 0 until it starts again. */
   void end() {
     begun = false;
   }
 
-  /** The clocks stop. */
+  /** Records the stop of the clocks and the learner's state at that moment. */
   void stop(LearnerState as) {
     stoppedAs = as;
     stoppedNs = clock.nanoTime();
   }
 
-  /** Whether the clocks have not stopped. */
+  /** Returns true until the clocks stop. */
   boolean isRunning() {
     return stoppedNs == RUNNING;
   }
 
-  /** Whether a learner that is {@code now} is {@code asked}, or was as the clocks stopped. */
+  /** Returns whether the current state {@code now}, or the state at the stop, is {@code asked}. */
   boolean isOrStoppedAs(LearnerState asked, LearnerState now) {
     return now == asked || stoppedAs == asked;
   }
 
-  /** Whether the clocks stopped when the learner was active. */
+  /** Returns whether the learner was active when the clocks stopped. */
   boolean stoppedActive() {
     return stoppedAs != null && stoppedAs.isActive();
   }
 
-  /** For how long the learner has been there, until the clocks stopped; 0 before it began. */
+  /**
+   * Returns how long the learner has been present, up to the stop of the clocks; 0 before it
+   * starts.
+   */
   long thereNs() {
     return begun ? Math.min(clock.nanoTime(), stoppedNs) - begunNs : 0;
   }

@@ -12,9 +12,9 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The learners of one lane in one run: found by id for a frame, by slot for a clock. A lane of L
- * hosts the learners whose id is its index modulo L, so a learner's slot is its id divided by L.
- * Used by the lane's thread.
+ * The learners of one lane in one run, looked up by id for frames and by slot for timers. With L
+ * lanes, a lane hosts the learners whose id modulo L is its index, so a learner's slot is its id
+ * divided by L. Used by the lane's thread.
  */
 public final class SlotTable {
   /** A slot has one deadline for each kind of wake. */
@@ -34,7 +34,7 @@ public final class SlotTable {
     deadlines = new DeadlineQueue(slots.length * WAKES.length);
   }
 
-  /** Learners that have a slot. */
+  /** Returns the number of occupied slots. */
   public int size() {
     return placed;
   }
@@ -47,14 +47,14 @@ public final class SlotTable {
     }
   }
 
-  /** The slots that are taken, by ascending learner. */
+  /** Returns the occupied slots in ascending order of learner id. */
   List<LearnerSlot> taken() {
     List<LearnerSlot> taken = new ArrayList<>(placed);
     forEach(taken::add);
     return taken;
   }
 
-  /** The first slot taken from {@code slot} on, or null when there is none. */
+  /** Returns the first occupied slot at or after index {@code slot}, or null if there is none. */
   LearnerSlot nextFrom(int slot) {
     for (int i = slot; i < slots.length; i++) {
       if (slots[i] != null) {
@@ -64,12 +64,12 @@ public final class SlotTable {
     return null;
   }
 
-  /** Where the slots after {@code learnerSlot} begin. */
+  /** Returns the slot index that follows {@code learnerSlot}. */
   int slotAfter(LearnerSlot learnerSlot) {
     return slotOf(learnerSlot) + 1;
   }
 
-  /** The slot of {@code learner}, or null when it has none on this lane. */
+  /** Returns the slot of {@code learner}, or null if it has none on this lane. */
   LearnerSlot get(int learner) {
     int slot = learner / lanes;
     LearnerSlot learnerSlot = learner >= 0 && slot < slots.length ? slots[slot] : null;
@@ -109,7 +109,7 @@ public final class SlotTable {
     }
   }
 
-  /** Runs the clocks that are due, in the order of their deadlines. */
+  /** Fires up to {@code limit} due timers in deadline order. */
   int tick(long nowNs, int limit) {
     int ticks = 0;
     while (ticks < limit && deadlines.nextDeadlineNs() <= nowNs) {
@@ -128,8 +128,8 @@ public final class SlotTable {
   }
 
   /**
-   * Lets every push that waits for Aeron go on as far as it can, the oldest first: were the newest
-   * to go first, a full link would leave some learners silent for good.
+   * Advances every back-pressured push as far as possible, oldest first. With the newest first, a
+   * saturated link would starve some learners permanently.
    */
   int sendWaiting() {
     int progress = 0;
@@ -146,7 +146,7 @@ public final class SlotTable {
     return progress;
   }
 
-  /** Whether a clock is due or a push waits to go on. */
+  /** Returns whether a timer is due or a push is waiting. */
   boolean isWaiting(long nowNs) {
     return deadlines.nextDeadlineNs() <= nowNs || isSending();
   }
@@ -164,7 +164,7 @@ public final class SlotTable {
     return learnerSlot.learnerId() / lanes;
   }
 
-  /** How far the learners have come. */
+  /** Returns the highest update count and the incarnations of this lane's learners. */
   OwnProgress progress() {
     long most = 0;
     IntArrayList columns = new IntArrayList();

@@ -1,9 +1,9 @@
 /**
- * Lanes: threads that run learners and poll their frames.
+ * Lanes: the worker threads that run learners and poll their frames.
  *
- * <p>A lane owns learners and polls its own Aeron stream, so that a frame is mixed into a learner's
- * θ with no lock. {@link dev.starling.cluster.lane.Lane} is the whole of one, {@code DutyCycle}
- * what it does over and over, {@code LaneRun} its part of a run and {@code LearnerSlot} one learner
- * on it. What belongs to a run is freed on its lane.
+ * <p>A lane owns its learners and polls its own Aeron stream, so that a frame is mixed into a
+ * learner's θ without a lock. {@link dev.starling.cluster.lane.Lane} is the thread, {@code
+ * DutyCycle} its event loop, {@code LaneRun} its state for one run, and {@code LearnerSlot} the
+ * host of one learner. A run's resources are freed on the lane that owns them.
  */
 package dev.starling.cluster.lane;

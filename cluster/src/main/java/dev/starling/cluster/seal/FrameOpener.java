@@ -12,10 +12,10 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Opens the frames that come to one lane from other machines, each into the same memory. It
- * remembers a sender from its first frame that opens, so only nodes of the run take room here.
- * Aeron brings the frames of a publication in their order: a number that is not above the last one
- * of its sender has come before. Used by the lane's thread.
+ * Authenticates and decrypts the frames that one lane receives from other machines, into a reused
+ * buffer. A sender is remembered only after its first authentic frame, so only nodes of the run
+ * consume memory here. Aeron delivers a publication's frames in order, so a sequence number that
+ * does not exceed the sender's last one is a replay. Used by the lane's thread.
  */
 public final class FrameOpener {
   private final RunSeal seal;
@@ -27,7 +27,7 @@ public final class FrameOpener {
   private int frameBytes;
 
   /**
-   * @param maxBytes of a sealed frame
+   * @param maxBytes maximum size of a sealed frame
    */
   public FrameOpener(RunSeal seal, int maxBytes) {
     this.seal = seal;
@@ -36,7 +36,7 @@ public final class FrameOpener {
     frame = new UnsafeBuffer(BufferUtil.allocateDirectAligned(maxBytes, Long.BYTES));
   }
 
-  /** One that has sealed a frame for this lane. */
+  /** The key and replay state of one authenticated sender. */
   private static final class Sender {
     private final SealKey key;
     private final int session;
@@ -49,11 +49,11 @@ public final class FrameOpener {
   }
 
   /**
-   * Opens a frame.
+   * Authenticates and decrypts a frame.
    *
-   * @param stream Aeron's id of the stream that it came by
-   * @param session Aeron's id of the publication that it came from
-   * @return {@link SealFault#NONE}, or why there is none to read
+   * @param stream Aeron stream id on which the frame arrived
+   * @param session Aeron session id of the sending publication
+   * @return {@link SealFault#NONE}, or the reason for rejecting the frame
    */
   public SealFault open(DirectBuffer buffer, int offset, int length, int stream, int session) {
     if (length <= FrameSealer.OVERHEAD_BYTES
@@ -106,13 +106,14 @@ public final class FrameOpener {
   }
 
   /**
-   * The frame that was opened last, from 0 on; the reader's to change, until the next is opened.
+   * Returns the plaintext of the last opened frame, at offset 0. The caller may modify it until the
+   * next frame is opened.
    */
   public MutableDirectBuffer frame() {
     return frame;
   }
 
-  /** Bytes of it. */
+  /** Returns the length of the last opened frame. */
   public int frameBytes() {
     return frameBytes;
   }

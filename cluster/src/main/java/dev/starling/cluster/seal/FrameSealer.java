@@ -7,16 +7,16 @@ import javax.crypto.Cipher;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Seals the frames that leave by one publication, each where it lies in the room that was claimed
- * for it. It has a key of its own and begins to count at 0, so that no nonce comes twice: who opens
- * a publication anew, after an outage or for another run, makes a new sealer. Used by the sending
- * lane's thread.
+ * Encrypts and authenticates the frames of one publication, in place in their claimed range. Each
+ * sealer has its own key and counts from 0, so that no nonce repeats under a key: a publication
+ * that is reopened after an outage, or used for another run, needs a new sealer. Used by the
+ * sending lane's thread.
  */
 public final class FrameSealer {
-  /** Bytes that a sealed frame has more. */
+  /** Bytes that sealing adds to a frame. */
   public static final int OVERHEAD_BYTES = SealLayout.HEADER_BYTES + SealLayout.TAG_BYTES;
 
-  /** Bytes between the beginning of the room and the frame in it. */
+  /** Offset of the frame within the claimed range. */
   public static final int FRAME_OFFSET = SealLayout.HEADER_BYTES;
 
   private final RunSeal seal;
@@ -25,7 +25,7 @@ public final class FrameSealer {
   private final SealKey key;
   private final Cipher cipher = SealLayout.newCipher();
 
-  /** The JDK ciphers arrays faster than memory outside the heap, their copies included. */
+  /** Scratch array: the JDK encrypts arrays faster than off-heap memory, even with the copies. */
   private final byte[] bytes;
 
   private long number;
@@ -38,15 +38,15 @@ public final class FrameSealer {
     bytes = new byte[maxBytes];
   }
 
-  /** Whether it seals for that run. */
+  /** Returns whether this sealer belongs to the given run. */
   public boolean isOf(RunSeal asked) {
     return seal == asked;
   }
 
   /**
-   * Seals the frame that was written {@link #FRAME_OFFSET} bytes into the room.
+   * Seals the frame that was written {@link #FRAME_OFFSET} bytes into the claimed range.
    *
-   * @param roomBytes with {@link #OVERHEAD_BYTES} beside the frame
+   * @param roomBytes length of the range: the frame plus {@link #OVERHEAD_BYTES}
    */
   public void seal(MutableDirectBuffer buffer, int roomOffset, int roomBytes) {
     int frameOffset = roomOffset + FRAME_OFFSET;

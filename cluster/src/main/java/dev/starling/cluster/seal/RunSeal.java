@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A node's part in the seal of one run. Senders are counted from a number that is drawn at random
- * for each node and start, so that no two of a run are the same. Any thread may use it.
+ * One node's state for the authenticated encryption of one run. Sender ids count up from a random
+ * number drawn for each node and start, so that they are unique within a run. Thread-safe.
  */
 public final class RunSeal {
   private final RunSecret secret;
@@ -14,15 +14,15 @@ public final class RunSeal {
   private final AtomicInteger senders = new AtomicInteger();
 
   /**
-   * @param secret that all nodes of the run have, or {@link RunSecret#NONE}
-   * @param run identity of the run, as frames carry it
+   * @param secret shared by all nodes of the run, or {@link RunSecret#NONE}
+   * @param run the run key that frames carry
    */
   public RunSeal(RunSecret secret, long run) {
     this.secret = secret;
     this.run = run;
   }
 
-  /** Whether frames between machines are sealed. */
+  /** Returns whether frames between machines are encrypted. */
   public boolean isOn() {
     return !secret.isNone();
   }
@@ -35,18 +35,18 @@ public final class RunSeal {
     return run;
   }
 
-  /** Whether a sealer of this node is that sender. */
+  /** Returns whether the sender id belongs to a sealer of this node. */
   boolean isOwn(long sender) {
     long index = sender - firstSender;
     return index >= 0 && index < senders.get();
   }
 
   /**
-   * A sealer for a publication.
+   * Creates a sealer for a publication.
    *
-   * @param stream Aeron's id of the publication's stream
-   * @param session Aeron's id of the publication
-   * @param maxBytes that a claim of it may have
+   * @param stream Aeron stream id of the publication
+   * @param session Aeron session id of the publication
+   * @param maxBytes maximum length of a claim on the publication
    */
   public FrameSealer newSealer(int stream, int session, int maxBytes) {
     return new FrameSealer(

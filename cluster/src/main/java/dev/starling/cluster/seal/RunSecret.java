@@ -3,11 +3,11 @@ package dev.starling.cluster.seal;
 import java.security.SecureRandom;
 
 /**
- * What the nodes of one run know and nobody else: 256 bits, drawn for that run, which travel by the
- * control plane alone. Its text tells nothing of it.
+ * The shared secret of one run's nodes: 256 random bits, generated per run and distributed only
+ * over the control plane. {@link #toString()} does not reveal it.
  */
 public record RunSecret(long first, long second, long third, long fourth) {
-  /** Of a run whose frames are not sealed. */
+  /** Marks a run whose frames are not encrypted. */
   public static final RunSecret NONE = new RunSecret(0, 0, 0, 0);
 
   public static RunSecret draw() {

@@ -1,19 +1,19 @@
 package dev.starling.cluster.seal;
 
-/** Why a frame from another machine was refused; the first that holds is told. */
+/** The reason for rejecting a frame from another machine; the first that applies is reported. */
 public enum SealFault {
-  /** It was sealed by a node of this run for this lane, and has come for the first time. */
+  /** Accepted: a node of this run sealed the frame for this lane, and it is not a replay. */
   NONE,
-  /** It is not sealed, or so short that it cannot be. */
+  /** The frame is not sealed, or too short to be. */
   UNSEALED,
-  /** It says that it is of another run. */
+  /** The header names another run. */
   FOREIGN_RUN,
-  /** This node has sealed it, for another one. */
+  /** This node sealed the frame itself, for another node. */
   REFLECTED,
-  /** It says that it is for another lane, whose learners are others. */
+  /** The header names another lane, which hosts other learners. */
   MISDIRECTED,
-  /** Its number has come before, or a later one has, or its sender uses another publication. */
+  /** The sequence number is not above the sender's last, or the sender uses another publication. */
   REPLAYED,
-  /** The key does not open it: it was made up, changed, or copied from another stream. */
+  /** Authentication failed: the frame was fabricated, modified, or copied from another stream. */
   FORGED
 }

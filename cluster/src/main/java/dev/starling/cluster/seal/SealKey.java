@@ -9,12 +9,12 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key of one sender, and the nonces under it. The key is the first half of
+ * The AES key and the nonces of one sender. The key is the first half of
  *
  * <pre>  HMAC-SHA256(secret of the run, "starling frames" | sender | stream | session)</pre>
  *
- * so that a frame opens on no other stream than the one that it was sent by. The nonce is the
- * number of the frame, and a sender counts each number once. Used by one thread.
+ * so that a frame authenticates only on the stream on which it was sent. The nonce is the frame's
+ * sequence number, which a sender never repeats. Used by one thread.
  */
 final class SealKey {
   private static final byte[] PURPOSE = "starling frames".getBytes(StandardCharsets.US_ASCII);
@@ -27,9 +27,9 @@ final class SealKey {
   private final ByteBuffer numbers = ByteBuffer.wrap(nonce);
 
   /**
-   * @param sender tells this sender from all others of the run
-   * @param stream Aeron's id of the stream, which the receiving lane has chosen
-   * @param session Aeron's id of the publication
+   * @param sender id of the sender, unique within the run
+   * @param stream Aeron stream id, chosen by the receiving lane
+   * @param session Aeron session id of the publication
    */
   SealKey(RunSecret secret, long sender, int stream, int session) {
     byte[] input =
@@ -63,7 +63,7 @@ final class SealKey {
     return key;
   }
 
-  /** The nonce of a frame; the JDK copies it. */
+  /** Returns the GCM parameters for a frame. The JDK copies the nonce, so the array is reused. */
   GCMParameterSpec nonceOf(long number) {
     numbers.putLong(0, number);
     return new GCMParameterSpec(SealLayout.TAG_BYTES * Byte.SIZE, nonce);

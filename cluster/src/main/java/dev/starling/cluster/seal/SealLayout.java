@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
 
-/** Where the parts of a sealed frame lie, which the package manual draws, and its cipher. */
+/** The field offsets and the cipher of a sealed frame; the package comment shows the layout. */
 final class SealLayout {
   static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 

@@ -1,23 +1,24 @@
 /**
- * The seal on frames that go to another machine: encrypted, and known to come from a node of the
- * run. It lies around whole frames of {@link dev.starling.wire} and knows nothing of what they say.
+ * Authenticated encryption (the "seal") for frames sent to another machine: a sealed frame is
+ * confidential and provably comes from a node of the run. The seal wraps whole frames of {@link
+ * dev.starling.wire} and treats their content as opaque.
  *
  * <pre>
  *   offset  bytes  field
  *        0      4  protocol  0x01535453: the bytes "STS" and the version, 1
- *        4      4  stream    Aeron's id of the stream: the lane that it is for
- *        8      8  run       identity of the run
- *       16      8  sender    one publication of one start of one node
- *       24      8  number    counted by the sender from 0
- *       32      …  frame     AES-128-GCM
- *        …     16  tag       of AES-GCM
+ *        4      4  stream    Aeron stream id of the receiving lane
+ *        8      8  run       run key
+ *       16      8  sender    identifies one publication of one start of one node
+ *       24      8  number    the sender's sequence number, from 0
+ *       32      …  frame     AES-128-GCM ciphertext
+ *        …     16  tag       AES-GCM authentication tag
  * </pre>
  *
- * <p>Nothing of the header has to be signed. Who changes sender, stream or number asks for another
- * key or nonce, with which the frame does not open; who changes the run has it refused.
+ * <p>The header need not be authenticated as associated data. Changing sender, stream or number
+ * selects another key or nonce, so authentication fails; a changed run key is rejected outright.
  *
- * <p>{@link dev.starling.cluster.seal.RunSeal} makes a {@link
+ * <p>{@link dev.starling.cluster.seal.RunSeal} creates a {@link
  * dev.starling.cluster.seal.FrameSealer} for each publication; each lane has a {@link
- * dev.starling.cluster.seal.FrameOpener}. How the keys are made stands at {@code SealKey}.
+ * dev.starling.cluster.seal.FrameOpener}. {@code SealKey} describes the key derivation.
  */
 package dev.starling.cluster.seal;

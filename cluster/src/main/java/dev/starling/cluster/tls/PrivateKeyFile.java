@@ -12,8 +12,8 @@ import java.security.PrivateKey;
 import java.security.interfaces.RSAPrivateKey;
 
 /**
- * Reads a private key as Akka will: RSA, as PKCS#8 or PKCS#1, which is what openssl writes. Of
- * others it says what makes one of them that can be used. Stateless.
+ * Reads a private key the way Akka does: RSA in PKCS#8 or PKCS#1, as openssl writes it. For any
+ * other key, the error says how to produce a usable one. Stateless.
  */
 final class PrivateKeyFile {
   private static final String NEW_KEY =
@@ -22,8 +22,10 @@ final class PrivateKeyFile {
   private PrivateKeyFile() {}
 
   /**
-   * @param setting that names the file
-   * @throws NodeException with one line that says what is wrong, and what to type
+   * Reads the key in {@code file}.
+   *
+   * @param setting the configuration key that names the file, for errors
+   * @throws NodeException with one line that gives the problem and the command that fixes it
    */
   static RSAPrivateKey read(String setting, Path file) {
     String text = new String(TlsIdentity.bytes(setting, file), StandardCharsets.ISO_8859_1);
@@ -43,7 +45,7 @@ final class PrivateKeyFile {
     }
   }
 
-  /** Of a file that may hold a key that can be used. */
+  /** Creates the error for a file whose key may be usable after conversion. */
   private static NodeException refused(String setting, Path file, String what, Exception cause) {
     String command =
         "; this writes it as one that can be used: openssl pkey -in %1$s -out %1$s.pem";

@@ -6,8 +6,8 @@ import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Remembers which certificate the other side has shown, also where the handshake then fails. Used
- * by one thread.
+ * A trust manager that records the server's certificate, even if the handshake then fails. Used by
+ * one thread.
  */
 public final class ShownCertificate implements X509TrustManager {
   private final X509TrustManager judge;
@@ -18,12 +18,12 @@ public final class ShownCertificate implements X509TrustManager {
     this.judge = judge;
   }
 
-  /** The certificate that was shown, if it came to that. */
+  /** Returns the certificate that the server presented, if the handshake got that far. */
   public Optional<X509Certificate> certificate() {
     return Optional.ofNullable(shown);
   }
 
-  /** Whether it is of our authority, and valid. */
+  /** Returns whether the certificate is valid and issued by a trusted authority. */
   public boolean isTrusted() {
     return trusted;
   }

@@ -128,9 +128,10 @@ public final class TlsIdentity {
   }
 
   /**
-   * Checks what a peer needs besides a trusted authority: a subject name that both have.
+   * Checks that a peer's certificate shares a subject name with this node's, which is required in
+   * addition to a trusted authority.
    *
-   * @param peer certificate that the other node has shown
+   * @param peer the certificate that the other node presented
    */
   public void requireNameInCommon(X509Certificate peer, String node) throws CertificateException {
     Set<String> ours = subjectNames(chain.own());
@@ -144,7 +145,7 @@ public final class TlsIdentity {
     }
   }
 
-  /** Common names, and names of the extension for more of them. */
+  /** Returns the common names and the DNS subject alternative names. */
   private static Set<String> subjectNames(X509Certificate certificate) throws CertificateException {
     Set<String> names = new TreeSet<>();
     try {
@@ -181,7 +182,9 @@ public final class TlsIdentity {
         .orElseThrow();
   }
 
-  /** Sockets that show this identity, to peers that {@code trust} lets pass. */
+  /**
+   * Returns a factory of sockets that present this identity and verify peers with {@code trust}.
+   */
   public SSLSocketFactory sockets(X509TrustManager trust)
       throws GeneralSecurityException, IOException {
     return context(PROTOCOL, trust).getSocketFactory();

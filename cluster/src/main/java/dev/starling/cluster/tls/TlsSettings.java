@@ -7,10 +7,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The files with which a node, or a program that talks to nodes, proves who it is: the control
- * plane then runs over mutual TLS.
+ * The credential files of a node or a client for mutual TLS on the control plane.
  *
- * @param key private key, RSA, in PEM without a password
+ * @param key RSA private key, in PEM without a password
  * @param certificate the certificate of that key, followed by any intermediates, in PEM; all
  *     certificates of one cluster share a subject name
  * @param authority the certificates of one or more trusted authorities, in PEM
@@ -20,7 +19,7 @@ public record TlsSettings(Path key, Path certificate, Path authority) {
   private static final String FILES = TlsEngineProvider.SETTINGS + ".";
 
   /**
-   * Reads the files and holds them against each other.
+   * Reads the files and validates them against each other.
    *
    * @return these settings
    * @throws NodeException with one line that names the setting, the file and what is wrong with it

@@ -1,4 +1,4 @@
 /**
- * The certificates with which nodes know each other: what the user sets, and what is read from it.
+ * Mutual TLS between nodes: the user's settings, and the keys and certificates loaded from them.
  */
 package dev.starling.cluster.tls;
