@@ -43,6 +43,8 @@
   <logger name="akka.remote.RemoteActorRefProvider" level="ERROR"/>
   <logger name="akka.remote.artery.Association" level="ERROR"/>
   <logger name="akka.stream.Materializer" level="ERROR"/>
+  <!-- Its only warning is about connections that are aborted at shutdown. -->
+  <logger name="akka.stream.impl.io.TLSActor" level="ERROR"/>
   <!-- Who comes and goes Starling says itself; what is on its way meanwhile is asked for again. -->
   <logger name="akka.cluster.sharding" level="ERROR"/>
   <logger name="akka.cluster.singleton" level="ERROR"/>

@@ -1,6 +1,7 @@
 package dev.starling.cluster.tls;
 
 import akka.actor.ActorSystem;
+import akka.actor.ExtendedActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import com.typesafe.config.Config;
 import dev.starling.cluster.NodeException;
@@ -52,6 +53,7 @@ public final class TlsEngineProvider implements SSLEngineProvider {
         .scheduler()
         .scheduleWithFixedDelay(
             CHECK_INTERVAL, CHECK_INTERVAL, () -> identity.checkExpiry(now()), system.dispatcher());
+    TransportShutdownWatchdog.start((ExtendedActorSystem) system);
   }
 
   @Override
