@@ -11,23 +11,25 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Akka's configuration for nodes and for those who talk to them. */
+/** Builds the Akka configuration of nodes and clients. */
 public final class AkkaSettings {
   private static final String HOST = "akka.remote.artery.canonical.hostname";
   private static final String PORT = "akka.remote.artery.canonical.port";
 
   private AkkaSettings() {}
 
-  /** Of one who is no member: remoting alone, on any free port. */
+  /**
+   * Returns the configuration of a client that is not a member: remoting only, on any free port.
+   */
   public static Config ofClient(String host, Optional<TlsSettings> tls, Config overrides) {
     return of(host, 0, Map.of("akka.actor.provider", "remote"), tls, overrides);
   }
 
   /**
-   * Of one who can be reached there.
+   * Returns the configuration of an actor system at {@code host} and {@code port}.
    *
-   * @param own settings beside the address
-   * @param overrides the user's, which win over Starling's
+   * @param own settings in addition to the address
+   * @param overrides the user's settings, which take precedence over Starling's defaults
    */
   public static Config of(
       String host, int port, Map<String, Object> own, Optional<TlsSettings> tls, Config overrides) {
@@ -42,7 +44,7 @@ public final class AkkaSettings {
         .resolve();
   }
 
-  /** Ends an actor system, and waits for it; null is none. */
+  /** Terminates an actor system and waits for it; does nothing for null. */
   public static void terminate(ActorSystem<Void> system, long timeoutSeconds) {
     if (system == null) {
       return;

@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What nodes of one cluster must have in common, by name: the version, the layout of frames, the
- * shape of messages, and the number of shards. Nodes tell it each other as a line of text, which
- * every build can read, whatever became of its messages.
+ * The compatibility fingerprint that all nodes of a cluster must share, as named parts: the
+ * version, the frame layout, the message schema and the number of shards. Nodes exchange it as a
+ * line of text, which every build can read however its message types have changed.
  */
 public record Build(Map<String, String> parts) {
-  /** Where it stands in the configuration of a node's actor system. */
+  /** The path of the build in the configuration of a node's actor system. */
   static final String PATH = "starling.build";
 
   private static final String UNPACKAGED = "development";
@@ -30,7 +30,7 @@ public record Build(Map<String, String> parts) {
     parts = Map.copyOf(parts);
   }
 
-  /** Of the program that runs here. */
+  /** Returns the build of the running program. */
   public static Build current() {
     String version = Build.class.getPackage().getImplementationVersion();
     return new Build(
@@ -45,14 +45,14 @@ public record Build(Map<String, String> parts) {
             Integer.toString(LearnerShards.SHARDS)));
   }
 
-  /** For the configuration of a node's actor system, where {@link BuildCheck} looks for it. */
+  /** Returns the build as actor system configuration, where {@link BuildCheck} reads it. */
   public Config config() {
     return ConfigFactory.parseMap(
         parts.entrySet().stream()
             .collect(Collectors.toMap(part -> PATH + "." + part.getKey(), Map.Entry::getValue)));
   }
 
-  /** As {@code name=value} in order of names, separated by blanks. */
+  /** Formats the parts as space-separated {@code name=value} pairs, sorted by name. */
   public String text() {
     return new TreeMap<>(parts)
         .entrySet().stream()
@@ -61,9 +61,9 @@ public record Build(Map<String, String> parts) {
   }
 
   /**
-   * Reads what {@link #text} gives, of whichever build.
+   * Parses the {@link #text} of any build.
    *
-   * @throws IllegalArgumentException when it is no such text
+   * @throws IllegalArgumentException if the text is malformed
    */
   static Build parse(String text) {
     String[] words = text.strip().split(" +", MAX_PARTS + 1);
@@ -78,7 +78,7 @@ public record Build(Map<String, String> parts) {
     return new Build(parts);
   }
 
-  /** One phrase for each part in which they differ, with both values; empty when they fit. */
+  /** Describes each differing part with both values; empty if the builds are compatible. */
   List<String> differences(Build other) {
     TreeSet<String> names = new TreeSet<>(parts.keySet());
     names.addAll(other.parts.keySet());

@@ -13,9 +13,9 @@ import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Keeps a node of another build out of the cluster, on the side of the cluster, which logs the
- * difference. The node that is refused hears only that it was; {@link BuildGreeter} tells it why
- * before it tries.
+ * An Akka join compatibility check that rejects a node of another build. It runs on the cluster's
+ * side, which logs the difference. The rejected node is not told the reason, so {@link
+ * BuildGreeter} reports it before the node tries to join.
  */
 public final class BuildCheck extends JoinConfigCompatChecker {
   private static final List<String> KEYS =

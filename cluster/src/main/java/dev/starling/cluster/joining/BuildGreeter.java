@@ -20,18 +20,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells other nodes, and programs that talk to this one, which build runs here. Both sides speak
- * strings, which Akka itself carries, and not the messages that may differ; both say so when they
- * do not fit.
+ * The version handshake: an actor that reports this node's build to other nodes and to clients.
+ * Both sides exchange strings, which Akka serializes itself, because the message types may differ
+ * between builds. Both sides report a mismatch.
  */
 public final class BuildGreeter extends AbstractActor {
   /**
-   * For the answer of a node whose port takes connections. The question is the first that a program
-   * sends: both sides may still have to load what carries it.
+   * Timeout for the reply of a node whose port accepts connections. This is a program's first
+   * message, so both sides may still have to load the transport's classes.
    */
   public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** How long the first guess is tried alone; a node on a busy machine takes as long. */
+  /**
+   * Delay before aliases of the host are tried too; a node on a busy machine may take this long.
+   */
   private static final long NAME_TIMEOUT_MILLIS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(BuildGreeter.class);
@@ -44,20 +46,20 @@ public final class BuildGreeter extends AbstractActor {
     this.own = own;
   }
 
-  /** Answers from now on, until the system ends. */
+  /** Starts the greeter; it answers until the actor system ends. */
   public static void start(ActorSystem<?> system, Build own) {
     ((ExtendedActorSystem) Adapter.toClassic(system))
         .systemActorOf(Props.create(BuildGreeter.class, () -> new BuildGreeter(own)), NAME);
   }
 
   /**
-   * Asks the node at an address for its build, and holds it against this program's. A node answers
-   * to the very host alone that it was started with, so other names of the same machine are tried
+   * Asks the node at an address for its build and compares it with this program's. A node answers
+   * only under the exact host name that it was started with, so aliases of the machine are tried
    * too.
    *
-   * @param system of this program; its name is that of the cluster
-   * @return the node as it calls itself
-   * @throws NodeException with one line when they do not fit, or when no node answers in time
+   * @param system this program's actor system, whose name is the cluster's name
+   * @return the node's canonical address
+   * @throws NodeException with a one-line message if the builds differ or no node answers in time
    */
   public static HostPort find(ActorSystem<?> system, HostPort node, Build own, Duration patience) {
     return find(system, node, false, own, patience);
@@ -68,7 +70,7 @@ public final class BuildGreeter extends AbstractActor {
    *
    * @param addressFirst whether to try the node's IP address before the host as it was typed
    */
-  // What ends without an answer ends the wait as well.
+  // The ignored future only ends the wait once all requests have completed or failed.
   @SuppressWarnings("FutureReturnValueIgnored")
   public static HostPort find(
       ActorSystem<?> system, HostPort node, boolean addressFirst, Build own, Duration timeout) {
@@ -142,7 +144,7 @@ public final class BuildGreeter extends AbstractActor {
     }
   }
 
-  /** A node that has answered, and what it said. */
+  /** A node that has answered, and the text of its build. */
   private record Found(HostPort node, String build) {}
 
   @Override

@@ -5,13 +5,13 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What else a host may be called. Stateless. */
+/** Resolves the aliases of a host: its IP address and reverse DNS names. Stateless. */
 final class HostNames {
   private HostNames() {}
 
   /**
-   * The number of a host, and the names that the number has; each is looked up when it is asked
-   * for, which may take seconds. Where there is no other, what was typed comes again.
+   * Returns suppliers of a host's IP address and of that address's names. Each does its lookup when
+   * called, which may take seconds, and returns {@code typed} if the host does not resolve.
    */
   static List<Supplier<String>> beside(String typed) {
     return List.of(
@@ -21,9 +21,7 @@ final class HostNames {
         () -> name(typed, true));
   }
 
-  /**
-   * The number of an address as people write it: without the zeros in the middle of an IPv6 one.
-   */
+  /** Formats an IP address, compressing the zeros of an IPv6 address. */
   static String number(InetAddress address) {
     return shortened(longNumber(address));
   }
@@ -45,7 +43,7 @@ final class HostNames {
     }
   }
 
-  /** Without the longest row of zeros, the first of equal ones, as RFC 5952 has it. */
+  /** Compresses the longest run of zero groups, the first on a tie, as RFC 5952 specifies. */
   private static String shortened(String number) {
     for (int more = 7; more > 0; more--) {
       String without = number.replaceFirst("(^|:)0(:0){" + more + "}(:|$)", "::");

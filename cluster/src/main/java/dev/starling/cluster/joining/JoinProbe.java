@@ -21,26 +21,28 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Tries the control port of another node before this one joins it. Akka tries for ever and says
- * little; this says within seconds why nothing will come of it. Stateless.
+ * Probes another node's control port before joining it. Akka retries forever with little
+ * explanation; this probe reports within seconds why a join would fail. Stateless.
  */
 public final class JoinProbe {
-  /** How a connection of Akka's begins: its magic word, and a stream's number. */
+  /** The header of an Akka Artery TCP connection: the magic bytes and a stream id. */
   private static final byte[] PLAIN_GREETING = "AKKA\u0001".getBytes(StandardCharsets.ISO_8859_1);
 
-  /** A node that wants TLS closes at once on a plain greeting; one that does not says nothing. */
+  /**
+   * A TLS node closes the connection at once on a plaintext header; a plaintext node stays silent.
+   */
   private static final int SILENCE_MS = 500;
 
   private JoinProbe() {}
 
   /**
-   * Checks that a node at this address can be talked to. A name that has several addresses, as
-   * localhost often has, is tried at each.
+   * Checks that a node at this address is reachable with this node's TLS settings. If a name
+   * resolves to several addresses, as localhost often does, each is tried.
    *
-   * @param tls as this node is set up; empty for none
-   * @param timeoutMs how long to wait for it at each, from 1
-   * @return the node by what was typed, or by its number where it is not at the first address
-   * @throws NodeException with one line that says why it cannot, and what to do
+   * @param tls this node's TLS settings; empty for plaintext
+   * @param timeoutMs timeout for each address; at least 1
+   * @return {@code node}, or its IP address if it was not found at the name's first address
+   * @throws NodeException with one line that gives the cause and the remedy
    */
   public static HostPort require(HostPort node, Optional<TlsSettings> tls, int timeoutMs) {
     Optional<TlsIdentity> identity = tls.map(TlsIdentity::read);
@@ -63,7 +65,7 @@ public final class JoinProbe {
   private static InetAddress[] addresses(String host) {
     try {
       InetAddress[] named = InetAddress.getAllByName(host);
-      // Many hosts files give that name to the loopback of IPv4 alone.
+      // Many hosts files map localhost to the IPv4 loopback only.
       return host.equalsIgnoreCase("localhost")
           ? Stream.concat(Stream.of(named), Stream.of(InetAddress.getAllByName("::1")))
               .distinct()

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Turns Akka's giving up on a cluster, which ends the actor system, into a line. Stateless. */
+/** Turns a failed join, after which Akka shuts down, into a one-line error. Stateless. */
 public final class JoinRefusal {
   private JoinRefusal() {}
 
   /**
-   * Watches a system that is about to join.
+   * Watches an actor system that is about to join.
    *
-   * @param seeds addresses that it will try, for people
-   * @param listener hears at most once, on a thread of Akka's, before the system is gone
+   * @param seeds the addresses that it will try, for the error message
+   * @param listener called at most once, on an Akka thread, before the system terminates
    */
   public static void watch(
       ActorSystem<?> system, String seeds, Build own, Consumer<NodeException> listener) {

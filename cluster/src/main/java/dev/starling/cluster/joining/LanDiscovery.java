@@ -20,11 +20,11 @@ import javax.jmdns.ServiceListener;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Nodes of one LAN find each other by multicast DNS, as service {@code _starling._tcp}. A node
- * announces itself, looks for others, and hands {@link #seeds} to Akka, whose rule is that the
- * first of them forms the cluster unless another one is in a cluster already, and that all others
- * join. Who announces before looking is seen by whoever looks later, so that of two nodes at least
- * one knows the other. Used by one thread.
+ * Discovers the nodes on a LAN by multicast DNS, as the service {@code _starling._tcp}. A node
+ * announces itself, browses for others, and passes {@link #seeds} to Akka. By Akka's rule, the
+ * first seed forms the cluster unless another is already in one, and all others join. Each node
+ * announces before it browses, so of any two nodes at least one discovers the other. Used by one
+ * thread.
  */
 public final class LanDiscovery implements AutoCloseable {
   private static final String TYPE = "_starling._tcp.local.";
@@ -51,20 +51,20 @@ public final class LanDiscovery implements AutoCloseable {
   /**
    * A node that has announced itself.
    *
-   * @param host as it was started with
-   * @param port of its control plane
+   * @param host the host name or address that the node was started with
+   * @param port the node's control-plane port
    */
   public record Node(String host, int port) {}
 
   /**
-   * Starts to listen on the network of an address of this machine.
+   * Starts listening on the network of a local address.
    *
-   * @param cluster name that is looked for; other clusters are not seen
-   * @throws NodeException when that network carries no multicast, or the address is not here
+   * @param cluster name of the cluster to look for; other clusters are ignored
+   * @throws NodeException if the network does not support multicast or the address is not local
    */
   public static LanDiscovery open(String cluster, String host, NanoClock clock) {
     try {
-      // Two of one name would first have to agree on another one.
+      // A unique name avoids the delay of mDNS conflict resolution.
       String name = "starling-" + UUID.randomUUID();
       return new LanDiscovery(cluster, JmDNS.create(InetAddress.getByName(host), name), clock);
     } catch (IOException fault) {
@@ -79,10 +79,10 @@ public final class LanDiscovery implements AutoCloseable {
   }
 
   /**
-   * Makes a node known, until this is closed. Returns when it has heard of itself over the network,
-   * which takes a few seconds: then others have too.
+   * Announces a node until this instance is closed. Returns once the announcement has come back
+   * over the network, which takes a few seconds; by then other nodes have received it too.
    *
-   * @throws NodeException when it has not within 10 s
+   * @throws NodeException if the announcement does not come back within 10 s
    */
   public void announce(Node node) throws InterruptedException {
     try {
@@ -102,15 +102,15 @@ public final class LanDiscovery implements AutoCloseable {
     }
   }
 
-  /** Of bounded length, for DNS allows 63 bytes; cluster and host stand in the text beside it. */
+  /** Hashed because a DNS label is limited to 63 bytes; the TXT record carries cluster and host. */
   private String label(Node node) {
     return "starling-%08x-%d".formatted(Objects.hash(cluster, node.host()), node.port());
   }
 
   /**
-   * Looks for nodes of the cluster, for as long as is said: there is no telling how many there are.
+   * Browses for the cluster's nodes for the full timeout, since their number is unknown.
    *
-   * @return all that were heard of until now, own ones too, the lowest address first
+   * @return all nodes discovered so far, including those announced here, lowest address first
    */
   public List<Node> lookUp(long timeoutMs) throws InterruptedException {
     listen(timeoutMs, Optional.empty());
@@ -130,8 +130,8 @@ public final class LanDiscovery implements AutoCloseable {
   }
 
   /**
-   * The nodes to join, in the order that decides who forms the cluster: the same for everybody who
-   * has seen the same nodes.
+   * Returns the seed nodes in the order that decides which one forms the cluster. All nodes that
+   * have discovered the same set get the same order.
    */
   public static List<Node> seeds(Node self, List<Node> found) {
     TreeSet<Node> all = new TreeSet<>(byAddress());
@@ -140,7 +140,7 @@ public final class LanDiscovery implements AutoCloseable {
     return List.copyOf(all);
   }
 
-  /** Takes the announcement back, which others hear; may take a few seconds. */
+  /** Withdraws the announcement and notifies other nodes; may take a few seconds. */
   @Override
   public void close() {
     try {
@@ -158,7 +158,7 @@ public final class LanDiscovery implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** By the numbers in the host, so that 10.0.0.9 comes before 10.0.0.10; then by port. */
+  /** Orders by host, with digits compared as numbers (10.0.0.9 before 10.0.0.10), then by port. */
   private static Comparator<Node> byAddress() {
     return Comparator.comparing((Node node) -> sortable(node.host())).thenComparing(Node::port);
   }
@@ -171,7 +171,7 @@ public final class LanDiscovery implements AutoCloseable {
     return padded.toString();
   }
 
-  /** Called on a thread of the library. */
+  /** Called on a JmDNS thread. */
   private final class Answers implements ServiceListener {
     @Override
     public void serviceAdded(ServiceEvent event) {
@@ -180,13 +180,13 @@ public final class LanDiscovery implements AutoCloseable {
 
     @Override
     public void serviceResolved(ServiceEvent event) {
-      // Who has that many unread answers is not looking any more.
+      // Dropping an answer is fine: a full queue means that this node has stopped browsing.
       answers.offer(event.getInfo());
     }
 
     @Override
     public void serviceRemoved(ServiceEvent event) {
-      // Akka finds out by itself who is gone.
+      // Akka detects departed nodes itself.
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What is looked at before a node or a client is let into a cluster: whether somebody answers
- * there, speaks TLS alike and runs the same build; how a cluster is found in the local network, and
- * which of the nodes that wait for each other forms it.
+ * Discovery, bootstrap, and the checks made before a node or client connects to a cluster: that a
+ * node answers at the address, has matching TLS settings and runs the same build. Bootstrap decides
+ * which of the waiting nodes forms the cluster.
  */
 package dev.starling.cluster.joining;

@@ -16,8 +16,8 @@ import scala.Option;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * Gives up every node that cannot be reached for a while, whatever the others think: of a cluster
- * that has fallen apart each part goes on alone. Made by Akka, which finds it by its name.
+ * A downing provider that downs every node that stays unreachable for a while, without a quorum:
+ * after a network partition, each side continues alone. Akka instantiates it by class name.
  */
 public final class DownUnreachableNodes extends DowningProvider {
   private static final Duration STABLE_AFTER = Duration.ofSeconds(7);
@@ -39,7 +39,7 @@ public final class DownUnreachableNodes extends DowningProvider {
     return Option.apply(Props.create(Downing.class, Downing::new));
   }
 
-  /** Counts how long each node has not been reached. */
+  /** Runs a timer for each unreachable node, and downs the node when it expires. */
   private static final class Downing extends AbstractActorWithTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DownUnreachableNodes.class);
 

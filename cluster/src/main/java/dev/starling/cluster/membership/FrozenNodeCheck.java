@@ -22,23 +22,25 @@ import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 
 /**
- * Finds out whether the others have removed this node while its process stood still, as on a laptop
- * that slept or in a paused container. After such a pause it asks other nodes whether this one is
- * still a member. If not, it ends the actor system, so that the node can join again as a new one.
+ * Detects that the cluster removed this node while its process was paused, as on a suspended laptop
+ * or in a paused container. After such a pause, the actor asks other nodes whether this node is
+ * still a member. If not, it terminates the actor system, so that the node can rejoin as a new
+ * member.
  *
- * <p>Without the question the node would see only that the others do not answer. It might take
- * itself for the larger part of the cluster, remove the rest, and go on with the run beside them.
+ * <p>Without this check the node would see only that the others do not respond. It might consider
+ * itself the majority, down the rest, and continue the run as a split brain.
  */
 public final class FrozenNodeCheck extends AbstractBehavior<FrozenNodeCheck.Command> {
-  /** Nobody is given up sooner who only does not answer. */
+  /** Shortest pause that triggers the check; a merely unresponsive node is not downed sooner. */
   static final long MIN_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** After that the cluster's own means have decided. */
+  /** After this many queries, the cluster's own failure handling has decided. */
   private static final int MAX_ASKED = 12;
 
   /**
-   * So many answers without this node, one after the other: who could not reach it lists it again
-   * within a second or two, and who was frozen too knows nothing.
+   * Consecutive answers without this node that prove its removal. One is not enough: a node that
+   * could not reach this one lists it again within a second or two, and a node that was paused too
+   * has stale information.
    */
   private static final int DENIALS = 2;
 
@@ -68,9 +70,9 @@ public final class FrozenNodeCheck extends AbstractBehavior<FrozenNodeCheck.Comm
   }
 
   /**
-   * The actor that does so; one for each node.
+   * Creates the actor; one per node.
    *
-   * @param nodesAround as {@link MemberQuery} wants it: all nodes that the one named takes for its
+   * @param nodesAround see {@link MemberQuery}; returns all nodes that the given node counts as its
    *     cluster
    */
   public static Behavior<Command> create(

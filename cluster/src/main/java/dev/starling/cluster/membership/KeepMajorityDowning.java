@@ -24,13 +24,13 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Lets the part of a cluster go on that has more nodes, as Akka's own resolver does, but for what
- * nodes have said before they were cut off themselves. When a node is lost that had just missed
- * another one, Akka takes it for a node that some still hear, finds no way to tell the parts, and
- * takes down all. Made by Akka, which finds it by its name.
+ * A downing provider that applies Akka's keep-majority split brain resolver, but ignores the
+ * reachability observations of nodes that have since become unreachable themselves. If a node fails
+ * just after marking another unreachable, Akka treats it as indirectly connected, cannot determine
+ * the sides of the partition, and downs all nodes. Akka instantiates this class by name.
  */
 public final class KeepMajorityDowning extends DowningProvider {
-  /** By how many others Akka has a node watched, unless there are fewer. */
+  /** The number of nodes that monitor each node in Akka, if the cluster is large enough. */
   private static final int MONITORS = 9;
 
   private final ActorSystem system;
@@ -57,15 +57,16 @@ public final class KeepMajorityDowning extends DowningProvider {
   }
 
   /**
-   * What is known of who cannot be reached, without the word of those who cannot be reached
-   * themselves: this node misses them, or more than half of the others do that could.
+   * Returns the reachability table without the observations of lost nodes. A node is lost if this
+   * node, or more than half of its remaining monitors, cannot reach it.
    *
-   * @param members of the cluster
+   * @param members the number of cluster members
    */
   static Reachability withoutOldWord(Reachability known, UniqueAddress self, int members) {
     Set<UniqueAddress> lost = new HashSet<>();
     Set<UniqueAddress> missed = CollectionConverters.asJava(known.allUnreachableOrTerminated());
-    // Whoever is lost watches nobody any more, so that others may turn out to be lost too.
+    // Iterate to a fixed point: a lost node no longer counts as a monitor, so others may turn out
+    // to be lost too.
     boolean isNew = true;
     while (isNew) {
       int watchers = Math.min(MONITORS, members - 1 - lost.size());
@@ -88,11 +89,11 @@ public final class KeepMajorityDowning extends DowningProvider {
         .count();
   }
 
-  /** Akka's, which is told less. Used by one actor. */
+  /** Akka's keep-majority strategy, fed the filtered reachability table. Used by one actor. */
   static final class Strategy extends DowningStrategy {
     private final KeepMajority majority;
 
-    /** Whom somebody misses, perhaps by old word alone. */
+    /** Members marked unreachable by any node, possibly only by a stale observation. */
     private final Map<UniqueAddress, Member> missed = new HashMap<>();
 
     private final UniqueAddress self;

@@ -29,26 +29,26 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Removes a node from the cluster at once when its process has ended without leaving. The sign is
- * that its machine refuses connections to the node's control port; a node that hangs, is slow or is
- * cut off does not refuse. The port is tried when a node's heartbeat is late, which also makes the
- * others miss it sooner ({@link NodeFailureDetector}), and on all nodes as long as one cannot be
- * reached. A node that does not refuse is left to the cluster's own time limits.
+ * Downs a node immediately when its process has died without leaving the cluster. The evidence is
+ * that its machine refuses connections to the control port, which does not happen for a hung, slow
+ * or partitioned node. A node's port is probed when its heartbeat is late, which also marks it
+ * unreachable sooner ({@link NodeFailureDetector}); all ports are probed while any node is
+ * unreachable. A node that does not refuse is left to the cluster's own timeouts.
  *
- * <p>A firewall that begins to reject connections looks the same from outside. So nodes are removed
- * only when at least half of all nodes are there: this one, and those that accept connections now.
- * When such a firewall splits a cluster into two equal parts, each goes on alone.
+ * <p>A firewall that starts rejecting connections looks the same from outside. Nodes are therefore
+ * downed only if at least half of all nodes are present: this one and those that currently accept
+ * connections. If such a firewall splits a cluster into two equal halves, each continues alone.
  */
 public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Command> {
   private static final Duration LOOK = Duration.ofMillis(250);
 
-  /** Who hangs keeps each connection until it goes on; Akka's own wait behind them. */
+  /** Longer, because probes fill a hung node's accept backlog, ahead of Akka's own connections. */
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
-  /** Looks that pass at most before those are tried again who are missed and do not refuse. */
+  /** Maximum backoff, in checks, between probes of unreachable nodes that do not refuse. */
   private static final int MAX_REST = 8;
 
-  /** A node that is just leaving closes its port before everybody knows. */
+  /** One refusal is not enough: a leaving node closes its port before all nodes know. */
   private static final int REFUSALS = 2;
 
   private final Membership membership;
@@ -80,9 +80,9 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   }
 
   /**
-   * The actor that does so; one for each node.
+   * Creates the actor; one per node.
    *
-   * @param tryPort {@link PortAnswer#of}; it may block
+   * @param tryPort probes a control port, normally {@link PortAnswer#of}; may block
    */
   public static Behavior<Command> create(
       Membership membership, Function<HostPort, PortAnswer> tryPort) {
@@ -92,7 +92,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
                 timers -> new LostNodeRemover(context, timers, membership, tryPort)));
   }
 
-  /** Whether {@code there} of {@code all} nodes may go on without those that have ended. */
+  /** Returns whether {@code there} of {@code all} nodes are enough to down the dead ones. */
   static boolean mayGoOn(int there, int all) {
     return 2 * there >= all;
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Asks other nodes who is in their cluster, one after the other. Used by one actor, which is told
- * the answer.
+ * Queries other nodes for their cluster members, one query at a time. Used by one actor, which
+ * receives each answer as a message.
  */
 final class MemberQuery<C> {
   private final ActorContext<C> context;
@@ -21,9 +21,9 @@ final class MemberQuery<C> {
   private boolean asking;
 
   /**
-   * @param nodesAround addresses of all nodes in the cluster of the one named; throws {@link
-   *     NodeException} when that one does not answer. It may block
-   * @param tell the message to the actor of {@code context} with the answer
+   * @param nodesAround returns the addresses of all nodes in the given node's cluster; throws
+   *     {@link NodeException} if that node does not answer; may block
+   * @param tell wraps an answer in a message for the actor of {@code context}
    */
   MemberQuery(
       ActorContext<C> context,
@@ -35,12 +35,12 @@ final class MemberQuery<C> {
     blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
   }
 
-  /** Whether an answer is still to come. */
+  /** Returns whether a query is pending. */
   boolean isAsking() {
     return asking;
   }
 
-  /** Asks {@code node}; its answer ends with {@link #end}. */
+  /** Queries {@code node}. The actor must call {@link #end} when the answer arrives. */
   void ask(HostPort node) {
     asking = true;
     context.pipeToSelf(
@@ -48,15 +48,15 @@ final class MemberQuery<C> {
         (there, silent) -> tell.apply(new Answer(node, silent == null ? there : Set.of())));
   }
 
-  /** The answer has come: the next may be asked. */
+  /** Marks the pending query as answered, so that the next may start. */
   void end() {
     asking = false;
   }
 
   /**
-   * What a node said.
+   * A node's answer.
    *
-   * @param there addresses; none when it did not answer
+   * @param there the members' addresses; empty if the node did not answer
    */
   record Answer(HostPort node, Set<String> there) {}
 }

@@ -26,22 +26,25 @@ import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 
 /**
- * When each node of the cluster could not be reached any more and when it was given up, as this
- * node has it: so that whoever keeps a run next can say what happened to its predecessor. Written
- * by one actor, read by any thread.
+ * This node's record of when each cluster node became unreachable and when it was removed, so that
+ * a run's next coordinator can report what happened to its predecessor. Written by one actor, read
+ * by any thread.
  */
 public final class Membership {
-  /** Of a moment that has not been, or that nobody here has seen. */
+  /** The timestamp of an event that has not happened or was not observed here. */
   public static final long NEVER = Long.MIN_VALUE;
 
   private static final int MAX_KEPT = 64;
 
-  /** Long enough for an alarm to be seen; a node that came back elsewhere must not keep it up. */
+  /**
+   * How long a removed node is reported as lost: long enough for an alert to be noticed, but
+   * bounded, so that a node that returned elsewhere does not keep the alert firing.
+   */
   private static final long LOST_TOLD_NS = TimeUnit.HOURS.toNanos(1);
 
   private final NanoClock clock;
 
-  /** Of members, and of those whose absence is kept. */
+  /** Names by address, for members and for nodes with a recorded absence. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
 
   private final Map<String, Long> lastWords = new ConcurrentHashMap<>();
@@ -54,18 +57,18 @@ public final class Membership {
   }
 
   /**
-   * What is known of a node's absence.
+   * The record of a node's absence.
    *
-   * @param heardNs when it was last heard, or {@link #NEVER}
-   * @param unreachableNs of this node's clock, or {@link #NEVER}
-   * @param removedNs when the cluster gave it up, or {@link #NEVER}
-   * @param cause {@code left} in good order, {@code lost}, or {@code failed} to do its part and
-   *     left
+   * @param heardNs when the last message from the node arrived, or {@link #NEVER}
+   * @param unreachableNs when the node became unreachable, on this node's clock, or {@link #NEVER}
+   * @param removedNs when the cluster removed the node, or {@link #NEVER}
+   * @param cause {@code left} for a graceful leave, {@code lost}, or {@code failed} if the node
+   *     left because it could not do its part
    */
   public record Absence(long heardNs, long unreachableNs, long removedNs, String cause) {
     public static final Absence UNSEEN = new Absence(NEVER, NEVER, NEVER, "lost");
 
-    /** Whether the node has left of its own accord, or is about to. */
+    /** Returns whether the node has left gracefully, or is about to. */
     public boolean isInGoodOrder() {
       return cause.equals("left");
     }
@@ -75,30 +78,30 @@ public final class Membership {
     }
 
     /**
-     * Whether the node is missed: it went without leaving in good order, and the cluster has not
-     * given it up for good an hour ago or earlier.
+     * Returns whether the node counts as lost: it did not leave gracefully, and was removed less
+     * than an hour ago or not yet.
      */
     boolean isMissedAt(long nowNs) {
       return cause.equals("lost") && (removedNs == NEVER || nowNs - removedNs < LOST_TOLD_NS);
     }
 
-    /** The same for another cause. */
+    /** Returns a copy with another cause. */
     public Absence of(String other) {
       return new Absence(heardNs, unreachableNs, removedNs, other);
     }
 
-    /** The same of a node that somebody has heard at that time, or {@link #NEVER}. */
+    /** Returns a copy with another last-heard time, which may be {@link #NEVER}. */
     public Absence heardAt(long ns) {
       return new Absence(ns, unreachableNs, removedNs, cause);
     }
   }
 
-  /** The name of the node at an address; the address itself of one that has not been seen. */
+  /** Returns the name of the node at an address, or the address if the node is unknown. */
   public String nameOf(String address) {
     return names.getOrDefault(address, address);
   }
 
-  /** The node at an address as logs have it: by name and address. */
+  /** Formats the node at an address for logs, by name and address. */
   public String whois(String address) {
     return NodeName.withAddress(nameOf(address), address);
   }
@@ -107,24 +110,24 @@ public final class Membership {
     return whois(NodeAddress.text(node));
   }
 
-  /** Nodes that have been members with this one and have not left, the latest first. */
+  /** Returns the other past and present members that have not left gracefully, newest first. */
   public List<HostPort> others() {
     return others.stream().filter(node -> !absenceOf(node.toString()).hasLeft()).toList();
   }
 
-  /** Somebody says that {@code node} is one of this cluster's; what it calls itself may differ. */
+  /** Records a node reported to belong to this cluster; its canonical address may differ. */
   public void hearOf(HostPort node) {
     if (heardOf.size() < MAX_KEPT) {
       heardOf.add(node);
     }
   }
 
-  /** What was taken for another node is one of those here. */
+  /** Forgets a reported address that turned out to denote a current member. */
   void unhear(HostPort node) {
     heardOf.remove(node);
   }
 
-  /** All nodes that are said to be of this cluster, or have been. */
+  /** Returns all other past, present and reported members of this cluster. */
   Set<HostPort> known() {
     Set<HostPort> known = new LinkedHashSet<>(others);
     known.addAll(heardOf);
@@ -132,8 +135,8 @@ public final class Membership {
   }
 
   /**
-   * Addresses of nodes that went without leaving in good order and have not come back; an hour
-   * after the cluster has given one up, it is none of its nodes any more.
+   * Returns the addresses of nodes that did not leave gracefully and have not returned. A node is
+   * dropped from the list an hour after its removal.
    */
   public List<String> lost() {
     long nowNs = clock.nanoTime();
@@ -143,23 +146,23 @@ public final class Membership {
         .toList();
   }
 
-  /** The absence of one node. */
+  /** Returns the absence record of a node, or {@link Absence#UNSEEN}. */
   public Absence absenceOf(String node) {
     return absences.get().getOrDefault(node, Absence.UNSEEN);
   }
 
-  /** Whether a node is about to leave in good order. */
+  /** Returns whether a node is in the process of leaving gracefully. */
   public boolean isLeaving(String node) {
     Absence absence = absenceOf(node);
     return absence.isInGoodOrder() && absence.removedNs() == NEVER;
   }
 
-  /** A word of another node has come; its last one dates its absence. */
+  /** Records a message from another node; the last message dates the node's absence. */
   public void hear(Address node) {
     lastWords.put(NodeAddress.text(node), clock.nanoTime());
   }
 
-  /** The actor that keeps this up to date, and tells people in one line each who comes and goes. */
+  /** Returns the actor that keeps this record current and logs one line per membership change. */
   public Behavior<ClusterEvent.ClusterDomainEvent> watcher() {
     return Behaviors.setup(
         context -> {
@@ -180,7 +183,7 @@ public final class Membership {
               .onMessage(
                   ClusterEvent.MemberRemoved.class,
                   event -> {
-                    // A node that ends sees all the others go.
+                    // A node that shuts down sees all other members removed.
                     if (ending.getShutdownReason().isEmpty()) {
                       onRemoved(event, log);
                     }
@@ -212,7 +215,9 @@ public final class Membership {
     }
   }
 
-  /** A node that returns under its name with another address is one node, and no longer lost. */
+  /**
+   * A node that returns with the same name at another address is the same node, and no longer lost.
+   */
   private void dropEarlierAddresses(String name) {
     others.removeIf(
         node ->
@@ -220,7 +225,7 @@ public final class Membership {
                 && absenceOf(node.toString()).removedNs() != NEVER);
   }
 
-  /** What it does is missed before the cluster has removed it. */
+  /** Records the leave early, because the node's work stops before the cluster removes it. */
   private void onLeaving(ClusterEvent.MemberLeft event) {
     String name = NodeAddress.text(event.member().address());
     put(name, new Absence(lastWord(name), NEVER, NEVER, "left"));

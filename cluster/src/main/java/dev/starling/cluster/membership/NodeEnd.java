@@ -4,20 +4,20 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import java.util.Optional;
 
-/** Why a node's actors have ended. */
+/** The reason why a node's actor system terminated. */
 public enum NodeEnd {
-  /** It was closed, or told to leave. */
+  /** The node was closed or told to leave. */
   LEFT,
-  /** The others took it for dead; it can only come back as a new one. */
+  /** The cluster downed the node; it can only rejoin as a new member. */
   TAKEN_FOR_DEAD,
-  /** Another part of its cluster can be reached, and goes on; it comes back there as a new one. */
+  /** The node yielded to another reachable partition, which it rejoins as a new member. */
   GAVE_WAY,
-  /** The cluster that it wanted to join works in another way. */
+  /** The cluster rejected the node because their configurations are incompatible. */
   REFUSED,
-  /** It broke down. */
+  /** The actor system crashed. */
   BROKEN;
 
-  /** Why the actors of {@code system}, which have ended, did so. */
+  /** Returns the reason why the terminated {@code system} ended. */
   public static NodeEnd of(ActorSystem<?> system) {
     Optional<CoordinatedShutdown.Reason> reason =
         CoordinatedShutdown.get(system).getShutdownReason();
@@ -35,7 +35,7 @@ public enum NodeEnd {
         : LEFT;
   }
 
-  /** Ends a node without handing on what lives there. */
+  /** Terminates a node without leaving the cluster or handing off its shards and singletons. */
   public static void endAtOnce(ActorSystem<?> system, CoordinatedShutdown.Reason reason) {
     CoordinatedShutdown.get(system)
         .run(reason, Optional.of(CoordinatedShutdown.PhaseBeforeActorSystemTerminate()));

@@ -14,15 +14,15 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Whether one other node can be reached, as its heartbeats tell. Akka waits some 4 s for the next,
- * since a busy node is late with it; where the node's machine refuses connections to it as well
- * nobody is there to be late, and one and a half intervals of silence are enough. One alone is not:
- * a firewall may reject new connections while heartbeats come by the old one.
+ * Akka's phi accrual failure detector for one node, extended by port probes. Akka waits about 4 s
+ * for a heartbeat, since a busy node sends it late. If the node's machine also refuses connections,
+ * the process is gone, and 1.5 heartbeat intervals of silence suffice. A refusal alone does not: a
+ * firewall may reject new connections while heartbeats arrive on the existing one.
  *
- * <p>Akka makes one for each node that it watches from here; any thread may use it.
+ * <p>Akka creates one for each node that this node monitors. Thread-safe.
  */
 public final class NodeFailureDetector implements FailureDetector {
-  /** A heartbeat is late when it takes a tenth more than the time between two of them. */
+  /** A heartbeat counts as late after this many heartbeat intervals. */
   private static final double LATE_INTERVALS = 1.1;
 
   private static final double REFUSED_INTERVALS = 1.5;
@@ -33,10 +33,10 @@ public final class NodeFailureDetector implements FailureDetector {
   private final long refusedNs;
   private volatile long lastHeartbeatNs;
 
-  /** In the silence of now. */
+  /** Whether the latest probe since the last heartbeat was refused. */
   private volatile boolean refused;
 
-  /** As Akka makes it, of {@code akka.cluster.failure-detector}. */
+  /** Called by Akka with the settings under {@code akka.cluster.failure-detector}. */
   public NodeFailureDetector(Config settings, EventStream warnings) {
     this(settings, warnings, SystemNanoClock.INSTANCE);
   }
@@ -50,9 +50,9 @@ public final class NodeFailureDetector implements FailureDetector {
     lastHeartbeatNs = clock.nanoTime();
   }
 
-  /** That of {@code system} for {@code node}; empty when others watch that one. */
+  /** Returns the detector for {@code node}; empty if {@code system} does not monitor that node. */
   static Optional<NodeFailureDetector> of(ActorSystem<?> system, Address node) {
-    // Akka has no public way to the detector of one node.
+    // Akka has no public API for the detector of one node.
     var registry =
         (DefaultFailureDetectorRegistry<Address>)
             Cluster.get(Adapter.toClassic(system)).failureDetector();
@@ -62,14 +62,14 @@ public final class NodeFailureDetector implements FailureDetector {
         : Optional.empty();
   }
 
-  /** What the machine of {@code node} has just done with a connection to it. */
+  /** Records the result of probing the control port of {@code node}. */
   void onAnswer(Address node, PortAnswer answer) {
-    // For the warnings: Akka tells only detectors of its own.
+    // Warnings name this address, and Akka sets it only on its own detectors.
     heartbeats.address_$eq(node.toString());
     refused = answer == PortAnswer.REFUSES;
   }
 
-  /** Whether the next heartbeat should have come by now. */
+  /** Returns whether the next heartbeat is overdue. */
   boolean isLate() {
     return silentNs() >= lateNs;
   }

@@ -1,10 +1,10 @@
 package dev.starling.cluster.membership;
 
-/** What a part of a cluster does when it cannot reach the rest and cannot know whether it lives. */
+/** The policy for a network partition, in which one side cannot know whether the other is alive. */
 public enum OnSplit {
-  /** The part with more nodes goes on, of two equal ones that with the lowest address. */
+  /** Only the majority continues; on a tie, the side with the lowest address. */
   STOP(KeepMajorityDowning.class.getName()),
-  /** Every part goes on alone. */
+  /** Every side continues alone. */
   CONTINUE(DownUnreachableNodes.class.getName());
 
   private final String provider;

@@ -6,23 +6,23 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** What a machine does with a connection to the control port of its node. */
+/** The result of a TCP connection probe of a node's control port. */
 public enum PortAnswer {
   ACCEPTS,
-  /** Nothing listens there any more. */
+  /** The connection was refused: no process listens on the port. */
   REFUSES,
-  /** None in time, or no way there. */
+  /** The probe timed out, or the host is unreachable. */
   NONE;
 
   private static final int MAX_MILLIS = 400;
 
-  /** Tries it; may block for that long. */
+  /** Probes the node; may block for the connect timeout of {@value #MAX_MILLIS} ms. */
   public static PortAnswer of(HostPort node) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(node.host(), node.port()), MAX_MILLIS);
       return ACCEPTS;
     } catch (ConnectException refused) {
-      // Java throws another one for no answer, and for no way there.
+      // Java throws other exception types for a timeout and for an unreachable host.
       return REFUSES;
     } catch (IOException other) {
       return NONE;

@@ -24,14 +24,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
- * Brings a cluster together that is in parts: it had split, or nodes that started formed one each.
- * It asks nodes that it knows and that are no members, in turn, who is in their part, and lets them
- * know of this one.
+ * Merges the parts of a split cluster, whether a network partition caused the split or starting
+ * nodes formed separate clusters. The actor queries known non-members in turn for the members of
+ * their part, which also informs them of this node.
  *
- * <p>The smaller part gives way; of two equal ones, that without the lowest address. Its nodes end
- * their actor systems, since Akka never lets a removed node back, and join the other part as new
- * nodes. What the smaller part has learnt alone is lost; its learners go on as the other part has
- * them.
+ * <p>The smaller part yields; on a tie, the part without the lowest address. Its nodes terminate
+ * their actor systems, since Akka never readmits a removed node, and join the other part as new
+ * members. The smaller part's training progress since the split is lost; its learners continue from
+ * their state in the other part.
  */
 public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   private static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -56,9 +56,9 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   }
 
   /**
-   * The actor that does so; one for each node.
+   * Creates the actor; one per node.
    *
-   * @param nodesAround as {@link MemberQuery} wants it
+   * @param nodesAround see {@link MemberQuery}
    */
   public static Behavior<Command> create(
       Membership membership, Function<HostPort, Set<String>> nodesAround) {
@@ -68,7 +68,7 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
                 timers -> new SplitHealer(context, timers, membership, nodesAround)));
   }
 
-  /** Whether the part {@code ours} gives way to {@code theirs}; they have no node in common. */
+  /** Returns whether the part {@code ours} yields to the disjoint part {@code theirs}. */
   static boolean givesWay(Set<String> ours, Set<String> theirs) {
     if (ours.size() != theirs.size()) {
       return ours.size() < theirs.size();
@@ -119,7 +119,9 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
     return Behaviors.stopped();
   }
 
-  /** Ends this node, in whose part nobody keeps runs any more, to join the part around another. */
+  /**
+   * Terminates this node, whose part has no coordinator left, to join the part of node {@code to}.
+   */
   public static void giveWayWithoutCoordinator(ActorSystem<?> system, HostPort to) {
     system
         .log()
@@ -142,7 +144,8 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   }
 
   /**
-   * A node of the part for which {@code system}, which has ended, gave way; empty when it did not.
+   * Returns a node of the part to which the terminated {@code system} yielded; empty if it did not
+   * yield.
    */
   public static Optional<HostPort> partAfter(ActorSystem<?> system) {
     return CoordinatedShutdown.get(system)
@@ -151,7 +154,7 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
         .map(reason -> ((GivingWay) reason).to());
   }
 
-  /** Why an actor system ends whose part gives way, and for which node. */
+  /** The shutdown reason of a node that yields to the part of node {@code to}. */
   record GivingWay(HostPort to) implements CoordinatedShutdown.Reason {}
 
   interface Command {}

@@ -1,10 +1,10 @@
 /**
- * Which nodes are in the cluster, and who decides that one is lost.
+ * Cluster membership, failure detection and downing.
  *
- * <p>{@code NodeFailureDetector} finds that a node does not answer, {@code LostNodeRemover} that
- * its process has gone. What the parts of a cluster do that cannot reach each other says {@link
- * dev.starling.cluster.membership.OnSplit}; {@code SplitHealer} brings them together again, and
- * {@code FrozenNodeCheck} a node that was frozen. {@link
- * dev.starling.cluster.membership.Membership} remembers who was there and who went.
+ * <p>{@code NodeFailureDetector} detects an unresponsive node, and {@code LostNodeRemover} a dead
+ * process. {@link dev.starling.cluster.membership.OnSplit} selects the policy for a network
+ * partition. {@code SplitHealer} merges the parts afterwards, and {@code FrozenNodeCheck} makes a
+ * node rejoin that was removed while paused. {@link dev.starling.cluster.membership.Membership}
+ * records joins and departures.
  */
 package dev.starling.cluster.membership;

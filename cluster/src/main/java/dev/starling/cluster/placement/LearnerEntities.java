@@ -11,18 +11,18 @@ import dev.starling.cluster.lane.LaneGroup;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
-/** What learners are to Akka Cluster Sharding, wherever their data lie. Stateless. */
+/** Defines learners as Akka Cluster Sharding entities, whether pinned or movable. Stateless. */
 final class LearnerEntities {
   private static final String LANE_DISPATCHER = "starling.lane-dispatcher";
 
   private LearnerEntities() {}
 
   /**
-   * Learners as entities of one type.
+   * Creates the entity definition for one type of learners.
    *
-   * @param learnerOf the learner of an entity's id
-   * @param shardOf the shard of an entity's id, the same on every node
-   * @param lanes on which the learners of this node run
+   * @param learnerOf maps an entity id to its learner index
+   * @param shardOf maps an entity id to its shard; must be the same on every node
+   * @param lanes the lanes that run this node's learners
    */
   static Entity<LearnerMessage, ShardingEnvelope<LearnerMessage>> of(
       EntityTypeKey<LearnerMessage> type,

@@ -12,10 +12,11 @@ import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Where learners live, and the ways to them from this node. Those who may live anywhere go where
- * Akka's own strategy has room for them, as {@link RestingAllocation} and {@link SparingAllocation}
- * let it; those whose data lie on one node live there, as {@link dev.starling.run.DataPlacement}
- * has divided them, and stages of a model where {@link StagePlanner} has put them.
+ * This node's shard regions and allocation strategies, which place learners and route messages to
+ * them. Movable learners are placed by Akka's default strategy, constrained by {@link
+ * RestingAllocation} and {@link SparingAllocation}. Learners with node-local data are pinned to
+ * that node, as assigned by {@link dev.starling.run.DataPlacement}, and pipeline stages to the
+ * nodes that {@link StagePlanner} chooses.
  */
 public record LearnerPlacement(
     ActorRef<ShardingEnvelope<LearnerMessage>> movable,
@@ -23,7 +24,7 @@ public record LearnerPlacement(
     RestingAllocation allocation,
     SparingAllocation sparing) {
 
-  /** Starts this node's regions; on every node, before it joins. */
+  /** Starts this node's shard regions. Every node must call this before it joins. */
   public static LearnerPlacement init(ActorSystem<?> system, LaneGroup lanes) {
     SparingAllocation sparing =
         new SparingAllocation(
@@ -39,9 +40,9 @@ public record LearnerPlacement(
   }
 
   /**
-   * Sends {@code message} to a learner, wherever it is.
+   * Sends {@code message} to a learner on any node.
    *
-   * @param address of the node to which it is pinned; empty when it is not
+   * @param address the node to which the learner is pinned; empty for a movable learner
    */
   public void tell(int learner, Optional<String> address, LearnerMessage message) {
     if (address.isPresent()) {

@@ -9,11 +9,11 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.lane.LaneGroup;
 
 /**
- * Learners whose data every node can read, as entities of Akka Cluster Sharding: an entity's id is
- * the learner's index, and it may live on any node.
+ * The Akka Cluster Sharding entity type of movable learners, whose data every node can read. The
+ * entity id is the learner's index, and the entity may run on any node.
  */
 public final class LearnerShards {
-  /** Ten times as many as nodes are planned for at most; the same on every node, for ever. */
+  /** Ten times the largest planned number of nodes. Must be equal on all nodes and never change. */
   public static final int SHARDS = 100;
 
   private static final EntityTypeKey<LearnerMessage> TYPE =
@@ -21,7 +21,7 @@ public final class LearnerShards {
 
   private LearnerShards() {}
 
-  /** Starts this node's region; on every node, before it joins. */
+  /** Starts this node's shard region. Every node must call this before it joins. */
   static ActorRef<ShardingEnvelope<LearnerMessage>> init(
       ActorSystem<?> system, LaneGroup lanes, RestingAllocation allocation) {
     return ClusterSharding.get(system)

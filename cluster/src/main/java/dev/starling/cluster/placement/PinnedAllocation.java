@@ -11,14 +11,14 @@ import scala.collection.immutable.IndexedSeq;
 import scala.concurrent.Future;
 
 /**
- * Allocates a shard to the node whose address is its id, and to no other: while that node is not
- * there the shard has no home, and nothing moves for the sake of balance. Stateless.
+ * A shard allocation strategy that places a shard only on the node whose address is the shard id.
+ * The shard stays unallocated while that node is absent, and is never rebalanced. Stateless.
  */
 final class PinnedAllocation extends ShardCoordinator.AbstractShardAllocationStrategy {
   private final Address self;
 
   /**
-   * @param self address of this node, whose own region has none in its path
+   * @param self address of this node, needed because the local region's actor path has no host
    */
   PinnedAllocation(Address self) {
     this.self = self;
@@ -32,7 +32,7 @@ final class PinnedAllocation extends ShardCoordinator.AbstractShardAllocationStr
         return Futures.successful(region);
       }
     }
-    // Never: the region that wants it asks again, and again finds who is there by then.
+    // Never completes: the requesting region retries, and each retry sees the current regions.
     return Futures.<ActorRef>promise().future();
   }
 

@@ -10,10 +10,10 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.cluster.lane.LaneGroup;
 
 /**
- * Learners that train on the own data of one node, or hold a stage there, as entities of Akka
- * Cluster Sharding: an entity's id is the learner's index and its node's address, {@code
- * 7@10.77.0.1:25520}, and the learners of a node are one shard, which {@link PinnedAllocation}
- * allows nowhere else.
+ * The Akka Cluster Sharding entity type of pinned learners, which train on a node's local data or
+ * hold a pipeline stage there. The entity id is the learner's index and its node's address, such as
+ * {@code 7@10.77.0.1:25520}. A node's learners form one shard, which {@link PinnedAllocation}
+ * places only on that node.
  */
 final class PinnedShards {
   private static final char AT = '@';
@@ -22,7 +22,7 @@ final class PinnedShards {
 
   private PinnedShards() {}
 
-  /** Starts this node's region; on every node, before it joins. */
+  /** Starts this node's shard region. Every node must call this before it joins. */
   static ActorRef<ShardingEnvelope<LearnerMessage>> init(ActorSystem<?> system, LaneGroup lanes) {
     return ClusterSharding.get(system)
         .init(
@@ -31,7 +31,7 @@ final class PinnedShards {
                     new PinnedAllocation(Cluster.get(system).selfMember().address())));
   }
 
-  /** The id of a learner's entity on the node at {@code address}. */
+  /** Returns the entity id of a learner pinned to the node at {@code address}. */
   static String entityId(int learner, String address) {
     return learner + "" + AT + address;
   }

@@ -11,10 +11,10 @@ import scala.collection.immutable.Set;
 import scala.concurrent.Future;
 
 /**
- * Allocates shards as another strategy does, but moves none while it rests: a learner that moved
- * after the clocks of its run have stopped would leave its model behind before it is read. What
- * moves already goes on. Any thread may let it rest; it is asked on the node of the oldest member,
- * where the coordinator of the run is too.
+ * A shard allocation strategy that delegates to another but can pause rebalancing. A learner that
+ * migrated after its run's clocks had stopped would lose its model before the model is collected.
+ * Migrations in progress continue. Any thread may pause it. Akka consults the instance on the
+ * oldest member, which also hosts the run's coordinator.
  */
 public final class RestingAllocation
     implements ShardCoordinator.ActorSystemDependentAllocationStrategy {
@@ -23,7 +23,7 @@ public final class RestingAllocation
   private volatile long untilNs;
 
   /**
-   * @param strategy that is asked otherwise
+   * @param strategy the delegate
    */
   public RestingAllocation(ShardCoordinator.ShardAllocationStrategy strategy, NanoClock clock) {
     this.strategy = strategy;
@@ -31,7 +31,7 @@ public final class RestingAllocation
     untilNs = clock.nanoTime();
   }
 
-  /** Rests from now on for so long; 0 ends the rest. */
+  /** Pauses rebalancing for {@code durationNs} from now; 0 resumes it. */
   public void rest(long durationNs) {
     untilNs = clock.nanoTime() + durationNs;
   }

@@ -4,27 +4,27 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which nodes a run is better off without. Learners with natural clocks go at the pace of the
- * slowest, and a node that is slow at steps is as slow at mixing, so that even one learner there
- * holds all up. Pure.
+ * Selects the straggler nodes that a run is faster without. Learners with natural clocks advance at
+ * the pace of the slowest, and a node that steps slowly also mixes slowly, so even one learner on
+ * it delays all others. Pure.
  */
 public final class SlowNodes {
-  /** Far more than what a fifth of a second of measuring differs by on machines that are alike. */
+  /** Far above the noise of a 0.2 s benchmark between identical machines. */
   private static final double LEAST_TIMES_SLOWER = 4;
 
-  /** Less is not worth the memory of a node. */
+  /** A smaller speedup is not worth giving up a node's memory. */
   private static final double LEAST_GAIN = 2;
 
   private SlowNodes() {}
 
   /**
-   * A node that could hold learners.
+   * A node that could host learners.
    *
-   * @param operationsPerSecond of one lane; 0 where that was not measured
+   * @param operationsPerSecond throughput of one lane; 0 if not measured
    */
   public record Node(String address, int lanes, double operationsPerSecond) {}
 
-  /** Those to be spared, never all; none unless every node was measured. */
+  /** Returns the nodes to exclude: never all, and none unless every node was benchmarked. */
   public static List<Node> among(List<Node> nodes, int learners) {
     if (nodes.stream().anyMatch(node -> node.operationsPerSecond() == 0)) {
       return List.of();
@@ -49,7 +49,9 @@ public final class SlowNodes {
     return LEAST_TIMES_SLOWER * node.operationsPerSecond() < fastest.operationsPerSecond();
   }
 
-  /** Seconds until every learner has made one operation, where all nodes hold as many. */
+  /**
+   * Returns the seconds until every learner has done one operation, with learners spread evenly.
+   */
   private static double turn(List<Node> nodes, int learners) {
     double each = Math.ceil((double) learners / nodes.size());
     return nodes.stream()

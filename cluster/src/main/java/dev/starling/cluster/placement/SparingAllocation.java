@@ -17,10 +17,10 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Allocates shards as another strategy does, but to no node that is spared, as long as there is
- * another. Shards outlive a run, so all are dealt anew before a run that spares other nodes than
- * the last. Any thread may call it; it is asked on the node of the oldest member, where the
- * coordinator of the run is too.
+ * A shard allocation strategy that delegates to another but avoids spared (excluded) nodes as long
+ * as any other node exists. Shards outlive a run, so all are reallocated before a run whose
+ * excluded nodes differ from the previous run's. Thread-safe. Akka consults the instance on the
+ * oldest member, which also hosts the run's coordinator.
  */
 public final class SparingAllocation
     implements ShardCoordinator.ActorSystemDependentAllocationStrategy {
@@ -29,7 +29,7 @@ public final class SparingAllocation
   private Collection<String> spared = new HashSet<>();
   private Deal deal = Deal.DONE;
 
-  /** Whether a spared node may have shards, from a time when there was no other. */
+  /** Whether an excluded node may still hold shards from a time when no other node existed. */
   private boolean hasStrays;
 
   private enum Deal {
@@ -39,14 +39,14 @@ public final class SparingAllocation
   }
 
   /**
-   * @param self address of this node, whose own region has none in its path
+   * @param self address of this node, needed because the local region's actor path has no host
    */
   public SparingAllocation(ShardCoordinator.ShardAllocationStrategy strategy, Address self) {
     this.strategy = strategy;
     this.self = self;
   }
 
-  /** For a run whose learners are to start once it {@link #isSettled()}. */
+  /** Excludes these nodes for a new run, whose learners should start once {@link #isSettled()}. */
   public synchronized void spare(Collection<String> addresses) {
     if (hasStrays || !addresses.containsAll(spared) || !spared.containsAll(addresses)) {
       deal = Deal.ASKED;
@@ -54,12 +54,15 @@ public final class SparingAllocation
     goOnSparing(addresses);
   }
 
-  /** For a run that is taken over: its learners are not dealt anew. */
+  /** Excludes these nodes for a run that is taken over, without reallocating all its shards. */
   public synchronized void goOnSparing(Collection<String> addresses) {
     spared = new HashSet<>(addresses);
   }
 
-  /** Whether a learner that starts now can stay. */
+  /**
+   * Returns whether reallocation is complete, so that a learner started now will not be moved by
+   * it.
+   */
   public synchronized boolean isSettled() {
     return deal == Deal.DONE;
   }
@@ -91,7 +94,7 @@ public final class SparingAllocation
     if (inProgress.isEmpty()) {
       deal = Deal.DONE;
       if (hasStrays && rest.size() < current.size()) {
-        // One at a time: a learner that moves may need the model of one that stays.
+        // Move one shard at a time: a migrating learner may need the model of one that stays.
         return move(strays.subList(0, 1));
       }
     }

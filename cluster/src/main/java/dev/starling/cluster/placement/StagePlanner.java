@@ -8,37 +8,41 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Decides which nodes hold a copy of the model together, and which has which stage. Of two plans
- * the better has, in this order,
+ * Assigns the pipeline stages of each model replica to nodes. Plans are compared lexicographically,
+ * preferring
  *
  * <ol>
- *   <li>fewer bytes beyond the memory of nodes,
- *   <li>fewer like stages on one node, which would be lost together,
- *   <li>stages spread more evenly over the nodes,
- *   <li>less of max T + (max T − min T), with T the time that the slowest node of a copy takes for
- *       a pass of each of its stages.
+ *   <li>fewer bytes in excess of the nodes' memory,
+ *   <li>fewer replicas of the same stage on one node, which would be lost together,
+ *   <li>a more even spread of stages over the nodes,
+ *   <li>a lower max T + (max T − min T), where T is the time that a replica's slowest node takes to
+ *       run one micro-batch through each of its stages.
  * </ol>
  *
- * <p>Source: Ravnest, operations/genetic.py, which has the first and the difference of the last. It
- * cuts each copy to fit its nodes and searches by a genetic algorithm; here all copies are cut
- * alike, so that like stages can gossip, and stages are moved and swapped while that helps.
- * Immutable.
+ * <p>Source: Ravnest, operations/genetic.py, which uses the first criterion and the difference term
+ * of the last. Ravnest partitions each replica to fit its nodes and searches with a genetic
+ * algorithm. Here all replicas are partitioned identically, so that corresponding stages can
+ * gossip, and a local search moves and swaps stages until no change helps. Immutable.
  *
- * @param loads by stage
+ * @param loads the load of each stage
  */
 public record StagePlanner(List<StageLoad> loads, List<NodeStrength> nodes) {
-  /** Stands for the node of a learner that has none yet. */
+  /** The node index of a learner that is not assigned yet. */
   public static final int OPEN = -1;
 
-  /** With more learners each stays where it was put first: a round of swaps costs their cube. */
+  /**
+   * With more learners the greedy assignment is final, because a round of swaps takes cubic time.
+   */
   private static final int MOST_SWAPPED = 128;
 
-  /** Of a link that does not tell its speed: a gigabit. */
+  /** Default bandwidth of a link whose speed is unknown: 1 Gbit/s. */
   private static final double USUAL_BYTES_PER_SECOND = 125e6;
 
   /**
-   * @param given for each learner the index of its node, where it stays, or {@link #OPEN}
-   * @return the same, with a node for each
+   * Completes a partial plan.
+   *
+   * @param given for each learner the index of its fixed node, or {@link #OPEN}
+   * @return a copy of {@code given} with a node for every learner
    */
   public int[] complete(int[] given) {
     int[] plan = given.clone();
