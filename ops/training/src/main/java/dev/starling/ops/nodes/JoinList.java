@@ -11,11 +11,11 @@ public final class JoinList {
 
   /**
    * Returns the entries in {@link SeedList#ORDER}. Any IP address of the local node is replaced by
-   * {@code host}. Names stay names, because their addresses may change.
+   * {@code host}. Host names are kept, because their addresses may change.
    *
-   * @param typed each as {@code HOST[:PORT]}
-   * @param host of the local node
-   * @param port of the local node; 0 for any free one, which is in no list
+   * @param typed the entries, each as {@code HOST[:PORT]}
+   * @param host the local node's host
+   * @param port the local node's port; 0 for an ephemeral port, which matches no entry
    */
   public static List<HostPort> parse(List<String> typed, String host, int port) {
     return typed.stream()

@@ -5,15 +5,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The number of lanes (worker threads) to run when the user names none.
+ * The default number of lanes (worker threads).
  *
- * @param wanted lanes that the cores and the work would keep busy
- * @param lanes those of them that fit the transport budget, at least 1
- * @param nodes on one media driver that the budget plans for
+ * @param wanted the number of lanes that the cores and the work would keep busy
+ * @param lanes how many of those fit the transport's memory budget, at least 1
+ * @param nodes the number of nodes per media driver that the budget assumes
  */
 public record LaneCount(int wanted, int lanes, int nodes) {
 
-  /** Returns one lane per core but one, which stays free for the rest of the JVM and machine. */
+  /**
+   * Returns the core count minus one, at least 1, leaving a core for the rest of the JVM and the
+   * OS.
+   */
   public static int spared() {
     return Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
   }
@@ -23,18 +26,18 @@ public record LaneCount(int wanted, int lanes, int nodes) {
     return new LaneCount(wanted, budget.defaultLanes(nodes, wanted), nodes);
   }
 
-  /** Measures {@code directory} and fits {@code wanted} lanes of a node that nobody joins. */
+  /** Fits {@code wanted} lanes of a standalone node into the space in {@code directory}. */
   public static LaneCount ofSingleNode(Path directory, int wanted) {
     return of(TransportBudget.ofEmbeddedDriver(directory), 1, wanted);
   }
 
-  /** Measures {@code directory} and fits the lanes of a cluster node on this machine's cores. */
+  /** Fits a cluster node's lanes to this machine's cores and the space in {@code directory}. */
   public static LaneCount ofClusterNode(Path directory, String cluster, String host) {
     TransportBudget budget = TransportBudget.ofSharedDriver(directory, cluster, host);
     return of(budget, TransportBudget.PLANNED_NODES, spared());
   }
 
-  /** Returns the most of the wanted lanes that any amount of space would allow by default. */
+  /** Returns how many of the wanted lanes the default would allow with unlimited space. */
   public int lanesWithAmpleSpace() {
     return new TransportBudget(Long.MAX_VALUE).defaultLanes(nodes, wanted);
   }

@@ -12,14 +12,12 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/**
- * Waits until a node that was asked to leave has left, by asking the others. Used by one thread.
- */
+/** Waits for a node's graceful leave by polling the remaining nodes. Not thread-safe. */
 public final class LeavingNode {
   private static final long MAX_LEAVING_NS = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * Learners that may move are live again within seconds; those that stay with their data never.
+   * Relocatable learners are live again within seconds; learners pinned to their data never are.
    */
   private static final long MAX_MOVING_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -30,8 +28,8 @@ public final class LeavingNode {
   private final NanoClock clock;
 
   /**
-   * @param node that leaves
-   * @param others reaches the cluster by a node that stays
+   * @param node the leaving node
+   * @param others a client connected to a node that stays
    */
   public LeavingNode(NodeStatus node, ClusterClient others, NanoClock clock) {
     this.node = node;
@@ -39,7 +37,10 @@ public final class LeavingNode {
     this.clock = clock;
   }
 
-  /** Waits until it has left, and returns what became of it and its learners, in one line. */
+  /**
+   * Blocks until the node has left or the wait times out, and returns a one-line report on the node
+   * and its learners.
+   */
   public String awaitEnd() {
     ClusterStatus now = await(this::isGone, MAX_LEAVING_NS);
     if (!isGone(now)) {
@@ -70,12 +71,12 @@ public final class LeavingNode {
             || lastDeparture(now).filter(gone -> gone.live() == gone.learners()).isPresent());
   }
 
-  /** Of the run that goes on without it. */
+  /** Describes what happened to the node's learners; empty if no run is in progress. */
   private String learners(ClusterStatus now) {
     return now.runId().isEmpty() ? "" : lastDeparture(now).map(LeavingNode::learners).orElse("");
   }
 
-  /** A node of that name may have left before. */
+  /** Returns the latest departure, since a node of the same name may have left earlier. */
   private Optional<NodeDeparture> lastDeparture(ClusterStatus now) {
     return now.departures().stream()
         .filter(gone -> gone.node().equals(node.name()))

@@ -7,19 +7,19 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 
-/** The address of this machine that others see. */
+/** Finds this machine's outward-facing IP address. */
 public final class LocalAddress {
-  /** Of a network for documentation: reached by the way that leads out, and never by anything. */
+  /** A TEST-NET-1 documentation address: it takes the default route and belongs to no host. */
   private static final byte[] SOMEWHERE = {(byte) 192, 0, 2, 1};
 
   private static final int ANY_PORT = 9;
 
   private LocalAddress() {}
 
-  /** The address from which packets leave the machine; 127.0.0.1 where no way leads out. */
+  /** Returns the source address of the default route; 127.0.0.1 if there is no such route. */
   public static String outward() {
     try (DatagramSocket socket = new DatagramSocket()) {
-      // Sends nothing: it only asks the system for the route.
+      // Connecting a UDP socket sends nothing; it only looks up the route.
       socket.connect(new InetSocketAddress(InetAddress.getByAddress(SOMEWHERE), ANY_PORT));
       InetAddress address = socket.getLocalAddress();
       return address.isAnyLocalAddress() ? "127.0.0.1" : address.getHostAddress();
@@ -28,7 +28,10 @@ public final class LocalAddress {
     }
   }
 
-  /** Whether a node can be bound to it; a name that nobody knows is left to whoever resolves it. */
+  /**
+   * Returns whether a socket can bind to {@code host}. Also true for an unresolvable name, so that
+   * the code that resolves it later reports the error.
+   */
   public static boolean canBind(String host) {
     InetSocketAddress address = new InetSocketAddress(host, 0);
     if (address.isUnresolved()) {

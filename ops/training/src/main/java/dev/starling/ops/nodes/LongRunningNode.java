@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A node from its start to its end, and past that when the others took it for dead: it can only
- * come back as a new one, and does so by itself. Used by one thread.
+ * Runs a cluster node until it shuts down, and restarts it after it has been downed, since a downed
+ * node can rejoin only as a new member. Not thread-safe.
  */
 public final class LongRunningNode {
   private static final long OBSERVE_SECONDS = 2;
@@ -43,20 +43,20 @@ public final class LongRunningNode {
   private List<HostPort> others = List.of();
 
   /**
-   * Why the node goes on no longer.
+   * The reason why the node stopped.
    *
-   * @param fault that it cannot outlive; null of an end in another way
+   * @param fault the fatal error; null if the node stopped for another reason
    */
   private record Event(NodeEnd end, Throwable fault) {}
 
-  /** A node of whose lanes nobody keeps a timeline. */
+  /** Creates a node without timeline tracing. */
   public LongRunningNode(NodeSettings settings, Console console, Interruption interruption) {
     this(settings, console, interruption, Timeline.NONE, started -> {});
   }
 
   /**
-   * @param timeline hears what the lanes do
-   * @param whenUp hears of the node each time that it has started
+   * @param timeline receives the lanes' trace spans
+   * @param whenUp called with the node after each start
    */
   public LongRunningNode(
       NodeSettings settings,
@@ -76,7 +76,7 @@ public final class LongRunningNode {
     rejoinList = new RejoinList(SeedList.DNS, settings.joins(), self);
   }
 
-  /** Returns when the node has ended for good. */
+  /** Blocks until the node has stopped and will not restart. */
   public ExitCode run() throws InterruptedException {
     Event event = firstRun();
     while (comesBack(event.end()) && !interruption.isRequested()) {
@@ -149,7 +149,8 @@ public final class LongRunningNode {
             fault -> events.add(new Event(NodeEnd.BROKEN, fault)))) {
       said.clear();
       node.whenEnded().thenAccept(end -> events.add(new Event(end, null)));
-      // Before it is told: who reads that the node is there may ask it at once to leave.
+      // Install the handler before announcing the node: a reader of the announcement may send a
+      // signal immediately.
       interruption.answerWith(node::leave);
       if (interruption.isRequested()) {
         node.leave();
@@ -168,7 +169,7 @@ public final class LongRunningNode {
 
   private void tell(ClusterNode node) {
     if (!settings.standing()) {
-      // Nobody joins it, or submits anything from outside.
+      // A private node accepts neither joins nor external submissions.
       return;
     }
     say(
@@ -202,7 +203,7 @@ public final class LongRunningNode {
             ShellWord.of(tls.authority().toString()));
   }
 
-  /** What is said of every try is said of the first. */
+  /** Prints a line only once, however many retries repeat it. */
   private void sayOnce(String line) {
     if (said.add(line)) {
       say(line);

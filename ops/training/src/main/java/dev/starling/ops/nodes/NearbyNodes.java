@@ -7,8 +7,8 @@ import java.util.List;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Nodes of one name on one network that have found each other. Those that start together agree on
- * who forms the cluster by their addresses. Used by one thread.
+ * Multicast discovery of the LAN's nodes that share a name. Nodes that start together choose by
+ * address which of them bootstraps the cluster. Not thread-safe.
  */
 public final class NearbyNodes implements AutoCloseable {
   private static final long LOOK_UP_MILLIS = 3_000;
@@ -21,7 +21,7 @@ public final class NearbyNodes implements AutoCloseable {
     this.seeds = seeds;
   }
 
-  /** Announces {@code self} until this is closed, and listens for the others for a while. */
+  /** Announces {@code self} until the result is closed, and listens for other nodes for 3 s. */
   public static NearbyNodes find(String name, HostPort self, Console console)
       throws InterruptedException {
     console.result().println("starling: looking for nodes called " + name);
@@ -48,7 +48,9 @@ public final class NearbyNodes implements AutoCloseable {
     }
   }
 
-  /** All of them, this one too; the first forms the cluster when nobody has. */
+  /**
+   * Returns the seed nodes, including this one; the first bootstraps the cluster if none exists.
+   */
   public List<HostPort> seeds() {
     return seeds;
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * no longer resolves to its old address, and the two would count as two nodes. Not thread-safe.
  */
 final class RejoinList {
-  /** Allows for DNS to lag behind a new member, without querying for ever for an unlisted one. */
+  /** Lookups per member: allows for DNS lag, without querying for ever for an unlisted member. */
   private static final int MAX_LOOKUPS = 60;
 
   private final SeedList dns;

@@ -15,11 +15,11 @@ import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
 import java.util.Locale;
 
-/** The state of a cluster as JSON for other programs; what is not known is left out. Stateless. */
+/** Formats a cluster's status as JSON, omitting unknown values. Stateless. */
 public final class StatusJson {
   private StatusJson() {}
 
-  /** One line, with its end. */
+  /** Returns one newline-terminated line. */
   public static String of(ClusterStatus status) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode nodes = root.putArray("nodes");

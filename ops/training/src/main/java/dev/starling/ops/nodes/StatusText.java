@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Puts the state of a cluster into words. */
+/** Formats a cluster's status as text. */
 public final class StatusText {
   private static final String ROW = "%-22s %-11s %6s %9s %11s %11s %9s%n";
 
@@ -82,7 +82,7 @@ public final class StatusText {
         NumberFormats.count(PushTotals.of(report.totals()).droppedFrames()));
   }
 
-  /** Its state in a word or two. */
+  /** Returns a short label for the node's state. */
   public static String state(NodeStatus node) {
     if (!node.isReachable()) {
       return "unreachable";

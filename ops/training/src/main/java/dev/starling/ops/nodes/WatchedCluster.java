@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A cluster that is asked how it stands again and again, by another of its nodes when the one that
- * was asked does not answer any more. Used by one thread.
+ * Polls a cluster's status, and fails over to another node when the current one stops responding.
+ * Not thread-safe.
  */
 public final class WatchedCluster implements AutoCloseable {
   private final Function<String, ClusterClient> connect;
@@ -19,9 +19,9 @@ public final class WatchedCluster implements AutoCloseable {
   private List<NodeStatus> nodes = List.of();
 
   /**
-   * @param client reaches the cluster by its first node; closed by this one
-   * @param connect reaches it by the node of an address
-   * @param people hear when another node is asked, in one line
+   * @param client connected to the initial node; this object takes ownership and closes it
+   * @param connect opens a client to the node at an address
+   * @param people receives a one-line notice on each failover
    */
   public WatchedCluster(
       ClusterClient client, Function<String, ClusterClient> connect, Consumer<String> people) {
@@ -31,9 +31,9 @@ public final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * How the cluster stands.
+   * Fetches the cluster's status.
    *
-   * @throws NodeException when none of the nodes answers that were there the last time
+   * @throws NodeException if none of the nodes in the previous status responds
    */
   public ClusterStatus status() {
     ClusterStatus status;
@@ -48,7 +48,7 @@ public final class WatchedCluster implements AutoCloseable {
 
   private ClusterStatus askAnother(NodeException silent) {
     for (NodeStatus node : nodes) {
-      // Before the next is reached: whoever is not kept would stay behind with all its threads.
+      // Close before reconnecting, or the replaced client would leak its threads.
       client.close();
       try {
         client = connect.apply(node.address());

@@ -1,4 +1,2 @@
-/**
- * Standing clusters: a node that outlives its runs, how the cluster stands, and how it is stopped.
- */
+/** Long-running clusters: nodes that outlive their runs, cluster status, and graceful shutdown. */
 package dev.starling.ops.nodes;

@@ -8,14 +8,14 @@ import java.util.List;
 import onnx.Onnx.TensorProto.DataType;
 
 /**
- * The nodes that turn cells into features: words into ones and zeros, gaps into their filling, and
- * all to scale.
+ * Builds the preprocessing nodes of the graph: one-hot encoding of categorical columns, imputation
+ * of missing values, and standardization.
  *
- * <p>Numbers come in as doubles and are scaled as such, as in training: years, amounts of money and
- * measurements with a large mean lose what tells them apart in float32.
+ * <p>Numeric inputs are doubles and are standardized in double precision, as in training: in
+ * float32, years, amounts of money and other values with a large mean lose their differences.
  */
 final class FeatureNodes {
-  /** The one input for numbers that have no names of their own. */
+  /** Name of the single input used when all columns are numeric and unnamed. */
   private static final String FEATURES = "features";
 
   private final Graph graph;
@@ -27,9 +27,9 @@ final class FeatureNodes {
   }
 
   /**
-   * Adds inputs and nodes.
+   * Adds the inputs and the preprocessing nodes.
    *
-   * @return rows × features of float32
+   * @return the name of the float32 tensor of shape rows × features
    */
   String add() {
     String values = values();
@@ -57,7 +57,7 @@ final class FeatureNodes {
     return graph.node("values", "Concat", values, Tensors.attribute("axis", 1));
   }
 
-  /** A word that is not known is 0 everywhere. */
+  /** One-hot encodes a column; an unknown category becomes all zeros. */
   private String ones(String input, FeatureColumn column) {
     String encoded =
         graph.tableNode(
@@ -81,7 +81,7 @@ final class FeatureNodes {
         .toArray();
   }
 
-  /** What was the same in all of training becomes 0 whatever it is. */
+  /** Standardizes the features. A feature that was constant in training always becomes 0. */
   private String scaled(String filled) {
     List<Scale> scales = data.scales();
     double[] means = scales.stream().mapToDouble(Scale::mean).toArray();

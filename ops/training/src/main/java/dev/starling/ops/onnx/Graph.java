@@ -9,11 +9,11 @@ import onnx.Onnx.TensorProto.DataType;
 import onnx.Onnx.TensorShapeProto.Dimension;
 
 /**
- * An ONNX graph that grows node by node, in the order in which it is computed. Values are known by
- * their names, which are {@link NewNames}. Used by one thread.
+ * Builder of an ONNX graph; nodes are added in topological order. Values are referred to by name,
+ * and {@link NewNames} makes the names unique. Not thread-safe.
  */
 final class Graph {
-  /** Operators for tables, which are no part of ONNX's own. */
+  /** The operator domain of ONNX-ML, which is separate from the default domain. */
   static final String TABLES = "ai.onnx.ml";
 
   private static final String ROWS = "N";
@@ -21,28 +21,28 @@ final class Graph {
   private final Onnx.GraphProto.Builder graph = Onnx.GraphProto.newBuilder();
   private final NewNames names = new NewNames();
 
-  /** Takes in rows × {@code columns} values. */
+  /** Declares an input of shape rows × {@code columns}. */
   String input(String name, DataType type, int columns) {
     String own = names.of(name);
     graph.addInput(value(own, type, rows(), columns(columns)));
     return own;
   }
 
-  /** Gives out one value for each row. */
+  /** Declares an output with one value per row. */
   String output(String name, DataType type) {
     String own = names.of(name);
     graph.addOutput(value(own, type, rows()));
     return own;
   }
 
-  /** Gives out rows × {@code columns} values. */
+  /** Declares an output of shape rows × {@code columns}. */
   String output(String name, DataType type, int columns) {
     String own = names.of(name);
     graph.addOutput(value(own, type, rows(), columns(columns)));
     return own;
   }
 
-  /** Names a tensor that is a part of the file. */
+  /** Adds a constant tensor as an initializer and returns its name. */
   String constant(String name, Onnx.TensorProto tensor) {
     String own = names.of(name);
     graph.addInitializer(tensor.toBuilder().setName(own));
@@ -50,10 +50,10 @@ final class Graph {
   }
 
   /**
-   * Computes a value.
+   * Adds a node that computes an intermediate value.
    *
-   * @param name of the value
-   * @return its name as it is in the end
+   * @param name the preferred name of the value
+   * @return the unique name that the value was given
    */
   String node(String name, String operator, List<String> inputs, AttributeProto... attributes) {
     String own = names.of(name);
@@ -61,7 +61,7 @@ final class Graph {
     return own;
   }
 
-  /** Computes an output, which has its name already. */
+  /** Adds a node that computes an already named output. */
   void compute(String output, String operator, List<String> inputs, AttributeProto... attributes) {
     graph.addNode(
         Onnx.NodeProto.newBuilder()
@@ -72,7 +72,7 @@ final class Graph {
             .addAllAttribute(Arrays.asList(attributes)));
   }
 
-  /** As {@link #node}, by an operator of {@link #TABLES}. */
+  /** Adds a node like {@link #node}, with an operator of the {@link #TABLES} domain. */
   String tableNode(String name, String operator, String input, AttributeProto... attributes) {
     String own = node(name, operator, List.of(input), attributes);
     graph.getNodeBuilder(graph.getNodeCount() - 1).setDomain(TABLES);

@@ -7,8 +7,8 @@ import java.util.List;
 import onnx.Onnx.TensorProto.DataType;
 
 /**
- * The nodes of the network, and of what it tells: {@code label} and {@code probabilities} of
- * classes, or a {@code prediction} in the unit of the target.
+ * Builds the network's layers and outputs: {@code label} and {@code probabilities} for
+ * classification, or {@code prediction} in the target's unit for regression.
  */
 final class NetworkNodes {
   private static final float EVEN = 0.5f;
@@ -24,9 +24,9 @@ final class NetworkNodes {
   }
 
   /**
-   * Adds nodes and outputs.
+   * Adds the layers and the outputs.
    *
-   * @param features rows × features of float32
+   * @param features the name of the float32 tensor of shape rows × features
    */
   void add(String features) {
     String values = features;
@@ -63,7 +63,7 @@ final class NetworkNodes {
     };
   }
 
-  /** The class of highest probability, the lower one on a tie. */
+  /** Adds an argmax over the classes; the lower index wins a tie. */
   private String highest(String probabilities) {
     return graph.node(
         "class",
@@ -73,7 +73,7 @@ final class NetworkNodes {
         Tensors.attribute("keepdims", 0));
   }
 
-  /** Of two classes the second one wins a tie. */
+  /** Thresholds a binary classifier at 0.5; the second class wins a tie. */
   private String secondOfTwo(String probability) {
     String even = graph.constant("even", Tensors.scalar(EVEN));
     String isSecond = graph.node("is second", "GreaterOrEqual", List.of(probability, even));

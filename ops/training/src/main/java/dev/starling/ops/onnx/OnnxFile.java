@@ -5,22 +5,24 @@ import java.util.Optional;
 import onnx.Onnx;
 
 /**
- * A model in the Open Neural Network Exchange format, which takes cells as a table has them and
- * gives out what the model tells. Stateless.
+ * Exports a model to ONNX (Open Neural Network Exchange). The graph includes preprocessing, so it
+ * maps raw table cells to predictions. Stateless.
  */
 public final class OnnxFile {
-  /** Of ONNX 1.8, which every runtime since 2020 reads. */
+  /** The IR version of ONNX 1.8, which every runtime since 2020 reads. */
   private static final int IR_VERSION = 7;
 
   private static final int OPERATORS = 13;
   private static final int TABLE_OPERATORS = 1;
 
-  /** Protocol buffers end at 2 GiB; what is no parameter takes far less than the rest. */
+  /**
+   * Protocol buffers are limited to 2 GiB; the rest of the graph easily fits in what this leaves.
+   */
   private static final int MAX_PARAMETERS = 500_000_000;
 
   private OnnxFile() {}
 
-  /** Why {@code model} cannot be written so; empty when it can. */
+  /** Returns why {@code model} cannot be exported; empty if it can. */
   public static Optional<String> obstacle(ModelDescription model) {
     if (model.layers().isEmpty()) {
       return Optional.of(model.model() + " alone knows what its numbers mean");
@@ -33,10 +35,10 @@ public final class OnnxFile {
   }
 
   /**
-   * The bytes of the file.
+   * Serializes the model.
    *
-   * @param model one without an {@link #obstacle}
-   * @param theta as long as {@code model} says
+   * @param model a model without an {@link #obstacle}
+   * @param theta the parameters, as many as {@code model} declares
    */
   public static byte[] of(ModelDescription model, float[] theta) {
     Graph graph = new Graph();

@@ -9,18 +9,18 @@ import onnx.Onnx.TensorProto;
 import onnx.Onnx.TensorProto.DataType;
 import org.nd4j.shade.protobuf.ByteString;
 
-/** Values that are written into the file: constants, and attributes of nodes. Stateless. */
+/** Factories for ONNX constant tensors and node attributes. Stateless. */
 final class Tensors {
   private Tensors() {}
 
-  /** One row of numbers. */
+  /** Returns a 1 × n tensor of doubles. */
   static TensorProto row(double... values) {
     ByteBuffer bytes = littleEndian(values.length, Double.BYTES);
     bytes.asDoubleBuffer().put(values);
     return raw(DataType.DOUBLE, bytes, 1, values.length);
   }
 
-  /** One row of truths. */
+  /** Returns a 1 × n tensor of booleans. */
   static TensorProto row(boolean... values) {
     ByteBuffer bytes = littleEndian(values.length, Byte.BYTES);
     for (int i = 0; i < values.length; i++) {
@@ -29,7 +29,7 @@ final class Tensors {
     return raw(DataType.BOOL, bytes, 1, values.length);
   }
 
-  /** A part of θ, from {@code first} on, as a matrix of this shape. */
+  /** Returns the slice of θ that starts at {@code first} as a rows × columns matrix. */
   static TensorProto slice(float[] theta, int first, int rows, int columns) {
     ByteBuffer bytes = littleEndian(Math.multiplyExact(rows, columns), Float.BYTES);
     bytes.asFloatBuffer().put(theta, first, rows * columns);
@@ -42,14 +42,14 @@ final class Tensors {
     return raw(DataType.FLOAT, bytes);
   }
 
-  /** A list of whole numbers. */
+  /** Returns a 1-D int64 tensor. */
   static TensorProto list(long... values) {
     ByteBuffer bytes = littleEndian(values.length, Long.BYTES);
     bytes.asLongBuffer().put(values);
     return raw(DataType.INT64, bytes, values.length);
   }
 
-  /** A list of words. */
+  /** Returns a 1-D string tensor. */
   static TensorProto list(List<String> words) {
     return TensorProto.newBuilder()
         .setDataType(DataType.STRING.getNumber())

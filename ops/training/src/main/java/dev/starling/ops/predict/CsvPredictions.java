@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Rows as a table with a header. What the model says stands in the last columns: {@code prediction}
- * and, of classes, the probability of each.
+ * Writes predictions as CSV with a header: the input columns, then {@code prediction} and, for
+ * classification, the probability of each class.
  */
 final class CsvPredictions implements PredictionWriter {
   private final Appendable out;

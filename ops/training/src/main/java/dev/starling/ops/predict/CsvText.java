@@ -3,12 +3,11 @@ package dev.starling.ops.predict;
 import java.util.regex.Pattern;
 
 /**
- * A cell of a CSV file that people open in a spreadsheet, which would run text that begins like a
- * formula. Such text gets an apostrophe before it, by which spreadsheets know text; numbers stay as
- * they are. Stateless.
+ * Escapes CSV cells, including against formula injection. Text that begins like a spreadsheet
+ * formula is prefixed with an apostrophe, which marks it as text; numbers are unchanged. Stateless.
  */
 final class CsvText {
-  /** The last four are those of Asian keyboards. */
+  /** The last four are the full-width forms that East Asian keyboards produce. */
   private static final String BEGINS_FORMULA = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
 
   private static final Pattern NUMBER =
@@ -17,7 +16,7 @@ final class CsvText {
   private CsvText() {}
 
   /**
-   * @param separator of columns
+   * @param separator the column delimiter
    */
   static String of(String text, char separator) {
     boolean isRun =

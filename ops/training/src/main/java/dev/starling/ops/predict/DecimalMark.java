@@ -1,9 +1,9 @@
 package dev.starling.ops.predict;
 
-/** What parts a number from its decimals in a table, and so what can part its columns. */
+/** The decimal separator of CSV output, which also determines the column delimiter. */
 public enum DecimalMark {
   POINT(','),
-  /** As spreadsheets of half of Europe have it. */
+  /** Decimal comma with semicolon delimiters, as spreadsheets use in much of Europe. */
   COMMA(';');
 
   private final char separator;
@@ -16,7 +16,7 @@ public enum DecimalMark {
     return separator;
   }
 
-  /** A number that has a decimal point, if any. */
+  /** Converts a number written with a decimal point to this separator. */
   String number(String plain) {
     return this == COMMA ? plain.replace('.', ',') : plain;
   }

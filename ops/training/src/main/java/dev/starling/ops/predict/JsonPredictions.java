@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Rows as JSON objects, one a line: their cells by column, {@code prediction} and, of classes,
- * {@code probabilities}. A cell that holds nothing is null.
+ * Writes predictions as JSON Lines. Each object has the input cells by column name, {@code
+ * prediction} and, for classification, {@code probabilities}. Empty cells are null.
  */
 final class JsonPredictions implements PredictionWriter {
   private static final JsonFactory JSON =
       JsonFactory.builder()
-          // The shortest decimals that read back equal, on every JDK.
+          // Writes the shortest decimal that round-trips, on every JDK.
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-          // Many rows leave together.
+          // The underlying stream is flushed per batch, not per row.
           .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
           .build();
 
-  /** Other numbers, such as 007, are names to those who wrote them. */
+  /** The JSON number syntax. Other digit strings, such as 007, are identifiers and stay strings. */
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 

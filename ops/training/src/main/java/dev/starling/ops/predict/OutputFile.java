@@ -9,22 +9,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * A file that a reader finds whole or not at all: it takes its name when all is written, so that it
- * may even be the one that is read. What is no file, such as a pipe, is written to as it is.
- * Stateless.
+ * Writes a file through a temporary file and a rename, so that readers never see partial output and
+ * the output may replace the input. A target that is not a regular file, such as a pipe, is written
+ * directly. Stateless.
  */
 public final class OutputFile {
   private OutputFile() {}
 
-  /** Writes text. */
+  /** Produces the text of the file. */
   public interface Content {
     void writeTo(Writer out) throws IOException;
   }
 
   /**
-   * Writes UTF-8, over an older file if there is one.
+   * Writes UTF-8, replacing any existing file.
    *
-   * @throws IOException naming the file, when it cannot be written
+   * @throws IOException with the file's name, if it cannot be written
    */
   public static void write(Path file, Content content) throws IOException {
     try {

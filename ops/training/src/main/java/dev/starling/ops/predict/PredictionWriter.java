@@ -4,19 +4,19 @@ import dev.starling.data.sample.PredictionInput.Cell;
 import java.io.IOException;
 import java.util.List;
 
-/** Writes rows with what a model says of them, one after the other. Used by one thread. */
+/** Streams input rows together with their predictions. Not thread-safe. */
 interface PredictionWriter {
-  /** What the answer is called beside the columns of the rows. */
+  /** Name of the prediction column. */
   String PREDICTION = "prediction";
 
-  /** Writes what comes before the first row. */
+  /** Writes the header, if the format has one. */
   void begin(Predictor answers) throws IOException;
 
   /**
-   * Writes a row.
+   * Writes one row.
    *
-   * @param cells as they came
-   * @param row its number among those that {@code answers} has taken in
+   * @param cells the input cells, unchanged
+   * @param row the row's index in the current batch of {@code answers}
    */
   void write(List<Cell> cells, Predictor answers, int row) throws IOException;
 }

@@ -9,17 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks a model of rows as they come and writes them with its answers; no more than {@value
- * Predictor#MAX_ROWS} are held at a time. Used by one thread.
+ * Streaming batch inference: writes each input row with its prediction, buffering at most {@value
+ * Predictor#MAX_ROWS} rows. Not thread-safe.
  */
 public final class Predictions {
-  /** How rows are written. */
+  /** The output format. */
   public enum Format {
     CSV,
     JSON
   }
 
-  /** Ends the reading of rows that cannot be written; readers know other faults as their own. */
+  /**
+   * Carries a write error through the input reader, which would mistake an {@link IOException} for
+   * a read error.
+   */
   private static final class UnwrittenException extends RuntimeException {
     private static final long serialVersionUID = 1;
     private final IOException reason;
@@ -46,11 +49,11 @@ public final class Predictions {
   }
 
   /**
-   * Writes all rows.
+   * Predicts and writes all rows.
    *
-   * @param decimal of a table; JSON has a point
-   * @param out is flushed each time that rows were written, and left open
-   * @throws IOException when {@code out} takes no more
+   * @param decimal the decimal separator for CSV; JSON always uses a point
+   * @param out flushed after each batch, and left open
+   * @throws IOException if writing to {@code out} fails
    */
   public static void write(
       SavedModel model, PredictionInput input, Format format, DecimalMark decimal, Writer out)

@@ -12,14 +12,14 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * Tells what a model says of samples, some at a time: a class with the probability of each, or a
- * number in the unit of its column. Used by one thread.
+ * Runs inference on batches of samples. A classifier yields a class and the probability of each
+ * class; a regression model yields a value in the target's unit. Not thread-safe.
  */
 public final class Predictor implements AutoCloseable {
-  /** Samples that are told of at once. */
+  /** Maximum batch size. */
   public static final int MAX_ROWS = 256;
 
-  /** Numbers near 1 that differ by less may be one in float32. */
+  /** Approximate resolution of float32 near 1. */
   private static final double FLOAT_STEP = 1e-7;
 
   private final ModelDescription description;
@@ -30,9 +30,8 @@ public final class Predictor implements AutoCloseable {
   private final float[] outputs;
 
   /**
-   * @param theta copied
-   * @throws DataException when the model is one of the user's own that tells other classes than its
-   *     data have
+   * @param theta the parameters, which are copied
+   * @throws DataException if a custom model's number of outputs does not match its data's classes
    */
   public Predictor(ModelDescription description, float[] theta) {
     this.description = description;
@@ -56,20 +55,20 @@ public final class Predictor implements AutoCloseable {
     }
   }
 
-  /** Whether it tells classes; else numbers. */
+  /** Returns true for classification, false for regression. */
   public boolean classifies() {
     return model.classifies();
   }
 
-  /** What the classes are called, in the order of their probabilities; empty for numbers. */
+  /** Returns the class names in the order of their probabilities; empty for regression. */
   public List<String> classes() {
     return classes;
   }
 
   /**
-   * Takes in samples and forgets those before.
+   * Runs inference on a batch, replacing the previous batch's results.
    *
-   * @param features row by row, at the scales of the model's data
+   * @param features row-major, standardized like the model's training data
    * @param rows at most {@link #MAX_ROWS}
    */
   public void take(float[] features, int rows) {
@@ -80,13 +79,13 @@ public final class Predictor implements AutoCloseable {
     }
   }
 
-  /** The class of sample {@code row}; "" where the model has diverged and tells none. */
+  /** Returns the predicted class of sample {@code row}; "" if the model has diverged. */
   public String label(int row) {
     int answer = Evaluator.answer(outputs, row, model.outputs());
     return answer < 0 ? "" : classes.get(answer);
   }
 
-  /** How likely sample {@code row} is of a class, from 0 to 1. */
+  /** Returns the probability, from 0 to 1, that sample {@code row} belongs to a class. */
   public float probability(int row, int ofClass) {
     if (model.outputs() == 1) {
       return ofClass == 1 ? outputs[row] : 1 - outputs[row];
@@ -94,12 +93,12 @@ public final class Predictor implements AutoCloseable {
     return outputs[row * model.outputs() + ofClass];
   }
 
-  /** The number of sample {@code row}, in the unit of its column. */
+  /** Returns the regression output for sample {@code row}, in the target's unit. */
   public double number(int row) {
     return description.data().target().scale().undo(outputs[row]);
   }
 
-  /** The class or the number of sample {@code row}; "" where the model has diverged. */
+  /** Returns the prediction for sample {@code row} as text; "" if the model has diverged. */
   String told(int row) {
     if (classifies()) {
       return label(row);
@@ -107,7 +106,7 @@ public final class Predictor implements AutoCloseable {
     return Float.isFinite(outputs[row]) ? plain(number(row)) : "";
   }
 
-  /** In as many digits as float32 tells apart at the scale of the target. */
+  /** Formats a value with as many digits as float32 resolves at the target's scale. */
   private String plain(double number) {
     double step = FLOAT_STEP * description.data().target().scale().deviation();
     BigDecimal exact = BigDecimal.valueOf(number);

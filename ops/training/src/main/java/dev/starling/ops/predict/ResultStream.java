@@ -6,14 +6,14 @@ import java.io.PrintStream;
 import java.util.function.BooleanSupplier;
 
 /**
- * A stream of results that says when nobody takes them any more, as a {@link PrintStream} does not:
- * rows may come without end. Used by one thread.
+ * Output stream that throws when a write fails. A {@link PrintStream} swallows such errors, so an
+ * unbounded input would be processed for ever. Not thread-safe.
  */
 public final class ResultStream extends OutputStream {
   private final PrintStream out;
   private final BooleanSupplier hasReader;
 
-  /** Who read the results wants no more of them, as {@code head} does: no fault. */
+  /** A broken pipe: the reader has exited, as {@code head} does. This is not an error. */
   public static final class ReaderLeftException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +23,7 @@ public final class ResultStream extends OutputStream {
   }
 
   /**
-   * @param hasReader whether {@code out} leads to another process, and not to a disk
+   * @param hasReader whether {@code out} is a pipe or socket to another process, rather than a file
    */
   public ResultStream(PrintStream out, BooleanSupplier hasReader) {
     this.out = out;

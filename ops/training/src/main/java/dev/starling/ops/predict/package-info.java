@@ -1,6 +1,6 @@
 /**
- * What a saved model says of rows: {@link dev.starling.ops.predict.Predictions} takes them in as
- * they come, a {@link dev.starling.ops.predict.Predictor} asks the model, and a {@link
- * dev.starling.ops.predict.PredictionWriter} writes each row with its answer.
+ * Inference with a saved model. {@link dev.starling.ops.predict.Predictions} batches the incoming
+ * rows, a {@link dev.starling.ops.predict.Predictor} runs the model, and a {@link
+ * dev.starling.ops.predict.PredictionWriter} writes each row with its prediction.
  */
 package dev.starling.ops.predict;

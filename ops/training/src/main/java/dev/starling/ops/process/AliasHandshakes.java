@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Marker;
 
 /**
- * Drops Akka's warning about a handshake that differs from the node's address in the host alone. A
- * client cannot know whether a node is bound by name or by address, so it tries both, and reports
- * it itself if neither works. The warning stays for a wrong cluster name or port.
+ * Log filter that drops Akka's warning about a handshake whose address differs from the node's only
+ * in the host. A client cannot know whether a node is bound by name or by IP address, so it tries
+ * both, and reports an error itself if neither works. Warnings about a wrong cluster name or port
+ * are kept.
  */
 public final class AliasHandshakes extends TurboFilter {
   private static final String START = "Dropping Handshake Request";

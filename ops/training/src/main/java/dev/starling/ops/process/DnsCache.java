@@ -15,7 +15,7 @@ public final class DnsCache {
 
   private DnsCache() {}
 
-  /** Sets both times unless the user has; takes effect only before the JVM's first lookup. */
+  /** Sets both TTLs unless the user has; takes effect only before the JVM's first lookup. */
   public static void shorten() {
     if (Security.getProperty(TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
       Security.setProperty(TTL, TTL_SECONDS);

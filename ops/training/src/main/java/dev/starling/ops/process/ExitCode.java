@@ -32,7 +32,7 @@ public enum ExitCode {
     return number;
   }
 
-  /** Number and meaning, as a help text lists them. */
+  /** Returns the meaning of each code by number, for help texts. */
   public static Map<String, String> list() {
     return Arrays.stream(values())
         .collect(
@@ -43,7 +43,7 @@ public enum ExitCode {
                 LinkedHashMap::new));
   }
 
-  /** The code with this number; {@link #FAILED} when there is none. */
+  /** Returns the code with this number; {@link #FAILED} if there is none. */
   public static ExitCode of(int number) {
     return BY_NUMBER.getOrDefault(number, FAILED);
   }

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * What is told of a fault: one line and an exit code, never a stack trace.
+ * An error as reported to the user: one line and an exit code, never a stack trace.
  *
- * @param line for people, without a line end
+ * @param line the message, without a line terminator
  */
 public record Failure(ExitCode code, String line) {
 
@@ -63,7 +63,7 @@ public record Failure(ExitCode code, String line) {
     return (UnsatisfiedLinkError) cause;
   }
 
-  /** The want of memory that {@code fault} is or comes from; null for none. */
+  /** Returns the out-of-memory error that {@code fault} is or was caused by, or null. */
   private static OutOfMemoryError shortage(Throwable fault) {
     Throwable cause = fault;
     while (cause != null && !HeapFullException.isHeapFull(cause)) {
@@ -72,12 +72,12 @@ public record Failure(ExitCode code, String line) {
     return (OutOfMemoryError) (fault instanceof OutOfMemoryError ? fault : cause);
   }
 
-  /** Whether it names a heap that would do, perhaps of another node. */
+  /** Returns whether the message already recommends a heap size, possibly for another node. */
   private static boolean isTold(Throwable fault) {
     return fault.getMessage() != null && HeapFullException.isToldBy(fault.getMessage());
   }
 
-  /** The code of a fault whose message is made for people; null for any other. */
+  /** Returns the exit code of an exception with a user-facing message; null for any other. */
   private static ExitCode code(Throwable fault) {
     if (isTold(fault)) {
       return ExitCode.ENVIRONMENT;

@@ -1,9 +1,9 @@
 package dev.starling.ops.process;
 
 /**
- * The user's wish to stop the program. It ends the process at once as long as there are no results
- * to save. After that, the part of the program that runs says what is to be done ({@link
- * #answerWith}). Used by the main thread and by those that receive signals.
+ * A stop request from the user, such as Ctrl-C. While there are no results to save, a request exits
+ * the process immediately. After that, the running phase installs its own handler with {@link
+ * #answerWith}. Shared by the main thread and the signal-handling threads.
  */
 public final class Interruption {
   private final Runnable atOnce;
@@ -12,24 +12,24 @@ public final class Interruption {
   private boolean requested;
 
   /**
-   * @param atOnce ends the process when there is nothing to be saved
+   * @param atOnce exits the process when there is nothing to save
    */
   public Interruption(Runnable atOnce) {
     this.atOnce = atOnce;
     answer = atOnce;
   }
 
-  /** One that nothing brings, for use inside another program. */
+  /** Returns an instance that is tied to no signal and never exits, for embedded use. */
   public static Interruption none() {
     return new Interruption(() -> {});
   }
 
-  /** What tells the user that a request was heard, when it does not end the process at once. */
+  /** Sets the action that acknowledges a request that does not exit the process immediately. */
   public synchronized void noticeWith(Runnable next) {
     notice = next;
   }
 
-  /** From now on a request is answered by {@code next}. */
+  /** Makes {@code next} the handler of future requests. */
   public synchronized void answerWith(Runnable next) {
     answer =
         () -> {
@@ -38,12 +38,12 @@ public final class Interruption {
         };
   }
 
-  /** From now on a request is only noted: what goes on will soon be over. */
+  /** Makes future requests only set the flag, for a phase that will finish soon. */
   public void note() {
     answerWith(() -> {});
   }
 
-  /** From now on a request ends the process, but not before {@code tidying}. */
+  /** Makes future requests run the cleanup {@code tidying} and then exit the process. */
   public synchronized void endAfter(Runnable tidying) {
     answer =
         () -> {
@@ -52,7 +52,7 @@ public final class Interruption {
         };
   }
 
-  /** Asks what goes on to end. */
+  /** Requests a stop and runs the current handler. */
   public synchronized void request() {
     requested = true;
     answer.run();

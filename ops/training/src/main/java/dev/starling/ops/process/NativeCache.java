@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The directory from which JavaCPP loads native libraries, for explaining why they did not load.
+ * The directory from which JavaCPP loads native libraries, inspected to diagnose load failures.
  *
- * @param directory its path; empty if JavaCPP could create none
+ * @param directory the path; empty if JavaCPP could not create a directory
  * @param isNoexec whether its file system is mounted {@code noexec}
  * @param freeBytes free space on its file system
  */

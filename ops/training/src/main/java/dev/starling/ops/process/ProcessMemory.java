@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What this process holds of the machine's memory. Stateless. */
+/** Reads this process's heap usage and resident set size. Stateless. */
 public final class ProcessMemory {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final double MEGA = 1e6;
@@ -19,7 +19,7 @@ public final class ProcessMemory {
     return new MetricsRow.Memory(heapBytes / MEGA, residentMegabytes());
   }
 
-  /** Null on a machine that is not Linux. */
+  /** Returns the resident set size; null on systems other than Linux. */
   private static Double residentMegabytes() {
     try (Stream<String> lines = Files.lines(STATUS)) {
       return residentMegabytes(lines);
@@ -29,7 +29,7 @@ public final class ProcessMemory {
   }
 
   /**
-   * @param status lines of {@code /proc/self/status}, which counts in 1,024 bytes
+   * @param status lines of {@code /proc/self/status}, whose unit is KiB
    */
   static Double residentMegabytes(Stream<String> status) {
     return status

@@ -1,28 +1,28 @@
 package dev.starling.ops.process;
 
-/** A run broke off; the message is one line for the user. */
+/** Signals that a run was aborted; the message is one user-facing line. */
 public class RunFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ExitCode code;
 
   /**
-   * @param cause null when all that is known was said in words
+   * @param cause null if there is no underlying exception
    */
   public RunFailedException(String message, Throwable cause) {
     this(message, cause, ExitCode.FAILED);
   }
 
   /**
-   * @param cause null when all that is known was said in words
-   * @param code with which the process is to end
+   * @param cause null if there is no underlying exception
+   * @param code the exit code of the process
    */
   public RunFailedException(String message, Throwable cause, ExitCode code) {
     super(message, cause);
     this.code = code;
   }
 
-  /** With which the process is to end. */
+  /** Returns the exit code of the process. */
   public ExitCode code() {
     return code;
   }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What this process writes its results to. */
+/** Inspects what this process's standard output is connected to. */
 public final class StandardOutput {
   private static final Path ITSELF = Path.of("/dev/fd/1");
 
-  /** Of stat(2). */
+  /** The file type mask S_IFMT of stat(2). */
   private static final int KIND = 0xF000;
 
   private static final int PIPE = 0x1000;
@@ -18,7 +18,7 @@ public final class StandardOutput {
 
   private StandardOutput() {}
 
-  /** Whether standard error leads to the same place; false where nobody can say. */
+  /** Returns whether standard error goes to the same file; false if unknown. */
   public static boolean takesErrors() {
     try {
       return Files.isSameFile(ITSELF, ERRORS);
@@ -28,7 +28,8 @@ public final class StandardOutput {
   }
 
   /**
-   * Whether another process reads it, which may end before this one; false where nobody can say.
+   * Returns whether standard output is a pipe or socket, whose reader may exit first; false if
+   * unknown.
    */
   public static boolean hasReader() {
     try {

@@ -6,11 +6,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What runs here, in which version: for {@code --version} and the run directory. Stateless. */
+/**
+ * Versions of Starling, Java and the main libraries, for {@code --version} and the run directory.
+ * Stateless.
+ */
 public final class Versions {
   private static final String UNPACKAGED = "development";
 
-  /** Name and version; jars of native code for one platform repeat their library's. */
+  /**
+   * Matches a jar's name and version, except platform-specific jars, which repeat their library's.
+   */
   private static final Pattern JAR =
       Pattern.compile("(?!.*(?:linux|macosx|windows))(.+?)-(\\d[\\w.-]*)\\.jar");
 
@@ -28,7 +33,7 @@ public final class Versions {
   private Versions() {}
 
   /**
-   * Answers {@code --version} for the start script: a Java that loads nothing else does it soon.
+   * Prints {@code --version} for the launcher script; a JVM that loads nothing else starts quickly.
    */
   public static void main(String[] args) {
     lines().forEach(System.out::println);
@@ -38,7 +43,7 @@ public final class Versions {
     return List.of("starling " + starling(), "java " + java());
   }
 
-  /** Of Starling; {@code development} when it was not started from its jar. */
+  /** Returns Starling's version; {@code development} if it was not started from its jar. */
   public static String starling() {
     String version = Versions.class.getPackage().getImplementationVersion();
     return version == null ? UNPACKAGED : version;
@@ -48,7 +53,7 @@ public final class Versions {
     return System.getProperty("java.version") + " (" + System.getProperty("java.vendor") + ")";
   }
 
-  /** Lines for the run directory, the seed last. */
+  /** Returns the version listing for the run directory, ending with the seed. */
   public static String text(long seed) {
     StringBuilder text =
         new StringBuilder()

@@ -1,2 +1,2 @@
-/** This process: its exit codes and the faults behind them, signals, logs, memory and version. */
+/** Process-level concerns: exit codes, error reporting, signals, logging, memory and versions. */
 package dev.starling.ops.process;

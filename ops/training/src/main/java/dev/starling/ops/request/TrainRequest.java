@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the user wants trained, and told.
+ * The user's request for a training run and its output.
  *
- * @param directory where the results go; must be new or empty for a new run
- * @param json whether the summary is printed as JSON, and nothing else beside it
+ * @param directory the run directory; must be new or empty for a new run
+ * @param json whether standard output carries only the summary, as JSON
  * @param quiet whether only the summary is printed
- * @param verbose whether the figures of gossip are shown while it trains
- * @param average whether the mean of all models is written too
- * @param name what the curves of this run are called beside others
- * @param others earlier runs to draw beside this one
- * @param command what was typed, for the report
- * @param web where its page is; empty for none
- * @param timeline where what its threads did is written; empty for nowhere
- * @param begun the run that goes on; null for a new one
+ * @param verbose whether gossip metrics are shown during training
+ * @param average whether the mean of all models is also written
+ * @param name the label of this run's curves in comparisons
+ * @param others earlier runs to plot alongside this one
+ * @param command the command line, for the report
+ * @param web the address of the live page; empty for none
+ * @param timeline the file for the thread trace; empty for none
+ * @param begun the run to resume or reattach to; null for a new run
  */
 public record TrainRequest(
     RunConfig config,
@@ -43,17 +43,17 @@ public record TrainRequest(
     others = List.copyOf(others);
   }
 
-  /** Whether the run has begun before, and its directory is there. */
+  /** Returns whether the run was started earlier, so that its directory exists. */
   public boolean isResumed() {
     return begun != null;
   }
 
-  /** Whether the run is not to be submitted, for it was. */
+  /** Returns whether the run was already submitted to a cluster, and must only be reattached to. */
   public boolean isAbandoned() {
     return begun != null && begun.isSubmitted();
   }
 
-  /** How the run went on from its checkpoints; empty for its first part. */
+  /** Returns how the run was restored from checkpoints; empty if it has never been resumed. */
   public Optional<ResumeSummary> resumed() {
     return begun == null ? Optional.empty() : begun.resumed();
   }

@@ -13,18 +13,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds a run on a standing cluster whose submitter ended before it had written the results.
+ * Finds a run on a long-running cluster whose submitter exited before writing the results.
  * Stateless.
  */
 public final class DetachedRun {
   private DetachedRun() {}
 
   /**
-   * Finds the part of the run that was started last.
+   * Finds the most recently started part of the run.
    *
-   * @return empty when its results are in the directory
-   * @throws IllegalArgumentException when no run can be followed into this directory; the message
-   *     says why
+   * @return empty if that part's results are already in the directory
+   * @throws IllegalArgumentException with the reason, if the directory has no run to reattach to
    */
   public static Optional<EarlierRun> find(Path folder) {
     RunDirectory directory = RunDirectory.ofStopped(folder);
@@ -55,8 +54,9 @@ public final class DetachedRun {
   }
 
   /**
-   * A summary may be that of a part before; and one that is of this part was written before the
-   * models, which the report follows. A run that was stopped on request goes on as a next part.
+   * Returns whether the results of {@code part} are complete. A summary alone does not show that:
+   * it may belong to an earlier part, and it is written before the models, whereas the report comes
+   * after them. An interrupted run counts as complete, because it resumes as a new part.
    */
   private static boolean hasResults(RunDirectory directory, int part) {
     if (!directory.hasSummary()) {

@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run that another process has begun, and whose results are to be written into its directory.
- * Immutable.
+ * A run that another process started, and whose directory this process continues to write. Each
+ * resume begins a new "part" of the run. Immutable.
  *
- * @param directory where its configuration and its curves are
- * @param run with the part that is trained or followed now
- * @param rows of the curves before those that come now
- * @param resumed how the run went on after a stop; empty for its first part
- * @param lines that say what there is of it
- * @param isSubmitted whether a standing cluster has the run, which may go on there or have ended
+ * @param directory holds the run's configuration and metrics
+ * @param run describes the part to train or follow now
+ * @param rows the metrics recorded so far
+ * @param resumed how the run was restored; empty for its first part
+ * @param lines messages for the user about what was found
+ * @param isSubmitted whether the run is on a long-running cluster, where it may be running or
+ *     finished
  */
 public record EarlierRun(
     RunDirectory directory,
@@ -33,15 +34,15 @@ public record EarlierRun(
     lines = List.copyOf(lines);
   }
 
-  /** Goes on with the curves after {@link #rows}. */
+  /** Opens the metrics file for appending after {@link #rows}. */
   public MetricsCsv openMetrics() {
     return directory.resumeMetrics(Math.nextUp(lastSeconds(rows)));
   }
 
   /**
-   * A row as the curves go on with it: lanes count from 0 again in each part, the curves do not.
+   * Adds the earlier parts' totals to a new row, because lane counters restart at 0 in each part.
    *
-   * @return empty for a row that the curves have already
+   * @return empty if the row is already recorded
    */
   public Optional<MetricsRow> following(MetricsRow row) {
     return row.seconds() > lastSeconds(rows)
@@ -83,7 +84,7 @@ public record EarlierRun(
         row.memory());
   }
 
-  /** Of the newest row that is there; -1 without one. */
+  /** Returns the time of the last row; -1 if there is none. */
   static double lastSeconds(List<MetricsRow> rows) {
     return rows.isEmpty() ? -1 : rows.get(rows.size() - 1).seconds();
   }

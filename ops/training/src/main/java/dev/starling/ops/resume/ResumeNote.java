@@ -11,21 +11,21 @@ import dev.starling.summary.ResumeSummary;
 import java.util.Optional;
 
 /**
- * The file in a run's directory that says, beside the configuration, how to resume the run. It is
- * written before a part of the run starts, so that no two parts have one number.
+ * Resume metadata, stored next to the configuration in the run directory. Written before each part
+ * of the run starts, so that part numbers are never reused.
  *
- * @param id of the run
- * @param version of Starling that started the last part; only shown in errors
- * @param part that was started last, from 0
- * @param data the print of what it trains on; "" where the note has none
- * @param resumed how that part went on; empty for the first
+ * @param id the run id
+ * @param version the Starling version that started the last part; only shown in errors
+ * @param part the number of the last part started, from 0
+ * @param data the fingerprint of the training data; "" if the note has none
+ * @param resumed how that part was restored; empty for the first part
  */
 public record ResumeNote(
     String id, String version, int part, String data, Optional<ResumeSummary> resumed) {
   /** Version of the file's format; raise it only together with a migration. */
   private static final int FORMAT = 1;
 
-  /** Of a part that is about to start. */
+  /** Creates the note of a part that is about to start. */
   public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
     return new ResumeNote(
         run.id(), Versions.starling(), run.checkpoints().part(), run.data().print(), resumed);

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds a run that was stopped, and what is needed to go on with it: its configuration, the newest
- * checkpoints of its learners, and its curves up to the newest of those. Stateless.
+ * Loads what is needed to resume a stopped run: its configuration, each learner's latest
+ * checkpoint, and the metrics up to the newest of those checkpoints. Stateless.
  */
 public final class StoppedRun {
   private static final double NANOS = 1e9;
@@ -28,10 +28,10 @@ public final class StoppedRun {
   private StoppedRun() {}
 
   /**
-   * Finds what there is in the directory of a run.
+   * Loads the stopped run in {@code folder}.
    *
-   * @throws IllegalArgumentException when the run cannot go on; the message says why
-   * @throws UncheckedIOException when a file is there and cannot be read
+   * @throws IllegalArgumentException with the reason, if the run cannot be resumed
+   * @throws UncheckedIOException if an existing file cannot be read
    */
   public static EarlierRun find(Path folder) {
     RunDirectory directory = RunDirectory.ofStopped(folder);
@@ -81,19 +81,19 @@ public final class StoppedRun {
         false);
   }
 
-  /** Where a run whose results are in {@code directory} keeps its checkpoints. */
+  /** Resolves the checkpoint directory against the run directory. */
   static Checkpoints inside(RunDirectory directory, Checkpoints asked) {
     return inside(directory.root(), asked);
   }
 
-  /** As above, of a directory that need not be there. */
+  /** Resolves the checkpoint directory against {@code root}, which need not exist. */
   public static Checkpoints inside(Path root, Checkpoints asked) {
     return asked.isOn()
         ? asked.in(root.toAbsolutePath().resolve(asked.directory()).normalize().toString())
         : asked;
   }
 
-  /** Lines that say what comes back and what does not. */
+  /** Returns messages about what is restored and what is lost. */
   private static List<String> lines(
       RunDescription run, ResumeSummary summary, List<String> damaged, RunConfig config) {
     List<String> lines = new ArrayList<>();
@@ -137,7 +137,9 @@ public final class StoppedRun {
     return found;
   }
 
-  /** Refuses before a node starts, and so before any file of the run is changed. */
+  /**
+   * Rejects an unknown state format before a node starts, and so before any run file is changed.
+   */
   private static void requireKnownState(Checkpoint checkpoint, Path file) {
     try {
       LearnerStateFormat.requireKnown(checkpoint.state());
@@ -154,7 +156,10 @@ public final class StoppedRun {
     }
   }
 
-  /** Only a run that was submitted to a cluster leaves a note without them. */
+  /**
+   * Rejects a run without checkpoints. Only a run submitted to a cluster has a resume note without
+   * them.
+   */
   private static void requireCheckpoints(RunDirectory directory, RunDescription run) {
     if (!run.checkpoints().isOn()) {
       throw new IllegalArgumentException(
@@ -166,7 +171,9 @@ public final class StoppedRun {
     }
   }
 
-  /** What is kept of an image: those of ten thousand learners would fill the heap. */
+  /**
+   * Checkpoint metadata only: the full checkpoints of ten thousand learners would fill the heap.
+   */
   private record Saved(long runNs, long updates) {
     static Saved of(Checkpoint checkpoint) {
       return new Saved(checkpoint.runNs(), checkpoint.updates());

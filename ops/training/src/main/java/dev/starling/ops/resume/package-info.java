@@ -1,5 +1,5 @@
 /**
- * Going on with a run that was stopped, or that somebody else has begun: what its directory says of
- * it, and what of it can be used.
+ * Resuming a stopped run, or reattaching to one that another process submitted, from the contents
+ * of its run directory.
  */
 package dev.starling.ops.resume;

@@ -9,24 +9,26 @@ import java.util.Locale;
 import java.util.Optional;
 import org.agrona.concurrent.EpochClock;
 
-/** Names runs after the time of day and the seed, so that a listing sorts by age. Stateless. */
+/**
+ * Builds run ids from the start time and the seed, so that they sort chronologically. Stateless.
+ */
 public final class RunId {
   private static final String PATTERN = "yyyyMMdd-HHmmss";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(PATTERN, Locale.ROOT);
 
   private RunId() {}
 
-  /** Such as {@code 20261120-071500-seed7}. */
+  /** Returns an id such as {@code 20261120-071500-seed7}. */
   public static String of(EpochClock clock, ZoneId zone, long seed) {
     return TIME.withZone(zone).format(Instant.ofEpochMilli(clock.time())) + "-seed" + seed;
   }
 
-  /** The part of a name that is its time; empty when it has another kind of name. */
+  /** Returns the timestamp prefix of an id; empty if it has none. */
   static String timeText(String id) {
     return time(id).isPresent() ? id.substring(0, PATTERN.length()) : "";
   }
 
-  /** The time that a run was named after; empty when it has another kind of name. */
+  /** Parses the timestamp prefix of an id; empty if it has none. */
   static Optional<LocalDateTime> time(String id) {
     if (id.length() < PATTERN.length()) {
       return Optional.empty();

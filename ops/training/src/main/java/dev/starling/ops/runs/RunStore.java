@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A folder with the directories of runs, which are called by their names or parts of them. */
+/** A folder of run directories, which are looked up by name or by a unique substring. */
 public final class RunStore {
-  /** Where runs go that are not told where. */
+  /** The default folder for runs. */
   public static final Path DEFAULT = Path.of("runs");
 
   private static final int NAMES_SHOWN = 5;
@@ -26,10 +26,10 @@ public final class RunStore {
   }
 
   /**
-   * The directory that somebody means: the one that was typed, when it is there or can only be a
-   * path, and else that of the run of this name in {@link #DEFAULT}.
+   * Resolves a user's argument to a run directory. An existing directory, or anything other than a
+   * bare name, is returned as is; a bare name is otherwise looked up in {@link #DEFAULT}.
    *
-   * @throws IllegalArgumentException as {@link #find}
+   * @throws IllegalArgumentException as for {@link #find}
    */
   public static Path locate(Path typed) {
     boolean isName = typed.getNameCount() == 1 && !typed.isAbsolute();
@@ -38,7 +38,7 @@ public final class RunStore {
         : new RunStore(DEFAULT).find(typed.toString());
   }
 
-  /** All runs, the newest first; empty when there is no such folder. */
+  /** Returns all runs, newest first; empty if the folder does not exist. */
   public List<StoredRun> all() {
     return directories().stream()
         .map(StoredRun::read)
@@ -47,24 +47,24 @@ public final class RunStore {
         .toList();
   }
 
-  /** As {@link #find}, with what is told of the run. */
+  /** Looks up a run like {@link #find}, and reads its metadata. */
   public StoredRun get(String name) {
     return StoredRun.read(find(name));
   }
 
   /**
-   * The directory of one run.
+   * Returns the directory of one run.
    *
-   * @param name of its directory, or a part of it that no other run has
-   * @throws IllegalArgumentException when there is none, or more than one
+   * @param name the directory's name, or a substring unique to it
+   * @throws IllegalArgumentException if no run or more than one matches
    */
   public Path find(String name) {
     return find(name, run -> run.contains(name), "starling runs lists them");
   }
 
   /**
-   * As {@link #find}, but a part has to be one of the time in the name: who removes {@code plants}
-   * twice does not mean {@code plants-big}.
+   * Looks up a run like {@link #find}, but matches substrings only within the timestamp, so that
+   * removing {@code plants} twice does not remove {@code plants-big}.
    */
   public Path findToRemove(String name) {
     return find(

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Kept runs as JSON for other programs: what a list tells, and keys of their summaries. */
+/** Formats stored runs as JSON: their metadata and keys of their summaries. */
 public final class RunsJson {
   private static final Set<String> LISTED = Set.of("run", "accuracy", "rmse", "r2", "loss");
 
   private RunsJson() {}
 
-  /** An array with what a list tells of each. */
+  /** Returns an array with each run's metadata and headline metrics. */
   public static String list(List<StoredRun> runs) {
     return array(runs, false);
   }
 
-  /** An array with all keys of their summaries. */
+  /** Returns an array with each run's metadata and full summary. */
   public static String whole(List<StoredRun> runs) {
     return array(runs, true);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Kept runs as a table for a terminal, a row for each. Stateless. */
+/** Formats stored runs as a terminal table, one row per run. Stateless. */
 public final class RunsTable {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
@@ -19,7 +19,7 @@ public final class RunsTable {
 
   private RunsTable() {}
 
-  /** Lines, each with its end. */
+  /** Returns the table as newline-terminated lines. */
   public static String of(List<StoredRun> runs) {
     AlignedTable table = new AlignedTable(WORDS);
     table.add(List.of("run", "begun", "data", "algorithm", "learners", "result", "size"));
@@ -61,7 +61,7 @@ public final class RunsTable {
         NumberFormats.bytes(run.bytes()));
   }
 
-  /** Of the learner in the middle: its accuracy, or R², or what is left, its loss. */
+  /** Returns the median learner's accuracy, or else its R², or else its loss. */
   private static String result(RunSummary summary) {
     if (summary.accuracy() != null) {
       return NumberFormats.share(summary.accuracy().median());
@@ -74,7 +74,7 @@ public final class RunsTable {
         : "loss " + NumberFormats.compact(summary.loss().median());
   }
 
-  /** Of a file its name alone. */
+  /** Shortens a data source for display; a path is reduced to its file name. */
   private static String data(String source) {
     String plain = source.contains("?") ? source.substring(0, source.indexOf('?')) : source;
     String name = plain.contains("/") ? String.valueOf(Path.of(plain).getFileName()) : plain;

@@ -16,20 +16,20 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * The directory of a run and what is told of it in a list.
+ * A run directory and the metadata shown in run listings.
  *
- * @param begun in local time
- * @param bytes of all its files
- * @param summary empty as long as it has not finished
+ * @param begun the start time, in the local time zone
+ * @param bytes the total size of the run's files
+ * @param summary empty until the run has finished
  */
 public record StoredRun(
     Path directory, LocalDateTime begun, long bytes, Optional<RunSummary> summary) {
   private static final String DATED_FILE = "metrics-columns.csv";
 
   /**
-   * Reads what is there; a summary that is damaged counts as none.
+   * Reads a run's metadata; a corrupt summary is treated as absent.
    *
-   * @throws UncheckedIOException when the directory cannot be read
+   * @throws UncheckedIOException if the directory cannot be read
    */
   public static StoredRun read(Path directory) {
     Optional<RunSummary> summary = summary(directory);
@@ -44,22 +44,22 @@ public record StoredRun(
     }
   }
 
-  /** Whether a run has begun to write here. */
+  /** Returns whether a run has started writing to {@code directory}. */
   static boolean isIn(Path directory) {
     return Files.isRegularFile(directory.resolve(DATED_FILE));
   }
 
-  /** Name of its directory, by which it is called. */
+  /** Returns the directory's name, which identifies the run. */
   public String name() {
     return name(directory);
   }
 
-  /** Whether a process of this machine trains or follows it now. */
+  /** Returns whether a local process is currently training or following the run. */
   public boolean isUnderWay() {
     return RunLock.isHeld(RunDirectory.at(directory));
   }
 
-  /** Deletes the directory with all that is in it; a link in it is deleted, not followed. */
+  /** Deletes the directory recursively, without following symbolic links. */
   public void remove() {
     try {
       Files.walkFileTree(directory, new Removal());
@@ -81,7 +81,7 @@ public record StoredRun(
     }
   }
 
-  /** This file is written once, when a run begins. */
+  /** Returns the modification time of a file that is written once, at the start of the run. */
   private static LocalDateTime age(Path directory) throws IOException {
     Path dated = isIn(directory) ? directory.resolve(DATED_FILE) : directory;
     return LocalDateTime.ofInstant(
@@ -103,7 +103,7 @@ public record StoredRun(
       return FileVisitResult.CONTINUE;
     }
 
-    /** A run that is under way renames files while it is looked at. */
+    /** Ignores files that disappear: a run in progress renames files during the walk. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException gone) {
       return FileVisitResult.CONTINUE;

@@ -1,2 +1,2 @@
-/** Runs that are kept in a folder: what they are called, and what is told of them. */
+/** The run store: naming, looking up, listing and removing run directories. */
 package dev.starling.ops.runs;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Rows of text for a terminal, each column as wide as its widest cell. Used by one thread. */
+/** A terminal table in which each column is as wide as its widest cell. Not thread-safe. */
 public final class AlignedTable {
   private static final String GAP = "  ";
 
@@ -12,18 +12,18 @@ public final class AlignedTable {
   private final List<List<String>> rows = new ArrayList<>();
 
   /**
-   * @param left columns of words, from 0; all others are numbers, and end below each other
+   * @param left indices of the left-aligned text columns, from 0; all others are right-aligned
    */
   public AlignedTable(Set<Integer> left) {
     this.left = Set.copyOf(left);
   }
 
-  /** One more row, with as many cells as the others; what steers a terminal is taken out of it. */
+  /** Adds a row, which must have as many cells as the others. Control characters become "?". */
   public void add(List<String> cells) {
     rows.add(cells.stream().map(cell -> cell.replaceAll("\\p{Cntrl}", "?")).toList());
   }
 
-  /** Lines, each with its end. */
+  /** Returns the table as newline-terminated lines. */
   public String text() {
     StringBuilder text = new StringBuilder();
     for (List<String> row : rows) {

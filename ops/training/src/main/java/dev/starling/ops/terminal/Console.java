@@ -4,13 +4,13 @@ import java.io.PrintStream;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where output goes. Used by the main thread, and by the thread that reports of the bounds while
- * the main thread waits for them.
+ * The output streams of a command. Used by the main thread, and by the thread that reports baseline
+ * progress while the main thread waits.
  *
- * @param result the outcome, which other programs may read
- * @param people everything else
- * @param width columns of the terminal that {@code people} is; 0 when it is none
- * @param hasColours whether {@code result} takes ANSI colours
+ * @param result the stream for results, which other programs may parse
+ * @param people the stream for progress and diagnostics
+ * @param width the terminal width of {@code people} in columns; 0 if it is not a terminal
+ * @param hasColours whether {@code result} supports ANSI colours
  */
 public record Console(PrintStream result, PrintStream people, int width, boolean hasColours) {
   private static final String WIDTH_PROPERTY = "starling.terminal.width";
@@ -23,7 +23,7 @@ public record Console(PrintStream result, PrintStream people, int width, boolean
   }
 
   /**
-   * Creates the console of the terminal whose width the start script passes, if there is one.
+   * Creates a console with the terminal width that the launcher script passes, if any.
    *
    * @param allowsColours false for a file, a pipe, or a user who turned colours off
    */
@@ -36,7 +36,7 @@ public record Console(PrintStream result, PrintStream people, int width, boolean
     return width > 0;
   }
 
-  /** Lines that say what is wrong, in red where there are colours. */
+  /** Returns problem messages in red, if colours are enabled. */
   public String alarming(String lines) {
     return hasColours() && !lines.isEmpty() ? red(lines) : lines;
   }

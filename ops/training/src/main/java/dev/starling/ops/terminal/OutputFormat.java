@@ -1,6 +1,6 @@
 package dev.starling.ops.terminal;
 
-/** How an outcome is printed. */
+/** The format in which a command prints its result. */
 public enum OutputFormat {
   TEXT,
   JSON

@@ -1,10 +1,10 @@
 package dev.starling.ops.terminal;
 
-/** Words as a shell takes them, for lines that are there to be typed again. Stateless. */
+/** Shell quoting for command lines that users copy and paste. Stateless. */
 public final class ShellWord {
   private ShellWord() {}
 
-  /** {@code word}, in quotes where a shell would read it as something else. */
+  /** Returns {@code word}, quoted if it contains characters special to the shell. */
   public static String of(String word) {
     return word.matches("[\\w./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }

@@ -6,8 +6,8 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
- * Shows how much of some work is done: as a bar on a terminal, else in a line every {@value
- * #PLAIN_STEP} % or so. Used by one thread at a time.
+ * Progress indicator: a bar on a terminal, otherwise a line about every {@value #PLAIN_STEP} %.
+ * Used by one thread at a time.
  */
 public final class WorkProgress implements AutoCloseable {
   private static final int FULL = 100;
@@ -25,8 +25,8 @@ public final class WorkProgress implements AutoCloseable {
   }
 
   /**
-   * @param task its name, before the bar
-   * @param quiet whether nothing is to be shown
+   * @param task the label before the bar
+   * @param quiet whether to suppress all output
    */
   public static WorkProgress on(Console console, String task, boolean quiet) {
     boolean drawn = console.isTerminal() && !quiet;
@@ -44,8 +44,11 @@ public final class WorkProgress implements AutoCloseable {
   }
 
   /**
-   * @param share that is done, in [0, 1]
-   * @param line how things stand, for people; may be empty, and is said only beside the share
+   * Updates the progress.
+   *
+   * @param share the completed fraction, in [0, 1]
+   * @param line status text shown next to the percentage; if empty, nothing is printed without a
+   *     terminal
    */
   public void show(double share, String line) {
     int percent = (int) (FULL * share);

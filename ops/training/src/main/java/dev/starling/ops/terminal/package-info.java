@@ -1,2 +1,2 @@
-/** Where text for the user goes, and how numbers and progress look there. */
+/** Terminal output: streams, tables, shell quoting and progress bars. */
 package dev.starling.ops.terminal;

@@ -7,7 +7,7 @@ import dev.starling.summary.GossipSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.UpdateSummary;
 
-/** What a summary tells of the gossip process. Used by one thread. */
+/** Formats the gossip section of a run summary. Not thread-safe. */
 final class GossipText {
   private final SummaryLines lines;
 
@@ -16,9 +16,9 @@ final class GossipText {
   }
 
   /**
-   * Adds what there is to {@code lines}.
+   * Appends the available gossip metrics to {@code lines}.
    *
-   * @param updates null when not known
+   * @param updates null if unknown
    */
   static void add(GossipSummary gossip, UpdateSummary updates, SummaryLines lines) {
     new GossipText(lines).gossip(gossip, updates);
@@ -52,7 +52,7 @@ final class GossipText {
               : ", which predicts a staleness of "
                   + NumberFormats.fixed(gossip.clamp().predictedStaleness(), 2));
       if (gossip.required() != null && updates != null) {
-        // The law is linear in r: what was carried is enough for so many updates.
+        // The required gossip rate is linear in r, so the achieved rate supports this update rate.
         double keepable = updates.rate() * gossip.rate() / gossip.required();
         lines.add(
             "",

@@ -7,11 +7,16 @@ import dev.starling.summary.SummaryJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The values of a summary by their keys in {@code summary.json}, rounded for people. Stateless. */
+/**
+ * Flattens a summary into its {@code summary.json} keys, with values rounded for display.
+ * Stateless.
+ */
 public final class KeyedFigures {
   private KeyedFigures() {}
 
-  /** In the order of the keys, such as {@code accuracy.min}; lists are left out. */
+  /**
+   * Returns the values by dotted key, such as {@code accuracy.min}, in file order; omits arrays.
+   */
   public static Map<String, String> of(RunSummary summary) {
     Map<String, String> figures = new LinkedHashMap<>();
     add("", SummaryJson.tree(summary), figures);

@@ -10,7 +10,7 @@ import dev.starling.summary.UnlistedEvents;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who came, went and was cut off in a run, in a few lines for a terminal. Stateless. */
+/** Formats a run's membership events: departures, arrivals, recoveries and outages. Stateless. */
 final class MembershipText {
   private MembershipText() {}
 

@@ -4,11 +4,11 @@ import dev.starling.summary.Problem;
 import dev.starling.summary.RunSummary;
 import java.util.List;
 
-/** What is wrong with a run. */
+/** Formats the problems diagnosed in a run, each with its likely cause and a remedy. */
 public final class ProblemText {
   private ProblemText() {}
 
-  /** Lines, each with its end; none where nothing is wrong. */
+  /** Returns newline-terminated lines; empty if there are no problems. */
   public static String of(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
     for (Problem problem : problems(summary)) {
@@ -19,7 +19,7 @@ public final class ProblemText {
     return lines.text(true);
   }
 
-  /** One line for each. */
+  /** Returns one line per problem. */
   public static List<String> lines(RunSummary summary) {
     return problems(summary).stream()
         .map(each -> each.what() + "; likely " + each.cause() + ": try " + each.remedy())

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a summary tells on a terminal of the models: how good they are, beside what they are to be
- * held against, and where they lie. Used by one thread.
+ * Formats the model quality section of a run summary: test metrics, baselines and the model's path.
+ * Not thread-safe.
  */
 final class QualityText {
   private final SummaryLines lines;
@@ -20,9 +20,9 @@ final class QualityText {
   }
 
   /**
-   * Adds what there is to {@code lines}.
+   * Appends the available quality metrics to {@code lines}.
    *
-   * @param model the file that stands for all models; empty when there is none
+   * @param model the median learner's model file; empty if there is none
    */
   static void add(RunSummary summary, Optional<Path> model, SummaryLines lines) {
     QualityText text = new QualityText(lines);

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How well one model does, for a terminal, beside what it is to be held against. Names from the
- * data are cut to fit.
+ * Formats one model's evaluation metrics for a terminal, next to their trivial baselines. Class and
+ * column names are truncated to fit.
  */
 public final class ScoreText {
   static final String R2_MEANING = "1 is perfect, 0 no better than always answering the mean";
@@ -22,9 +22,9 @@ public final class ScoreText {
   private ScoreText() {}
 
   /**
-   * Lines, each with its end.
+   * Returns the metrics as newline-terminated lines.
    *
-   * @param target what the model tells
+   * @param target the column that the model predicts
    */
   public static String of(ModelScore score, Target target) {
     SummaryLines lines = new SummaryLines();
@@ -37,7 +37,7 @@ public final class ScoreText {
     return lines.text(true);
   }
 
-  /** As {@link #of}, where accuracy and loss are told already. */
+  /** Returns the lines of {@link #of} without accuracy and loss, for callers that print those. */
   public static String details(ModelScore score, Target target) {
     SummaryLines lines = new SummaryLines();
     addDetails(score, target, lines);
@@ -57,18 +57,21 @@ public final class ScoreText {
     }
   }
 
-  /** In the words of the data; "" where the column of the target has no name. */
+  /** Returns the phrase that names the target's unit; "" if the target column has no name. */
   static String unit(String target) {
     return target.isEmpty() ? "" : "  in the unit of " + name(target);
   }
 
-  /** What an accuracy has to beat. */
+  /** Describes the majority-class baseline. */
   static String largest(ClassesSummary classes) {
     return "always answering %s, the largest class, would have %s %%"
         .formatted(name(classes.largest()), NumberFormats.percent(classes.largestShare()));
   }
 
-  /** A row for each class, or for those that are told worst; nothing where no model was judged. */
+  /**
+   * Appends recall and precision per class, or only for the classes with the lowest recall if there
+   * are many. Appends nothing if no model was evaluated.
+   */
   static void addClasses(ClassesSummary classes, SummaryLines lines) {
     if (classes.rows() == null) {
       return;

@@ -8,7 +8,7 @@ import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
 
-/** What a summary tells of how stale the models were. Used by one thread. */
+/** Formats the staleness section of a run summary. Not thread-safe. */
 final class StalenessText {
   private final SummaryLines lines;
 
@@ -16,7 +16,7 @@ final class StalenessText {
     this.lines = lines;
   }
 
-  /** Adds what there is to {@code lines}. */
+  /** Appends the available staleness metrics to {@code lines}. */
   static void add(RunSummary summary, SummaryLines lines) {
     StalenessText text = new StalenessText(lines);
     if (summary.staleness() != null) {

@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lines of a small table, each of a name and a sentence. Used by one thread. */
+/** The lines of a two-column summary table, each with a label and a sentence. Not thread-safe. */
 public final class SummaryLines {
   private static final String UNKNOWN = "not known";
 
   private final List<Line> all = new ArrayList<>();
 
   /**
-   * One of them.
+   * One line of the table.
    *
-   * @param name is empty where the line goes on with what the one above tells of
-   * @param isDetail whether it is for those who know how Starling works
+   * @param name the label; empty for a continuation of the previous line
+   * @param isDetail whether the line is expert detail, omitted from the short summary
    */
   public record Line(String name, String text, boolean isDetail) {}
 
@@ -27,12 +27,12 @@ public final class SummaryLines {
     all.add(new Line(name, String.format(Locale.ROOT, format, values), false));
   }
 
-  /** As {@link #add}, of what a newcomer can do without. */
+  /** Adds a line like {@link #add}, marked as expert detail. */
   void detail(String name, String format, Object... values) {
     all.add(new Line(name, String.format(Locale.ROOT, format, values), true));
   }
 
-  /** Who is last, and why. */
+  /** Adds a detail line that names a straggler and the cause. */
   void last(String name, LaggingLearner last, String how) {
     detail(name, "learner %d: %s, %s", last.learner(), how, Symptoms.why(last));
   }
@@ -41,19 +41,19 @@ public final class SummaryLines {
     all.addAll(more);
   }
 
-  /** In the order in which they were added. */
+  /** Returns the lines in insertion order. */
   public List<Line> all() {
     return List.copyOf(all);
   }
 
   /**
-   * For a terminal: lines, each with its end.
+   * Renders the table as newline-terminated lines.
    *
-   * @param isWhole whether details are among them
+   * @param isWhole whether to include the detail lines
    */
   String text(boolean isWhole) {
     StringBuilder text = new StringBuilder();
-    // A name is told with the first of its lines that is there.
+    // A label is printed on the first visible line of its group.
     String name = "";
     for (Line line : all) {
       name = line.name().isEmpty() ? name : line.name();

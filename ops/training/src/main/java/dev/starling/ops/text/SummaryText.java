@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A run's summary as a small table: how good its models are, and then how it went. What is wrong
- * with it is told by {@link ProblemText}. Used by one thread.
+ * Formats a run summary as a small table: model quality first, then run statistics. {@link
+ * ProblemText} formats the diagnosed problems. Not thread-safe.
  */
 public final class SummaryText {
   private final SummaryLines lines = new SummaryLines();
@@ -34,10 +34,10 @@ public final class SummaryText {
   private SummaryText() {}
 
   /**
-   * For a terminal: lines, each with its end.
+   * Renders the summary as newline-terminated lines.
    *
-   * @param model the file that stands for all models; empty when there is none
-   * @param isWhole whether with what only those need who know how Starling works
+   * @param model the median learner's model file; empty if there is none
+   * @param isWhole whether to include the expert details
    */
   public static String of(RunSummary summary, Optional<Path> model, boolean isWhole) {
     SummaryLines lines = new SummaryLines();
@@ -51,35 +51,35 @@ public final class SummaryText {
     return lines.text(isWhole);
   }
 
-  /** How good the models are, but for single classes. */
+  /** Returns the model quality lines, without per-class metrics. */
   public static List<Line> quality(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
     QualityText.add(summary, Optional.empty(), lines);
     return lines.all();
   }
 
-  /** That the model has learnt samples by heart, in one line; empty where that is not clear. */
+  /** Returns a one-line overfitting warning; empty unless the model clearly overfits. */
   public static Optional<String> overfitted(RunSummary summary) {
     return Optional.ofNullable(summary.fit())
         .filter(FitSummary::isOverfitted)
         .map(QualityText::overfitted);
   }
 
-  /** How stale the models were, and how they came back to their target; empty where not known. */
+  /** Returns the lines on staleness and its settling times; empty if unknown. */
   public static List<Line> staleness(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
     StalenessText.add(summary, lines);
     return lines.all();
   }
 
-  /** Who came, went and was cut off; empty where nobody was. */
+  /** Returns the lines on departures, arrivals and outages; empty if there were none. */
   public static List<Line> membershipEvents(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
     MembershipText.add(summary, lines);
     return lines.all();
   }
 
-  /** How the run went, but for {@link #staleness} and {@link #membershipEvents}. */
+  /** Returns the run statistics other than {@link #staleness} and {@link #membershipEvents}. */
   public static List<Line> lifecycle(RunSummary summary) {
     SummaryText table = new SummaryText();
     table.run(summary.run());
@@ -134,7 +134,7 @@ public final class SummaryText {
         run.exit());
   }
 
-  /** Only what is not usual. */
+  /** Names the algorithm and the topology, unless they are the defaults. */
   private static String algorithm(RunIdentity run) {
     boolean isUsual = run.algorithm() == null || run.algorithm().equals("gossip");
     boolean isComplete = run.topology() == null || run.topology().equals("complete");

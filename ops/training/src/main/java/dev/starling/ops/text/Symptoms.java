@@ -4,7 +4,7 @@ import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.NumberFormats;
 import java.util.Map;
 
-/** What people are told of a learner that is last. Stateless. */
+/** Explains why a learner is the slowest or the stalest. Stateless. */
 public final class Symptoms {
   private static final Map<String, String> WORDS =
       Map.of(
@@ -26,7 +26,7 @@ public final class Symptoms {
 
   private Symptoms() {}
 
-  /** The evidence, for who does not know how Starling works. */
+  /** Describes the evidence without Starling's internal terms. */
   public static String plainly(LaggingLearner last) {
     return last.symptom() == null
         ? "no more than chance: somebody is always last"
@@ -36,8 +36,8 @@ public final class Symptoms {
   }
 
   /**
-   * The cause with its evidence, such as "link: 31 % of its ticks found the last push unsent". A
-   * symptom of a later version is told by its name.
+   * Returns the cause with its evidence, such as "link: 31 % of its gossip ticks found the last
+   * push unsent". An unknown symptom, written by a later version, is shown by its name.
    */
   public static String why(LaggingLearner last) {
     String symptom = last.symptom();

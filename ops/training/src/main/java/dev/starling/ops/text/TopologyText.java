@@ -8,17 +8,17 @@ import dev.starling.topology.GraphFacts.Span;
 import java.util.Locale;
 import java.util.Map;
 
-/** What is known of a graph, for people and for programs. Stateless. */
+/** Formats the properties of a topology as text or JSON. Stateless. */
 public final class TopologyText {
-  /** Agreement as people mean it: what is left of the spread around the mean. */
+  /** Consensus threshold: the remaining fraction of the spread around the mean. */
   private static final double MILLIONTH = 1e-6;
 
-  /** Above it a percentage of one decimal says 100. */
+  /** Larger fractions round to 100.0 %. */
   private static final double NEARLY_ALL = 0.9995;
 
   private TopologyText() {}
 
-  /** A line for each graph that can be asked for. */
+  /** Returns one line for each available topology. */
   public static String list(Map<String, String> forms) {
     int width = forms.keySet().stream().mapToInt(String::length).max().orElse(0);
     StringBuilder text = new StringBuilder();
@@ -28,7 +28,7 @@ public final class TopologyText {
     return text.toString();
   }
 
-  /** Lines, each with its end. */
+  /** Returns the description as newline-terminated lines. */
   public static String of(String name, int learners, GraphFacts facts) {
     SummaryLines lines = new SummaryLines();
     lines.add("graph", "%s, %s", name, NumberFormats.learners(learners));
@@ -100,7 +100,7 @@ public final class TopologyText {
             NumberFormats.count((long) (turns * rounds)));
   }
 
-  /** One object; what is not known, or never, has no key. */
+  /** Returns one JSON object, omitting values that are unknown or do not apply. */
   public static String json(String name, int learners, GraphFacts facts) {
     ObjectNode root = new ObjectMapper().createObjectNode();
     root.put("topology", name);

@@ -1,2 +1,2 @@
-/** A run's summary in words: the small table that a command prints at its end. */
+/** Text formatting of results, chiefly the summary table that a command prints after a run. */
 package dev.starling.ops.text;

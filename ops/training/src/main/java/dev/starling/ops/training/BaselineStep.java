@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Computes what a run is held against, with as many updates as each of its learners has made, and
- * shows how far it is. Where nodes keep their data to themselves nobody can, and where a model
- * needs several machines no single one. Ctrl-C and the page leave the bounds out. Used by one
- * thread.
+ * Computes a run's centralised and local-only baselines, with as many updates as each learner made,
+ * and shows progress. Skipped if the data stay on their nodes, since no process has them all, or if
+ * the model is split into stages, since it may not fit one machine. The user can cancel with Ctrl-C
+ * or on the live page. Not thread-safe.
  */
 final class BaselineStep {
   private static final String WHAT = "comparing with one model on all data, and each learner alone";
@@ -37,7 +37,7 @@ final class BaselineStep {
     this.page = page;
   }
 
-  /** Returns null when the bounds are not wanted, or no longer. */
+  /** Returns the baselines; null if they are impossible, disabled or cancelled. */
   Baselines run(RunAssembly assembly, Outcome outcome, Interruption interruption) {
     boolean canBe = !request.run().data().placement().isLocal() && !request.run().isStaged();
     if (!canBe || !request.config().boundsEnabled() || interruption.isRequested()) {
@@ -51,17 +51,18 @@ final class BaselineStep {
       return null;
     } finally {
       interruption.note();
-      // One that came with the last bound would break the writing of the results.
+      // Clear an interrupt that arrived as the last baseline finished: it would break the writing
+      // of the results.
       Thread.interrupted();
     }
   }
 
   private Baselines findOrCompute(RunAssembly assembly, Outcome outcome)
       throws InterruptedException {
-    // Those that are gone have made none that count.
+    // Departed learners count as 0 updates.
     long[] updates = new long[request.run().learners()];
     outcome.validation().forEach(score -> updates[score.learner()] = score.updates());
-    // A model whose code may change between two runs has no key.
+    // A model whose code may change between runs has no cache key.
     Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.seconds());
     BaselineCache cache =
         new BaselineCache(request.config().boundsCache().orElseGet(BaselineStep::cache));
@@ -98,7 +99,7 @@ final class BaselineStep {
     }
   }
 
-  /** Where there is no terminal with a bar. */
+  /** Prints a periodic progress line if there is no terminal for a progress bar. */
   private void tell(double share) {
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     if (!console.isTerminal() && !request.quiet() && nowNs - lastLineNs >= LINE_NANOS) {

@@ -8,23 +8,23 @@ import dev.starling.run.RunDescription;
 import java.util.function.Consumer;
 
 /**
- * How a run in real time is submitted, ended and read, on an own node or on a standing cluster.
- * Used by any thread.
+ * Submits, stops and reads a real-time run, on an embedded node or a long-running cluster.
+ * Thread-safe.
  */
 interface ClusterAccess {
 
-  /** Submits a run; {@code listener} hears of it, on any thread. */
+  /** Submits a run; {@code listener} receives its events, on any thread. */
   void submit(RunDescription run, Consumer<RunEvent> listener);
 
-  /** Asks for an early end, with a result. */
+  /** Asks the run to stop early and still produce a result. */
   void endRun(String runId);
 
-  /** How the cluster stands; may wait some seconds for its answer, and fail. */
+  /** Fetches the cluster's status; may block for some seconds, and may throw. */
   ClusterStatus status();
 
-  /** What each link has carried, when the run has ended. */
+  /** Returns the traffic per link. Call after the run has finished. */
   LinkTable readLinks(RunDescription run, RunResult result);
 
-  /** Has {@code models} keep each learner's, when the run has ended. */
+  /** Passes each learner's model to {@code models}. Call after the run has finished. */
   void readModels(RunResult result, LearnerModels models);
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Trains in real time, on a node of its own that is gone when it returns. Used by one thread. */
+/** Trains in real time on an embedded node, which is shut down afterwards. Not thread-safe. */
 public final class ClusterTrainer implements Trainer {
   private final TrainRequest request;
   private final Console console;
@@ -40,10 +40,11 @@ public final class ClusterTrainer implements Trainer {
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException {
     NodeSettings settings = nodeSettings();
-    // The recordings are closed after the node: the lanes write to them until that is gone.
+    // Close the recordings after the node, because lanes write to them until it has stopped.
     try (FollowedRun followed = new FollowedRun(request, console, interruption);
         Recording recording =
-            // What a learner did before it was saved cannot be replayed from here.
+            // A resumed run is not recorded: its inputs before the checkpoint could not be
+            // replayed.
             Recording.of(
                 console,
                 directory,
@@ -72,7 +73,9 @@ public final class ClusterTrainer implements Trainer {
         akka());
   }
 
-  /** The user's settings of Akka, under TLS where there are certificates. */
+  /**
+   * Returns the user's Akka settings, overlaid with TLS settings if certificates are configured.
+   */
   private Config akka() {
     Config akka = request.config().akka();
     return ControlTls.of(request.config())
@@ -80,7 +83,9 @@ public final class ClusterTrainer implements Trainer {
         .orElse(akka);
   }
 
-  /** No more than there are learners: a lane without any has nothing to do. */
+  /**
+   * Returns the number of lanes, at most one per learner, since a lane without learners is idle.
+   */
   private int lanes(Path directory) {
     int processors = Runtime.getRuntime().availableProcessors();
     int spared = LaneCount.spared();

@@ -4,7 +4,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.RunConfig;
 import java.util.Optional;
 
-/** The certificates that a configuration names for the control plane. */
+/** Reads the control plane's TLS settings from a configuration. */
 public final class ControlTls {
   private ControlTls() {}
 

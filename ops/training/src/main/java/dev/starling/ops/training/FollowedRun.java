@@ -16,9 +16,9 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 
 /**
- * A run in real time, from its submission until its models are written: shows how it stands, and
- * ends it when the user wishes so. To be closed after its place. Used by one thread, but for {@link
- * #onFault} and {@link #onEvent}.
+ * Follows a real-time run from submission until its models are written: shows progress, and stops
+ * the run at the user's request. Must be closed after the node or client that it uses. Not
+ * thread-safe, except for {@link #onFault} and {@link #onEvent}.
  */
 final class FollowedRun implements AutoCloseable {
   private static final int PERCENT = 100;
@@ -39,14 +39,14 @@ final class FollowedRun implements AutoCloseable {
     view = new LiveView(console, run, request.quiet(), request.verbose());
   }
 
-  /** Hears, on any thread, that the place cannot go on. */
+  /** Reports a fatal error of the node. Callable from any thread. */
   void onFault(Throwable thrown) {
     follower.onFault(thrown);
   }
 
   /**
-   * Trains the run of {@code assembly}, with the print of its data, at {@code place}; all else as
-   * for {@link Trainer#train}.
+   * Submits the run of {@code assembly}, with its data fingerprint, to {@code place} and follows
+   * it. The other parameters are those of {@link Trainer#train}.
    */
   void train(
       RunAssembly assembly,
@@ -59,12 +59,12 @@ final class FollowedRun implements AutoCloseable {
     follow(assembly, place, directory, rows, finished);
   }
 
-  /** Hears, on any thread, of a run that was submitted before. */
+  /** Receives an event of the submitted run. Callable from any thread. */
   void onEvent(RunEvent event) {
     follower.onEvent(event);
   }
 
-  /** As {@link #train}, of a run that was submitted before and that this one hears of. */
+  /** Follows, like {@link #train}, an already submitted run whose events reach {@link #onEvent}. */
   void follow(
       RunAssembly assembly,
       ClusterAccess place,
@@ -81,7 +81,8 @@ final class FollowedRun implements AutoCloseable {
               rows.accept(MetricsRows.of(progress, run, ProcessMemory.now()));
               view.show(progress);
               if (interruption.isRequested()) {
-                // The first request may have come before the coordinator knew the run.
+                // Repeat the request: the first may have arrived before the coordinator knew the
+                // run.
                 place.endRun(run.id());
               }
             },

@@ -11,8 +11,8 @@ import dev.starling.rundir.RunDirectory;
 import java.util.function.Consumer;
 
 /**
- * Follows a run that another process has submitted to a standing cluster, and fetches its results.
- * Used by one thread.
+ * Reattaches to a run that another process submitted to a long-running cluster, and fetches its
+ * results. Not thread-safe.
  */
 public final class FollowingTrainer implements Trainer {
   private final TrainRequest request;
@@ -20,7 +20,7 @@ public final class FollowingTrainer implements Trainer {
   private final FollowedRun followed;
 
   /**
-   * @param cluster is closed when the results are there
+   * @param cluster closed once the results have been fetched
    */
   public FollowingTrainer(
       TrainRequest request, ClusterClient cluster, Console console, Interruption interruption) {
@@ -30,9 +30,9 @@ public final class FollowingTrainer implements Trainer {
   }
 
   /**
-   * Becomes the one who hears of the run.
+   * Takes over the subscription to the run's events.
    *
-   * @return what its coordinator says first, as {@link ClusterClient#follow}
+   * @return the coordinator's first reply, as for {@link ClusterClient#follow}
    */
   public RunEvent takeUp() {
     return cluster.follow(

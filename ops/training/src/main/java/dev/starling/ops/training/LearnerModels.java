@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the models of a run that has ended, each as its learner left it, and the one that stands
- * for them: that of the learner of median validation accuracy (or loss), which is a model that some
- * learner really has. Models come on each learner's own thread, one after the other.
+ * Writes each learner's final model, and the run's representative model: that of the learner with
+ * the median validation accuracy (or loss), so a model that a learner really holds. Models are
+ * delivered one at a time, each on its learner's thread.
  */
 final class LearnerModels {
   private static final String AVERAGE = "model-average.npy";
@@ -23,7 +23,7 @@ final class LearnerModels {
   private RuntimeException fault;
 
   /**
-   * @param stages learners that hold one model together
+   * @param stages the number of learners that together hold one pipeline-parallel model
    */
   LearnerModels(RunDirectory directory, int stages) {
     this.directory = directory;
@@ -31,7 +31,8 @@ final class LearnerModels {
   }
 
   /**
-   * Writes the model of one learner. A fault is kept for later: thrown here it would end a lane.
+   * Writes one learner's model. An error is deferred to {@link #finish}, because throwing here
+   * would terminate a lane.
    */
   void keep(Learner learner) {
     if (fault == null) {
@@ -43,13 +44,13 @@ final class LearnerModels {
     }
   }
 
-  /** Writes the model of one learner, at once. */
+  /** Writes one learner's model, and throws immediately on failure. */
   void keep(int learner, float[] theta) {
     directory.writeLearner(learner, theta);
     kept.set(learner);
   }
 
-  /** Learners of which no model was kept: they held none when the clocks stopped. */
+  /** Returns the learners without a saved model, which held none when training stopped. */
   BitSet missing(int learners) {
     BitSet missing = new BitSet();
     missing.set(0, learners);
@@ -58,10 +59,10 @@ final class LearnerModels {
   }
 
   /**
-   * Writes what stands for all models, of those that were kept.
+   * Writes the representative model, chosen from the saved ones.
    *
-   * @param scores of all learners on the validation part
-   * @param average whether the mean of all models is written too, under a name of its own
+   * @param scores all learners' scores on the validation set
+   * @param average whether to also write the mean of all models, to a separate file
    */
   void finish(List<LearnerScore> scores, boolean average) {
     if (fault != null) {
@@ -84,7 +85,7 @@ final class LearnerModels {
     }
   }
 
-  /** Makes whole models of stages; a copy that lacks one is left in parts. */
+  /** Joins the stages of each replica into a whole model; an incomplete replica stays in parts. */
   private BitSet joined() {
     BitSet whole = new BitSet();
     for (int first = 0; first < kept.length(); first += stages) {
@@ -96,7 +97,7 @@ final class LearnerModels {
     return whole;
   }
 
-  /** The learner in the middle, the lower one of two; none when all have diverged. */
+  /** Returns the median learner, the worse of two for an even count; empty if all have diverged. */
   static Optional<Integer> median(List<LearnerScore> scores) {
     List<Integer> ranked =
         scores.stream()

@@ -13,18 +13,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a run stands, in one line: time, updates of the slowest learner, accuracy of the worst, the
- * median and the best learner (or loss), staleness beside the law, λ beside what the law asks for
- * and the staleness to come where links carry less, bytes moved, frames dropped. Words are
- * shortened one by one until the line fits: 80 columns hold it. Remembers the last progress, for
- * rates; used by one thread.
+ * The verbose progress line: time, the slowest learner's updates, worst/median/best accuracy (or
+ * loss), measured and predicted staleness, achieved and required gossip rate λ, predicted staleness
+ * under back-pressure, throughput and dropped frames. Labels are abbreviated one by one until the
+ * line fits; 80 columns suffice. Keeps the previous sample to compute rates. Not thread-safe.
  */
 final class LiveLine implements ProgressLine {
   private static final String GAP = "  ";
   private static final String STALEST = "stalest ";
   private static final String SLOWEST = "slowest ";
 
-  /** What can be taken away, the least missed first. */
+  /** Abbreviations, in the order in which they are applied: least information lost first. */
   private static final String[][] SHORTER = {
     {" updates", ""},
     {" left", ""},
@@ -129,7 +128,7 @@ final class LiveLine implements ProgressLine {
         + law;
   }
 
-  /** The stalest learner always; the slowest only where something is behind it. */
+  /** Adds the stalest learner, and the slowest one only if it has a diagnosed cause. */
   private static void lastLearners(RunProgress now, List<String> parts) {
     LearnerDiagnosis stalest = now.stalest();
     LearnerDiagnosis slowest = now.slowest();
@@ -160,7 +159,7 @@ final class LiveLine implements ProgressLine {
     return now.carried().clamped() == 0 ? rate : rate + clamped(now.carried());
   }
 
-  /** The rate that is carried, and what staleness it will give. */
+  /** Formats the gossip rate achieved under back-pressure and the staleness that it predicts. */
   private static String clamped(AchievedGossip carried) {
     String share =
         carried.clamped() == carried.learners()

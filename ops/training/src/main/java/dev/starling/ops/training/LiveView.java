@@ -7,9 +7,9 @@ import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
 
 /**
- * Shows how a run stands while it runs: one line that is written over on a terminal, else a plain
- * line every {@value #PLAIN_SECONDS} seconds of run time; and a line for each node that comes or
- * goes, above it. Used by one thread.
+ * Shows a run's progress: one line updated in place on a terminal, otherwise a new line every
+ * {@value #PLAIN_SECONDS} seconds of run time. Membership events are printed above it. Not
+ * thread-safe.
  */
 final class LiveView {
   static final double PLAIN_SECONDS = 5;
@@ -26,8 +26,8 @@ final class LiveView {
   private boolean drawn;
 
   /**
-   * @param quiet whether nothing is to be shown
-   * @param verbose whether the line has the figures of gossip
+   * @param quiet whether to suppress all output
+   * @param verbose whether the line includes gossip metrics
    */
   LiveView(Console console, RunDescription run, boolean quiet, boolean verbose) {
     this.console = console;
@@ -52,9 +52,9 @@ final class LiveView {
   }
 
   /**
-   * Shows how something stands that comes after the training.
+   * Shows the progress of a phase after training.
    *
-   * @param share that is done, in [0, 1]
+   * @param share the completed fraction, in [0, 1]
    */
   void show(String text, double share) {
     if (quiet) {
@@ -70,19 +70,19 @@ final class LiveView {
     }
   }
 
-  /** One line, which stays. */
+  /** Prints a membership event as a permanent line. */
   void tell(RunEvent.Attended event) {
     if (quiet) {
       return;
     }
     double at = Double.isNaN(event.atSeconds()) ? elapsedSeconds : event.atSeconds();
-    // Of what stood there before, the rest of this line shall not remain.
+    // Erase the progress line, so that its tail does not remain.
     String clear = drawn ? CLEAR_LINE : "";
     console.people().println(clear + NumberFormats.clock(at) + "  " + event.text());
     drawn = false;
   }
 
-  /** Leaves the last line standing. */
+  /** Terminates the progress line, leaving it visible. */
   void end() {
     if (drawn) {
       console.people().println();

@@ -2,7 +2,10 @@ package dev.starling.ops.training;
 
 import dev.starling.ops.process.RunFailedException;
 
-/** A run is not followed any more, and may go on without that; the message is one line. */
+/**
+ * Signals that this process no longer follows a run, which may still continue. The message is one
+ * line.
+ */
 final class LostContactException extends RunFailedException {
   private static final long serialVersionUID = 1L;
 
@@ -14,9 +17,9 @@ final class LostContactException extends RunFailedException {
   }
 
   /**
-   * Nothing was heard for so long.
+   * Creates the exception for a timeout after {@code seconds} without events.
    *
-   * @param cause null when none is known
+   * @param cause null if unknown
    */
   static LostContactException ofSilent(long seconds, Throwable cause) {
     return new LostContactException(
@@ -24,16 +27,16 @@ final class LostContactException extends RunFailedException {
   }
 
   /**
-   * Another process follows the run.
+   * Creates the exception for a run that another process has reattached to.
    *
-   * @param cause null when none is known
+   * @param cause null if unknown
    */
   static LostContactException ofSuperseded(Throwable cause) {
     return new LostContactException(
         "another process follows the run from now on, and will write its results", true, cause);
   }
 
-  /** Whether another process follows the run. */
+  /** Returns whether another process follows the run. */
   boolean isFollowed() {
     return isFollowed;
   }

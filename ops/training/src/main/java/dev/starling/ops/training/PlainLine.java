@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a run stands, in words that need no explanation: how much of it is done, how good the models
- * are, when it will end. What does not fit the width is left out from the end. Immutable.
+ * The default progress line, free of internal terms: percentage done, time left and model quality.
+ * Trailing fields are dropped until the line fits. Immutable.
  */
 final class PlainLine implements ProgressLine {
   private static final String GAP = "  ";
 
-  /** One learner in more than so many may be held back without a word. */
+  /** Back-pressure is reported only if it affects at least one in this many learners. */
   private static final int HICCUP = 10;
 
   private final TimeLeft timeLeft;
@@ -55,7 +55,7 @@ final class PlainLine implements ProgressLine {
     return line.substring(0, Math.min(width, line.length()));
   }
 
-  /** The same of a run whose progress is told as a share. */
+  /** Formats quality and updates only, for a run whose percentage done is shown separately. */
   static String of(MetricsRow row, int learners) {
     String updates = NumberFormats.count(row.updates().min()) + " updates each";
     Spread accuracy = row.accuracy();
@@ -66,7 +66,7 @@ final class PlainLine implements ProgressLine {
     return loss == null ? updates : loss(loss.median(), loss.max(), learners) + GAP + updates;
   }
 
-  /** That links or threads carry fewer models than wanted, and what will come of it. */
+  /** Returns a notice that links or lanes limit the gossip rate, with the predicted staleness. */
   private static Optional<String> heldBack(AchievedGossip carried) {
     double lag = carried.predictedStaleness();
     boolean isWorthTelling =

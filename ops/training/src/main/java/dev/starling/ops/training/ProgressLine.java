@@ -2,11 +2,11 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunProgress;
 
-/** How a run stands, in one line for people. Used by one thread. */
+/** Renders a run's progress as one line of text. Not thread-safe. */
 interface ProgressLine {
 
   /**
-   * @param width columns that the line may take
+   * @param width the maximum length, in columns
    */
   String render(RunProgress now, int width);
 }

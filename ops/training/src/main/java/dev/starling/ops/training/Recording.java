@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Records the inputs of one learner of a real run, or of none. A learner that takes a second slot,
- * as one that comes back does, is recorded in its first alone. Opened and closed by the main
- * thread, while no lane runs; in between used by the learner's lane.
+ * Records the inputs of one learner of a real-time run, for replay. A learner that takes a second
+ * slot, for example after a restart, is recorded only in its first. Opened and closed by the main
+ * thread while no lane runs; used by the learner's lane in between.
  */
 final class Recording implements InputLogs, AutoCloseable {
   private final Console console;
@@ -32,9 +32,9 @@ final class Recording implements InputLogs, AutoCloseable {
   }
 
   /**
-   * Of {@code learner}, in the directory of its run.
+   * Opens a recording of {@code learner} in the run directory.
    *
-   * @return null when nobody is to be recorded
+   * @return null if no learner is to be recorded
    */
   static Recording of(Console console, RunDirectory directory, OptionalInt learner) {
     return learner.isEmpty()
@@ -51,7 +51,7 @@ final class Recording implements InputLogs, AutoCloseable {
     return Optional.of(new InputRecorder(file, fresh, incarnation));
   }
 
-  /** Waits for the disk, and says so when the recording is not whole. */
+  /** Waits for pending writes, and warns if the recording is truncated. */
   @Override
   public void close() {
     String reason =

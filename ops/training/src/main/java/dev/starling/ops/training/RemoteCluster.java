@@ -8,7 +8,7 @@ import dev.starling.measure.LinkTable;
 import dev.starling.run.RunDescription;
 import java.util.function.Consumer;
 
-/** A standing cluster, reached by a client. */
+/** Access to a long-running cluster through a client. */
 record RemoteCluster(ClusterClient client) implements ClusterAccess {
   @Override
   public void submit(RunDescription run, Consumer<RunEvent> listener) {

@@ -10,7 +10,9 @@ import dev.starling.rundir.RunDirectory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Has a standing cluster train, follows the run, and fetches its results. Used by one thread. */
+/**
+ * Submits a run to a long-running cluster, follows it, and fetches its results. Not thread-safe.
+ */
 public final class RemoteTrainer implements Trainer {
   private final TrainRequest request;
   private final Supplier<ClusterClient> cluster;
@@ -18,7 +20,7 @@ public final class RemoteTrainer implements Trainer {
   private final Interruption interruption;
 
   /**
-   * @param cluster reaches the cluster when the run is to start
+   * @param cluster connects to the cluster; called when the run is about to start
    */
   public RemoteTrainer(
       TrainRequest request,

@@ -14,14 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * Waits for the end of a run, and never for ever: a node that breaks down, a run that fails and a
- * run that falls silent all end the wait. Events come from any thread; one thread follows.
+ * Waits for a run to finish, but never indefinitely: a node failure, a run failure or a timeout
+ * also ends the wait. Events may arrive on any thread; one thread calls {@link #follow}.
  */
 final class RunFollower {
-  /** Silence after which a run is given up, once its clocks have started. */
+  /** Minimum timeout between events once training has started. */
   static final long TIMEOUT_SECONDS = 60;
 
-  /** Longer than the coordinator of the run waits for data and learners, whose word says more. */
+  /**
+   * Longer than the coordinator's timeout for data and learners, whose error is more informative.
+   */
   private static final long START_TIMEOUT_SECONDS = 130;
 
   private static final double EVALUATIONS_MISSED = 4;
@@ -36,23 +38,23 @@ final class RunFollower {
     this.timeoutSeconds = timeoutSeconds;
   }
 
-  /** Of a run that is heard of, when all is well, every {@code evaluationSeconds}. */
+  /** Returns a follower for a run that normally reports every {@code evaluationSeconds}. */
   static RunFollower patient(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
     return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
   }
 
-  /** One that does not wait at all. */
+  /** Returns a follower with timeouts of zero. */
   static RunFollower impatient() {
     return new RunFollower(0, 0);
   }
 
-  /** Hears of the run. */
+  /** Enqueues an event of the run. */
   void onEvent(RunEvent event) {
     events.add(event);
   }
 
-  /** Hears that the node cannot go on. */
+  /** Reports a fatal error of the node. */
   void onFault(Throwable thrown) {
     fault.compareAndSet(null, thrown);
     String said = thrown instanceof DataPlaneException ? thrown.getMessage() : thrown.toString();
@@ -60,13 +62,13 @@ final class RunFollower {
   }
 
   /**
-   * Returns when the run has ended.
+   * Blocks until the run has finished. All callbacks run on the calling thread.
    *
-   * @param progress hears how the run stands, on this thread
-   * @param membershipEvents hears who comes and goes, on this thread
-   * @param scoring hears which share of the learners' last scores is taken, on this thread
-   * @throws RunFailedException when there is no result, with one line that says why; as {@link
-   *     LostContactException} when the run may go on
+   * @param progress receives progress reports
+   * @param membershipEvents receives arrivals and departures
+   * @param scoring receives the completed fraction of the final evaluation
+   * @throws RunFailedException with a one-line reason, if there is no result; a {@link
+   *     LostContactException} if the run may still be going on
    */
   RunResult follow(
       Consumer<RunProgress> progress,
@@ -97,7 +99,7 @@ final class RunFollower {
         throw new RunFailedException(
             "the run cannot start: " + refused.cause(),
             fault.get(),
-            // As where this process finds out by itself.
+            // Use the same exit code as for a data error found locally.
             refused.isOfData() ? ExitCode.DATA : ExitCode.FAILED);
       } else if (event instanceof RunEvent.Failed broken) {
         throw failed("the run broke off: " + broken.cause());

@@ -8,33 +8,34 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Hears how a run goes: its rows, and whatever else its host can tell. Called by the thread that
- * trains or follows the run.
+ * Receives a run's metrics rows, and any further events that its trainer provides. Called on the
+ * thread that trains or follows the run.
  */
 @FunctionalInterface
 public interface RunObserver extends Consumer<MetricsRow> {
 
-  /** More about the row that comes next, from a run in real time. */
+  /** Receives details that accompany the next row of a real-time run. */
   default void onProgress(RunProgress progress) {}
 
-  /** Who is behind the others when the row comes that is next, from a run in virtual time. */
+  /** Receives the stragglers that accompany the next row of a virtual-time run. */
   default void onLast(LastLearners last) {}
 
-  /** The clocks stand, and {@code next} is done. */
+  /** Called after training has stopped, with a description of the current phase. */
   default void onPhase(String next) {}
 
   /**
-   * Somebody has come or gone.
+   * Receives a membership event.
    *
-   * @param atSeconds run time
-   * @param text one line
+   * @param atSeconds the run time of the event
+   * @param text a one-line description
    */
   default void onEvent(double atSeconds, String text) {}
 
   /**
-   * There is a cluster that can be asked how its nodes stand.
+   * Provides access to the status of the run's cluster.
    *
-   * @param status asks it, on any thread; may fail or wait some seconds
+   * @param status fetches the status; callable from any thread, and may throw or block for some
+   *     seconds
    */
   default void onCluster(Supplier<ClusterStatus> status) {}
 }

@@ -14,13 +14,16 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Scores learners that hold stages by the copy of the model that they share. No node can: the parts
- * meet only in the run directory. Used by one thread.
+ * Evaluates pipeline-parallel learners: each gets the score of the replica to which its stage
+ * belongs. No node can do this, because the stages come together only in the run directory. Not
+ * thread-safe.
  */
 record StagedScores(RunAssembly assembly, RunDirectory directory) {
   private static final Evaluation NONE = new Evaluation(Double.NaN, Double.NaN, 0);
 
-  /** The result with these scores, once the stages are in the directory. */
+  /**
+   * Returns {@code result} with the replicas' scores. The stages must already be in the directory.
+   */
   RunResult in(RunResult result) {
     return result.scored(
         score(result.validation(), assembly.data().validation()),

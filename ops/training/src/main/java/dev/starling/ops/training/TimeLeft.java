@@ -3,10 +3,10 @@ package dev.starling.ops.training;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.run.RunDescription;
 
-/** Foretells the end of a run. Immutable. */
+/** Estimates the remaining time of a run. Immutable. */
 record TimeLeft(RunDescription.Limits limits) {
 
-  /** Until the first limit, at the pace so far; infinite when that cannot be told yet. */
+  /** Returns the seconds until the first limit at the average pace so far; infinite if unknown. */
   double seconds(RunProgress now) {
     double left =
         limits.seconds() > 0 ? limits.seconds() - now.elapsedSeconds() : Double.POSITIVE_INFINITY;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** The file with the timeline of a run, or none. Opened and closed by the main thread. */
+/** The optional trace file of a run. Opened and closed by the main thread. */
 public final class TimelineOutput implements AutoCloseable {
   private final Console console;
   private final Path path;
@@ -24,9 +24,9 @@ public final class TimelineOutput implements AutoCloseable {
   }
 
   /**
-   * Of the lanes of a node; to be closed after it.
+   * Opens a trace of a node's lanes, which must be closed after the node.
    *
-   * @param path empty when nobody wants one
+   * @param path empty to disable tracing
    */
   public static TimelineOutput ofLanes(Console console, Optional<Path> path, String node) {
     if (path.isEmpty()) {
@@ -36,7 +36,10 @@ public final class TimelineOutput implements AutoCloseable {
     return new TimelineOutput(console, path.get(), file, TraceQueue.start(file));
   }
 
-  /** Of learners in virtual time, whose threads have these names; all else as for lanes. */
+  /**
+   * Opens a trace of learners in virtual time, like {@link #ofLanes}; {@code threads} names the
+   * tracks.
+   */
   static TimelineOutput ofLearners(
       Console console, Optional<Path> path, IntFunction<String> threads) {
     return new TimelineOutput(
@@ -46,12 +49,12 @@ public final class TimelineOutput implements AutoCloseable {
         null);
   }
 
-  /** Takes what is to be written. */
+  /** Returns the sink for trace spans. */
   public Timeline timeline() {
     return queue != null ? queue : file != null ? file : Timeline.NONE;
   }
 
-  /** Says where it is, and whether something is missing. */
+  /** Closes the file, prints its path, and reports any missing spans. */
   @Override
   public void close() {
     if (file == null) {

@@ -6,25 +6,25 @@ import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import java.util.function.Consumer;
 
-/** Lets the learners of one run train, somewhere. Used by one thread. */
+/** A backend that trains the learners of one run, locally or on a cluster. Not thread-safe. */
 @FunctionalInterface
 public interface Trainer {
 
   /**
-   * Returns when the run has ended and its models are written.
+   * Trains, and blocks until the run has finished and its models are written.
    *
-   * @param assembly the run, with its data as this process has read them
-   * @param directory takes the models
-   * @param rows hears how the run stands, on this thread
-   * @param finished hears what came of it, on this thread, before anything more is written or
-   *     closed: that may fail, and the numbers should be safe then
-   * @throws RunFailedException when there is no result
+   * @param assembly the run, with its data as loaded by this process
+   * @param directory receives the models
+   * @param rows receives progress, on the calling thread
+   * @param finished receives the outcome on the calling thread, before anything else is written or
+   *     closed, so that the metrics survive a failure of those steps
+   * @throws RunFailedException if there is no result
    */
   void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished)
       throws InterruptedException;
 
-  /** Whether the run goes on when the process that follows it ends. */
+  /** Returns whether the run continues if this process exits. */
   default boolean goesOnAlone() {
     return false;
   }

@@ -31,9 +31,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
 /**
- * One training run from its description to its directory: data and split are checked before
- * anything is started, the learners train where their trainer lets them, and the bounds are
- * computed when that is over, so that they take nothing from the run. Used by one thread.
+ * Drives one training run from its description to its run directory. Validates the data and the
+ * partitioning before starting anything, trains with a {@link Trainer}, and computes the baselines
+ * afterwards, so that they do not compete with the run for resources. Not thread-safe.
  */
 public final class TrainingRun {
   private static final int TABLE_LINES = 40;
@@ -71,9 +71,9 @@ public final class TrainingRun {
   }
 
   /**
-   * Trains, and writes and prints the results.
+   * Trains, then writes and prints the results.
    *
-   * @throws InterruptedException when somebody interrupts this thread: nobody should
+   * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
     if (run.isStaged() && !(trainer instanceof VirtualTrainer)) {
@@ -146,11 +146,14 @@ public final class TrainingRun {
     text.println(where(directory));
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
-    // Who skips the comparison on the page has a run that has finished.
+    // Skipping the baselines on the live page does not count as an interruption.
     return exitCode(results, isStopped || (interruption.isRequested() && !page.hasStopped()));
   }
 
-  /** Who has the page open reads the results and takes the model there. */
+  /**
+   * Keeps serving while the live page is open, so that viewers can read the results and download
+   * the model.
+   */
   private void stayOpen(RunDisplay page) throws InterruptedException {
     boolean isToEnd = interruption.isRequested() && !page.hasStopped();
     if (isToEnd || !page.isWatched()) {
@@ -172,14 +175,14 @@ public final class TrainingRun {
     return RunDirectory.create(request.directory());
   }
 
-  /** Of a run that goes on, what it was before stays. */
+  /** Discards the directory of a failed run, unless it was resumed and holds earlier results. */
   private void discard(RunDirectory directory, Throwable reason) {
     if (!request.isResumed()) {
       ResultFiles.discard(directory, reason);
     }
   }
 
-  /** What a next part needs, or who follows this one, whatever becomes of this process. */
+  /** Saves what a later resume or reattach needs, in case this process dies. */
   private void prepareToGoOn(RunDescription submitted, RunDirectory directory) {
     if (run.checkpoints().isOn() || trainer.goesOnAlone()) {
       directory.write(directory.config(), request.config().render());
@@ -205,7 +208,7 @@ public final class TrainingRun {
     return "results     " + directory.root();
   }
 
-  /** Numbers have no accuracy: such a run would never end. */
+  /** Rejects a target accuracy for regression, which has no accuracy and would never stop. */
   private void requireClassesToReachAnAccuracy(RunAssembly assembly) {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
@@ -215,7 +218,10 @@ public final class TrainingRun {
     }
   }
 
-  /** No node can judge a model of which it has a part, nor replay what comes of the others. */
+  /**
+   * Rejects options that pipeline parallelism on nodes does not support: a node holds only part of
+   * the model, so it can neither evaluate it nor replay the inputs from other stages.
+   */
   private void requireFitForStagesOnNodes() {
     if (run.limits().untilAccuracy() > 0 || run.limits().patience() > 0) {
       throw new IllegalArgumentException(
@@ -261,7 +267,7 @@ public final class TrainingRun {
     return split;
   }
 
-  /** The whole table of many learners is in the run directory. */
+  /** Truncates a long partition table; the run directory has the full one. */
   private static String shortened(String table) {
     List<String> lines = table.lines().toList();
     return lines.size() <= TABLE_LINES

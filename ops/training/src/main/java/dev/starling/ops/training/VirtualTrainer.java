@@ -20,7 +20,7 @@ import dev.starling.sim.VirtualRunListener;
 import dev.starling.summary.NumberFormats;
 import java.util.function.Consumer;
 
-/** Trains in virtual time, on the thread that asks for it. Used by one thread. */
+/** Trains in virtual time, on the calling thread. Not thread-safe. */
 public final class VirtualTrainer implements Trainer {
   private final TrainRequest request;
   private final VirtualOptions options;
@@ -39,7 +39,7 @@ public final class VirtualTrainer implements Trainer {
   public void train(
       RunAssembly assembly, RunDirectory directory, RunObserver rows, Consumer<Outcome> finished) {
     LearnerModels models = new LearnerModels(directory, request.run().stages());
-    // The run asks at each of its rows whether it is to end.
+    // The simulation polls for a stop request at each metrics row.
     interruption.note();
     try (TimelineOutput timeline =
             TimelineOutput.ofLearners(console, request.timeline(), LearnerTimeline::threadName);
@@ -87,7 +87,7 @@ public final class VirtualTrainer implements Trainer {
     return PlainLine.of(row, request.run().learners());
   }
 
-  /** How the run stands, with the figures of gossip. */
+  /** Formats the verbose progress line, which includes staleness. */
   public static String line(MetricsRow row) {
     StringBuilder line =
         new StringBuilder()

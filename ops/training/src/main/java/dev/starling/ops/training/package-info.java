@@ -1,8 +1,8 @@
 /**
- * One training run from its description to its results, wherever its learners train.
+ * Execution of one training run, from its description to its results.
  *
- * <p>{@link dev.starling.ops.training.TrainingRun} is the course of it. Who trains is a {@link
- * dev.starling.ops.training.Trainer}: this process in real or in virtual time, or a standing
- * cluster.
+ * <p>{@link dev.starling.ops.training.TrainingRun} drives the lifecycle. A {@link
+ * dev.starling.ops.training.Trainer} does the training: in this process, in real or virtual time,
+ * or on a long-running cluster.
  */
 package dev.starling.ops.training;
