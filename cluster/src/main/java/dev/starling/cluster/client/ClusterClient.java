@@ -48,19 +48,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Talks to a standing cluster without joining it: submits runs, follows and ends them, and fetches
- * their results. The cluster does not depend on it. It asks the {@link NodeGate} of one node;
- * events of a run come from the node that keeps it. Any thread may use it.
+ * A client of a long-running cluster that does not join it: submits, follows and ends runs, and
+ * fetches their results. The cluster does not depend on the client. Requests go to the {@link
+ * NodeGate} of one node; a run's events come from the coordinator's node. Thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final int PROBE_MILLIS = 5_000;
   private static final long TERMINATION_SECONDS = 10;
 
-  /** In that time, when no answer comes. */
+  /** How often an unanswered request is sent within {@link #TIMEOUT}. */
   private static final int MAX_ASKED = 3;
 
-  /** With the gate's own patience for each, more than it takes to give a lost node up. */
+  /** Times the gate's timeout, longer than the cluster takes to remove a lost node. */
   private static final int MAX_STATUS_TRIES = 12;
 
   private final ActorSystem<Void> system;
@@ -81,18 +81,17 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Reaches a cluster by one of its nodes.
+   * Connects to a cluster through one of its nodes.
    *
-   * @param cluster its name
-   * @param node whose control plane is asked
-   * @param tls as its nodes are set up; empty for none
-   * @param overrides Akka settings of the user's, which win over Starling's
-   * @throws NodeException when nobody answers there, or one of another build; the message is one
-   *     line
+   * @param cluster name of the cluster
+   * @param node control-plane address of the contact node
+   * @param tls TLS credentials that match the cluster's; empty for plaintext
+   * @param overrides the user's Akka settings, which take precedence over Starling's
+   * @throws NodeException with a one-line message if no node answers or its build differs
    */
   public static ClusterClient connect(
       String cluster, HostPort node, Optional<TlsSettings> tls, Config overrides) {
-    // Meanwhile: the probe waits, and a system takes a second to load its classes.
+    // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
         CompletableFuture.supplyAsync(
             () ->
@@ -122,7 +121,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  // Whoever waits has been told what went wrong; one that does not start needs no end.
+  // The caller already gets the probe's error, and a system that fails to start needs no shutdown.
   @SuppressWarnings("FutureReturnValueIgnored")
   private static void endOnceStarted(CompletableFuture<ActorSystem<Void>> starting) {
     starting.thenAccept(ActorSystem::terminate);
@@ -137,28 +136,31 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Has {@code notice} run, on the thread that waits, each time that the coordinator of runs must
-   * be waited for.
+   * Sets a callback that runs on the waiting thread whenever the client must wait for the
+   * coordinator.
    */
   public void onWait(Runnable notice) {
     onWait = notice;
   }
 
-  /** How the cluster and its run stand, or what the node that is asked sees of it. */
+  /**
+   * Returns the status of the cluster and its run, or the contact node's own view if the
+   * coordinator does not answer.
+   */
   public ClusterStatus status() {
     return ask(gate, CoordinatorMessage.GetStatus::new);
   }
 
-  /** Lets the node that is asked know of another node of its cluster. */
+  /** Informs the contact node of another node of its cluster. */
   public void greet(HostPort from) {
     gate.tell(new CoordinatorMessage.Greet(from.toString()));
   }
 
   /**
-   * Returns what the coordinator of runs says as soon as it answers, as it does again some seconds
-   * after its node was lost.
+   * Returns the status as soon as the coordinator answers. After the loss of the coordinator's
+   * node, the failover takes a few seconds.
    *
-   * @throws NodeException when it does not for long
+   * @throws NodeException if no coordinator answers in time
    */
   public ClusterStatus awaitCoordinator() {
     ClusterStatus status = status();
@@ -183,19 +185,16 @@ public final class ClusterClient implements AutoCloseable {
         null);
   }
 
-  /**
-   * Frames of the runs that are submitted from here go between machines as they are, also where the
-   * cluster speaks TLS.
-   */
+  /** Disables frame encryption for runs submitted by this client, even if the cluster uses TLS. */
   public void leaveFramesOpen() {
     isSealing = false;
   }
 
   /**
-   * Submits a run; its frames are sealed where the cluster speaks TLS.
+   * Submits a run. By default its frames are encrypted if the cluster uses TLS.
    *
-   * @param listener hears of it, on an actor's thread
-   * @throws NodeException when no coordinator takes it
+   * @param listener receives the run's events on an actor thread
+   * @throws NodeException if no coordinator answers
    */
   public void submit(RunDescription run, Consumer<RunEvent> listener) {
     awaitCoordinator();
@@ -203,12 +202,13 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Follows a run that another client has submitted, who hears no more of it.
+   * Takes over the events of a run that another client submitted; that client receives no more.
    *
-   * @param part of the run, from 0
-   * @param listener hears of it from now on, on an actor's thread, this answer first
-   * @return {@link RunEvent.Following} when it is under way, the last word of the run that ended
-   *     last, and {@link RunEvent.Unknown} of any other
+   * @param part index of the run's part, from 0
+   * @param listener receives the events from now on, starting with the returned one, on an actor
+   *     thread
+   * @return {@link RunEvent.Following} if the run is in progress, its final event if it is the run
+   *     that ended last, and {@link RunEvent.Unknown} otherwise
    */
   public RunEvent follow(String runId, int part, Consumer<RunEvent> listener) {
     awaitCoordinator();
@@ -228,20 +228,20 @@ public final class ClusterClient implements AutoCloseable {
         EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
   }
 
-  /** Asks the coordinator to end a run early, with a result; "" means the one that is under way. */
+  /** Asks the coordinator to end a run early, with a result; "" means the run in progress. */
   public void endRun(String runId) {
     gate.tell(new CoordinatorMessage.EndRun(runId));
   }
 
-  /** Lets a node leave, or all of them for "". */
+  /** Asks the named node to leave the cluster, or all nodes for "". */
   public void stopNodes(String name) {
     gate.tell(new CoordinatorMessage.StopNodes(name));
   }
 
   /**
-   * Reads the model of every learner that is there, after the end of its run.
+   * Fetches the model of every present learner after its run has ended.
    *
-   * @param models hears of each learner and its θ, on this thread
+   * @param models receives each learner's index and θ on the calling thread
    */
   public void readModels(RunResult result, BiConsumer<Integer, float[]> models) {
     for (int learner = 0; learner < result.homes().length; learner++) {
@@ -255,7 +255,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Reads what each link has carried, after the end of {@code run}. */
+  /** Fetches the traffic on each link after {@code run} has ended. */
   public LinkTable readLinks(RunDescription run, RunResult result) {
     LinkGathering gathering = new LinkGathering(RunAssembly.originsOf(run));
     while (!gathering.isComplete()) {
@@ -265,7 +265,7 @@ public final class ClusterClient implements AutoCloseable {
               .filter(each -> each.sent().length > 0)
               .reduce(LinkPart::plus);
       if (part.isEmpty()) {
-        // The nodes have begun another run: none of them knows of this one.
+        // The nodes have begun another run and discarded this one's data.
         break;
       }
       gathering.add(part.get());
@@ -291,11 +291,12 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Asks what may be asked twice: a word is lost where a connection has just broken, as to a node
-   * that has come back at the address of an earlier one. By its path: what goes by reference to
-   * such an address Akka drops from the moment that the earlier node has said goodbye.
+   * Sends an idempotent request with retries, because a message is lost if a connection has just
+   * broken, for example to a node that restarted at the same address. Addresses the actor by path,
+   * because Akka drops messages sent by reference to that address once the earlier node has said
+   * goodbye.
    */
-  // Whatever comes of each question completes the one answer.
+  // The outcome of each attempt completes the one shared future.
   @SuppressWarnings({"FutureReturnValueIgnored", "unchecked"})
   private <Q, A> A ask(ActorRef<Q> whom, Function<ActorRef<A>, Q> question) {
     ActorSelection node = Adapter.toClassic(system).actorSelection(whom.path());
@@ -320,7 +321,7 @@ public final class ClusterClient implements AutoCloseable {
     try {
       answer.get(most.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException notYet) {
-      // Who waits looks at the answer himself.
+      // The caller inspects the future itself.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new NodeException("interrupted while a node was asked", interrupted);
@@ -344,10 +345,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** The address of this machine from which packets to {@code node} leave. */
+  /** Returns the local address from which packets to {@code node} are sent. */
   private static String addressTowards(HostPort node) {
     try (DatagramSocket socket = new DatagramSocket()) {
-      // Sends nothing: it only asks the system for the route.
+      // Connecting a UDP socket sends nothing; it only looks up the route.
       socket.connect(new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
       return socket.getLocalAddress().getHostAddress();
     } catch (UnknownHostException fault) {

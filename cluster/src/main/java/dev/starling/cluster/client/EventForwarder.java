@@ -6,7 +6,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.WholeMessages;
 import java.util.function.Consumer;
 
-/** Hands the events of a run to a listener that is no actor, and stops after the last event. */
+/** An actor that passes a run's events to a plain listener, and stops after the last event. */
 public final class EventForwarder {
   private EventForwarder() {}
 

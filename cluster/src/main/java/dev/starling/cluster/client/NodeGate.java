@@ -14,24 +14,24 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The actor of each node to which programs outside of the cluster talk; its name never changes. It
- * forwards everything to the coordinator of the run, on whichever node that is. When no coordinator
- * answers a question for the state of the cluster, because its node was just lost, the gate answers
- * with what its own node sees.
+ * The actor on each node that external clients contact, at a fixed path. It forwards requests to
+ * the run coordinator, on whichever node that runs. If the coordinator does not answer a status
+ * request, because its node was just lost, the gate answers with its own node's view.
  */
 public final class NodeGate {
   public static final String NAME = "gate";
 
-  /** Less than a client waits for the answer. */
+  /** Shorter than a client's timeout for the answer. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private NodeGate() {}
 
   /**
-   * The gate of one node.
+   * Creates the gate of one node.
    *
-   * @param own how the cluster stands as this node sees it; called by the actor
-   * @param greeted hears of other parts of the cluster; called by the actor
+   * @param own supplies this node's view of the cluster; called by the actor
+   * @param greeted receives the addresses of nodes in other parts of the cluster; called by the
+   *     actor
    */
   public static Behavior<CoordinatorMessage> create(
       ActorRef<CoordinatorMessage> coordinator,
@@ -76,12 +76,12 @@ public final class NodeGate {
     return Behaviors.same();
   }
 
-  /** The path of a node's gate. */
+  /** Returns the actor path of a node's gate. */
   static String path(String cluster, HostPort node) {
     return "akka://" + cluster + "@" + node + "/user/" + NAME;
   }
 
-  /** What the coordinator has said; empty when it has not. */
+  /** The coordinator's answer to a status request; {@code status} is empty on timeout. */
   private record Answered(ActorRef<ClusterStatus> replyTo, Optional<ClusterStatus> status)
       implements CoordinatorMessage, NoSerializationVerificationNeeded {}
 }

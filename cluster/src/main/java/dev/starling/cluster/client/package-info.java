@@ -1,5 +1,5 @@
 /**
- * Talking to a cluster from outside: the client of a program that submits or follows a run, and the
- * actor by which each node answers it.
+ * Access to a cluster from outside: the client with which a program submits or follows a run, and
+ * the actor on each node that answers it.
  */
 package dev.starling.cluster.client;

@@ -41,7 +41,7 @@ final class ClusterEntry {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
   private static final long MAX_JOIN_SECONDS = 60;
 
-  /** Time for the node's own name to appear in DNS; twice the usual cache time of CoreDNS. */
+  /** Time for the node's own name to appear in DNS; twice the default cache time of CoreDNS. */
   private static final long OWN_NAME_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
   private static final long PROBE_INTERVAL_SECONDS = 2;
@@ -51,7 +51,7 @@ final class ClusterEntry {
 
   private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
 
-  /** For one answer of a node that may be starting; the next round asks again. */
+  /** Timeout for one answer from a node that may be starting; the next round asks again. */
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorSystem<?> system;
@@ -64,7 +64,7 @@ final class ClusterEntry {
   private long loggedNs;
 
   /**
-   * @param up completes when the node is a member, and with the reason when it never will be
+   * @param up completes when the node is a member, or exceptionally if it never will be
    */
   ClusterEntry(
       ActorSystem<?> system, NodeSettings settings, NanoClock clock, CompletableFuture<?> up) {
@@ -77,7 +77,7 @@ final class ClusterEntry {
   }
 
   /**
-   * Returns when the node is a member.
+   * Joins or forms the cluster, and blocks until the node is a member.
    *
    * @param mayBeListed see {@link NodeSettings#mayBeListed}
    */

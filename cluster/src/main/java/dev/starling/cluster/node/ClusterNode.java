@@ -41,9 +41,9 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One JVM of the cluster: its media driver, its lanes, and its actor system with the learners'
- * shards, the coordinator of the run and this node's reporter. Start it, submit a run, close it;
- * any thread may.
+ * One node of the cluster: its media driver, its lanes, and its actor system with the learners'
+ * shards, the run coordinator and this node's reporter. Start it, submit a run, and close it, from
+ * any thread.
  */
 public final class ClusterNode implements AutoCloseable {
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
@@ -57,7 +57,7 @@ public final class ClusterNode implements AutoCloseable {
   private final Membership membership;
   private final ActorRef<CoordinatorMessage> coordinator;
 
-  /** What the node cannot outlive; null as long as there is nothing. */
+  /** The first fatal error; null if there has been none. */
   private final AtomicReference<Throwable> fault;
 
   private ClusterNode(
@@ -76,22 +76,22 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node, which forms its cluster or joins it; returns when it is a member.
+   * Starts a node, which forms or joins its cluster, and blocks until the node is a member.
    *
-   * @param onFault hears, once and on any thread, of a fault that the node cannot outlive
+   * @param onFault called at most once, on any thread, with a fatal error
    * @throws NodeException or {@link dev.starling.cluster.aeron.DataPlaneException} with one line
-   *     that says what is wrong and how to mend it
+   *     that gives the problem and the remedy
    */
   public static ClusterNode start(NodeSettings settings, Consumer<Throwable> onFault) {
     return start(settings, InputLogs.NONE, Timeline.NONE, Optional.empty(), onFault);
   }
 
   /**
-   * As {@link #start(NodeSettings, Consumer)}, with learners whose inputs are logged.
+   * Starts a node like {@link #start(NodeSettings, Consumer)}, with recording of learner inputs.
    *
-   * @param inputLogs says whose; called on the lanes
-   * @param timeline hears what the lanes do; to be closed after the node
-   * @param opened data that this process has read already; empty for none
+   * @param inputLogs selects the learners whose inputs are recorded; called on the lanes
+   * @param timeline records the lanes' activity; must be closed after the node
+   * @param opened data that this process has already loaded; empty if none
    */
   public static ClusterNode start(
       NodeSettings settings,
@@ -109,7 +109,7 @@ public final class ClusterNode implements AutoCloseable {
             onFault.accept(explained);
           }
         };
-    // Several nodes of one JVM, and nodes that start anew, must not find each other's lanes.
+    // Nodes in the same JVM, and restarted nodes, must not find each other's lanes.
     String lanesKey = settings.cluster() + "-" + UUID.randomUUID().toString().substring(0, 8);
     NodeTransport transport = null;
     LaneGroup lanes = null;
@@ -146,7 +146,9 @@ public final class ClusterNode implements AutoCloseable {
     }
   }
 
-  /** Submits a run with open frames; {@code listener} hears of it, on an actor's thread. */
+  /**
+   * Submits a run with unencrypted frames. {@code listener} receives its events on an actor thread.
+   */
   public void submit(RunDescription run, Consumer<RunEvent> listener) {
     submit(run, false, listener);
   }
@@ -154,8 +156,8 @@ public final class ClusterNode implements AutoCloseable {
   /**
    * Submits a run.
    *
-   * @param isSealed whether its frames are sealed where they leave a machine
-   * @param listener hears of it, on an actor's thread
+   * @param isSealed whether frames between machines are encrypted and authenticated
+   * @param listener receives the run's events on an actor thread
    */
   public void submit(RunDescription run, boolean isSealed, Consumer<RunEvent> listener) {
     ActorRef<RunEvent> submitter =
@@ -170,10 +172,9 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * How the cluster and its run stand.
+   * Returns the status of the cluster and its run.
    *
-   * @throws java.util.concurrent.CompletionException when the coordinator of runs does not answer
-   *     soon
+   * @throws java.util.concurrent.CompletionException if the coordinator does not answer in time
    */
   public ClusterStatus status() {
     return AskPattern.ask(
@@ -183,8 +184,8 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Shows each learner of this node to {@code reader}, on the learner's own lane; returns when all
-   * have been seen. For reading only, and after a run has ended.
+   * Passes each learner of this node to {@code reader} on the learner's own lane, and blocks until
+   * all are visited. Call only after a run has ended; the reader must not modify the learners.
    */
   public void readLearners(Consumer<Learner> reader) {
     for (Lane lane : lanes.all()) {
@@ -193,8 +194,8 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * What each link of this node's learners has carried; after a run has ended. Empty where nothing
-   * was measured.
+   * Returns the traffic on each link of this node's learners, after a run has ended; empty if
+   * nothing was measured.
    */
   public Optional<LinkTable> readLinks() {
     return Optional.ofNullable(
@@ -208,7 +209,7 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Bytes by which the driver's streams have advanced: see {@link
+   * Returns the bytes written to this node's streams; see {@link
    * dev.starling.cluster.aeron.DataPlane#sentPosition()}.
    */
   public long sentPosition() {
@@ -216,53 +217,58 @@ public final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Bytes that the driver saw taken off its streams: see {@link
+   * Returns the bytes consumed from the driver's streams; see {@link
    * dev.starling.cluster.aeron.DataPlane#receivedPosition()}.
    */
   public long receivedPosition() {
     return transport.plane().receivedPosition();
   }
 
-  /** Where the media driver keeps its files. */
+  /** Returns the media driver's directory. */
   public String aeronDirectory() {
     return transport.aeronDirectory();
   }
 
-  /** Where the others reach this node. */
+  /** Returns this node's control-plane address as {@code HOST:PORT}. */
   public String address() {
     return NodeAddress.text(Cluster.get(system).selfMember().address());
   }
 
-  /** Where frames of other machines arrive, as {@code HOST:PORT}. */
+  /** Returns this node's UDP data-plane address as {@code HOST:PORT}. */
   public String dataAddress() {
     Route route = transport.route();
     return new HostPort(route.host(), route.port()).toString();
   }
 
-  /** Nodes by which to come back: those that have been members with this one, the latest first. */
+  /**
+   * Returns the seeds for rejoining: a node of the part to which this node yielded, or else the
+   * other past members, newest first.
+   */
   public List<HostPort> others() {
     return SplitHealer.partAfter(system).map(List::of).orElseGet(membership::others);
   }
 
-  /** Completes when the node's actors have ended, for whatever reason; the rest is to be closed. */
+  /**
+   * Completes when the actor system has terminated for any reason. The node must still be closed.
+   */
   public CompletionStage<NodeEnd> whenEnded() {
     return system.getWhenTerminated().thenApply(done -> NodeEnd.of(system));
   }
 
-  /** Leaves the cluster in good order, so that others take over at once; see {@link #whenEnded}. */
+  /** Leaves the cluster gracefully, so that others take over at once; see {@link #whenEnded}. */
   public void leave() {
     Cluster cluster = Cluster.get(system);
     cluster.manager().tell(Leave.create(cluster.selfMember().address()));
   }
 
-  /** Stops everything, actors first; what is left behind would be a leak. */
+  /** Stops the actors, then the lanes and the transport, and releases all resources. */
   @Override
   public void close() {
     boolean isBroken = fault.get() != null;
     try {
       AkkaSettings.terminate(system, isBroken ? BROKEN_SECONDS : TERMINATION_SECONDS);
     } catch (NodeException slow) {
-      // The actors of a lane that has died cannot end.
+      // Actors on a dead lane cannot terminate.
       if (!isBroken) {
         throw slow;
       }

@@ -10,11 +10,11 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * The TCP port of a node's control plane, looked at before anything is started that would have to
- * be ended again: Akka itself finds it taken only when the node's driver and lanes run. Stateless.
+ * Checks that the control plane's TCP port is free before anything is started. Akka would detect a
+ * conflict only once the driver and the lanes run, which would then have to be stopped. Stateless.
  */
 final class ControlPort {
-  /** One second: this process's own node, which starts anew, lets go of it after it has ended. */
+  /** One second in all: a node restarting in this process releases the port just after it ends. */
   private static final int MAX_TRIES = 10;
 
   private static final long CHECK_MILLIS = 100;
@@ -22,10 +22,10 @@ final class ControlPort {
   private ControlPort() {}
 
   /**
-   * Checks that a port can be had; whatever else is wrong with the address shows when it is used.
+   * Checks that a port is free. Other problems with the address surface when it is bound.
    *
-   * @param port 0 for any free one
-   * @throws NodeException when it is taken
+   * @param port 0 for any free port
+   * @throws NodeException if the port is in use
    */
   static void require(String host, int port) {
     IdleStrategy idle = new SleepingMillisIdleStrategy(CHECK_MILLIS);
@@ -39,7 +39,7 @@ final class ControlPort {
 
   private static boolean isTaken(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
-      // As Akka does it: connections that wait for their last packets are no hindrance.
+      // As in Akka, so that connections in TIME_WAIT do not block the bind.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
       return false;

@@ -5,30 +5,28 @@ import dev.starling.cluster.aeron.UdpPort;
 import java.util.function.Consumer;
 
 /**
- * Waits for the UDP port of a node. The driver of a node that has just ended, this one's last try
- * to come back among them, holds it for a moment longer, and that of one that was killed until it
- * has noticed. Stateless.
+ * Waits for a node's UDP port to become free. The media driver of a node that has just ended, such
+ * as this node's previous attempt to rejoin, holds the port a moment longer; the driver of a killed
+ * node holds it until its client timeout. Stateless.
  */
 final class DataPort {
   static final long CHECK_MILLIS = 100;
 
-  /** 20 s: a driver takes 10 s to notice that its last node was killed. */
+  /** 20 s: a driver takes 10 s to detect that its last node was killed. */
   static final int MAX_TRIES = 200;
 
-  /**
-   * 3 s: a driver whose last node has left in good order is gone by then, and no word is needed.
-   */
+  /** 3 s: the driver of a node that left gracefully exits by then, so no warning is needed. */
   static final int TRIES_WITHOUT_A_WORD = 30;
 
   private DataPort() {}
 
   /**
-   * A port that is free now.
+   * Waits until the port is free, and returns it.
    *
-   * @param wanted the port to have, or {@link UdpPort#ANY}
-   * @param pause lets {@link #CHECK_MILLIS} pass
-   * @param say is given a line when this takes long, and another when it is over
-   * @throws DataPlaneException when it stays taken, or the host is none of this machine
+   * @param wanted the requested port, or {@link UdpPort#ANY}
+   * @param pause sleeps for {@link #CHECK_MILLIS}
+   * @param say receives one line if the wait is long, and another when it ends
+   * @throws DataPlaneException if the port stays in use or {@code host} is not a local address
    */
   static int await(String host, int wanted, Runnable pause, Consumer<String> say) {
     for (int tries = 1; tries < MAX_TRIES; tries++) {

@@ -13,28 +13,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node is set up.
+ * The configuration of a node.
  *
  * @param cluster name that all nodes of a cluster share
- * @param name of the node, unique in the cluster
- * @param host address that other nodes can reach
- * @param port of the control plane; 0 takes a free one
- * @param dataPort UDP port at which frames of other machines arrive; 0 takes a free one
- * @param lanes threads that run learners; by default one per core but one, or fewer where the
- *     transport budget is short
- * @param data folder in which the node finds data: its own, and files of shared data that are not
- *     where a run says; empty for none
- * @param aeronDirectory where the media driver keeps its files, preferably in memory
- * @param mtu bytes of the largest packet to another machine, with Aeron's header
- * @param standing whether the node is one of several and outlives its runs: it then shares a media
- *     driver with the other nodes of its machine, and needs a core less for its lanes
- * @param joins nodes of the cluster to join by; empty to form one. With the node itself among them
- *     it waits for the others, and one of them forms it
- * @param onSplit what to do when the rest of the cluster cannot be reached
- * @param tls of the control plane; empty for none
- * @param overrides Akka settings of the user's, which win over Starling's
- * @param redactsErrors whether the messages of exceptions, which may quote the node's files, stay
- *     in its own log; other machines then get the kind of problem and a reference into that log
+ * @param name name of the node, unique in the cluster
+ * @param host address at which other nodes reach this one
+ * @param port TCP port of the control plane; 0 picks a free port
+ * @param dataPort UDP port for frames from other machines; 0 picks a free port
+ * @param lanes number of worker threads that run learners; by default the cores minus one, or fewer
+ *     if the transport budget is tight
+ * @param data folder with the node's local data, and with shared data files that are not at the
+ *     path given by a run; empty for none
+ * @param aeronDirectory directory for the media driver's files, preferably in memory
+ * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
+ * @param standing whether this is a long-running node of a multi-node cluster, which outlives its
+ *     runs; such a node shares a media driver with the other nodes of its machine, and has one core
+ *     less for its lanes
+ * @param joins seed nodes; empty to form a new cluster. If the list includes this node, the node
+ *     waits for the others, and one of them forms the cluster
+ * @param onSplit the policy for a network partition
+ * @param tls TLS credentials of the control plane; empty for plaintext
+ * @param overrides the user's Akka settings, which take precedence over Starling's
+ * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
+ *     own log; other machines then get the kind of problem and a reference into that log
  */
 public record NodeSettings(
     String cluster,
@@ -52,10 +53,8 @@ public record NodeSettings(
     Optional<TlsSettings> tls,
     Config overrides,
     boolean redactsErrors) {
-  /** The name of a cluster whose nodes were given none. */
   public static final String DEFAULT_CLUSTER = "starling";
 
-  /** The most lanes that a node can have. */
   public static final int MAX_LANES = 256;
 
   private static final int MAX_PORT = 65_535;
@@ -141,7 +140,7 @@ public record NodeSettings(
     return port != 0 && SeedList.DNS.mayContain(joins, new HostPort(host, port));
   }
 
-  /** The same node, as one that joins by other nodes. */
+  /** Returns a copy with other seed nodes. */
   public NodeSettings joining(List<HostPort> nodes) {
     return new NodeSettings(
         cluster,

@@ -85,7 +85,7 @@ final class NodeStart {
   }
 
   /**
-   * @param lanesKey under which the dispatcher finds the node's lanes
+   * @param lanesKey the key by which the dispatcher finds the node's lanes
    */
   private Config akkaSettings(String lanesKey) {
     Map<String, Object> own = new HashMap<>();
@@ -100,7 +100,7 @@ final class NodeStart {
         settings.host(), settings.port(), own, settings.tls(), settings.overrides());
   }
 
-  /** Returns when the node is a member of its cluster. */
+  /** Joins or forms the cluster, and blocks until the node is a member. */
   void join(ActorSystem<Void> system) throws Exception {
     BuildGreeter.start(system, Build.current());
     coordinator.get(MAX_START_SECONDS, TimeUnit.SECONDS);
@@ -109,7 +109,7 @@ final class NodeStart {
     new ClusterEntry(system, settings, SystemNanoClock.INSTANCE, up).enter(mayBeListed);
   }
 
-  /** The coordinator of the run, wherever it is; once {@link #join} has returned. */
+  /** Returns the proxy of the coordinator singleton. Valid once {@link #join} has returned. */
   ActorRef<CoordinatorMessage> coordinator() {
     return coordinator.join();
   }
@@ -154,7 +154,8 @@ final class NodeStart {
               ClusterSingleton.get(system)
                   .init(
                       SingletonActor.of(
-                          // What it knows of a run every node knows too: it can begin anew.
+                          // A restart is safe: the nodes hold all that the coordinator knows of a
+                          // run.
                           Behaviors.supervise(
                                   RunCoordinator.create(learners, membership, parts.clock()))
                               .onFailure(

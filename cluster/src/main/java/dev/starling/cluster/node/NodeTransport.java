@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's media driver and data plane: a driver in its own JVM for a node alone, the one of its
- * machine for a node of several.
+ * A node's media driver and data plane. A standalone node embeds its driver; a node of a multi-node
+ * cluster uses its machine's shared driver.
  */
 final class NodeTransport implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTransport.class);
@@ -32,9 +32,9 @@ final class NodeTransport implements AutoCloseable {
   }
 
   /**
-   * Opens the data plane of a node, with a driver of its own or the one of its machine.
+   * Opens the data plane of a node, with an embedded or a shared driver.
    *
-   * @param key that no other node has
+   * @param key unique to this node
    */
   static NodeTransport open(NodeSettings settings, String key, ErrorHandler faults) {
     NodeDriver driver = driver(settings, key, faults);
@@ -95,7 +95,7 @@ final class NodeTransport implements AutoCloseable {
     return driver.directory();
   }
 
-  /** Closes all streams; after the lanes have ended. */
+  /** Closes all streams. The lanes must have stopped. */
   @Override
   public void close() {
     CloseHelper.closeAll(plane, driver);

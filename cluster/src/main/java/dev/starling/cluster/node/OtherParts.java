@@ -23,16 +23,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Asks other nodes who is with them, as programs outside of the cluster do: between members that
- * have lost each other no word of Akka's gets through. Its methods block for seconds; any thread
- * may use it.
+ * Queries other nodes for their members through a {@link ClusterClient}, because Akka delivers no
+ * messages between members that have lost each other. The methods block for seconds. Thread-safe.
  */
 final class OtherParts {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * With the patience for each, more than it takes to replace a coordinator whose node was lost.
-   */
+  /** Times {@link #TIMEOUT}, longer than the failover of a coordinator whose node was lost. */
   private static final int MAX_TRIES = 5;
 
   private final NodeSettings settings;
@@ -40,7 +37,7 @@ final class OtherParts {
   private final ActorRef<CoordinatorMessage> coordinator;
 
   /**
-   * @param coordinator of runs, in this part
+   * @param coordinator the run coordinator of this part of the cluster
    */
   OtherParts(
       NodeSettings settings, ActorSystem<?> system, ActorRef<CoordinatorMessage> coordinator) {
@@ -49,7 +46,7 @@ final class OtherParts {
     this.coordinator = coordinator;
   }
 
-  /** Addresses of all nodes that the one named takes for its cluster. */
+  /** Returns the addresses of all nodes that {@code node} counts as its cluster. */
   Set<String> membersAround(HostPort node) {
     try (ClusterClient client = connect(node)) {
       return addresses(client.status(), node, each -> true);
@@ -57,12 +54,13 @@ final class OtherParts {
   }
 
   /**
-   * Addresses of the nodes in the part around {@code node}, which hears of this part. Nobody, as
-   * long as the run that is under way here would be lost to a part without one.
+   * Returns the addresses of the reachable nodes in the part of {@code node}, and informs that node
+   * of this part. Returns an empty set while this part has a run in progress and the other has
+   * none, so that yielding does not lose the run.
    *
-   * <p>A node that heals from a split may still ask for the coordinator of runs as if it were its
-   * successor, and Akka then ends the one here for good. A part to which that has happened gives
-   * way to one that has a coordinator, however large it is.
+   * <p>A node that recovers from a partition may still request a singleton hand-over as if it were
+   * the successor, and Akka then stops the coordinator here permanently. A part in that state
+   * yields to a part with a coordinator, whatever their sizes.
    */
   Set<String> partAround(HostPort node) {
     Set<String> members = new HashSet<>();
@@ -88,7 +86,9 @@ final class OtherParts {
     return there.runId().isEmpty() && !here.get().runId().isEmpty() ? Set.of() : part;
   }
 
-  /** A client costs a system of actors: one that has gone for good must not, every few seconds. */
+  /**
+   * Probes the port first, so that a dead node does not cost a new actor system every few seconds.
+   */
   private ClusterClient connect(HostPort node) {
     if (PortAnswer.of(node) != PortAnswer.ACCEPTS) {
       throw new NodeException("no node listens at " + node, null);
@@ -107,7 +107,7 @@ final class OtherParts {
         .collect(Collectors.toSet());
   }
 
-  /** What the coordinator of this part says; empty when there is none any more. */
+  /** Returns the status from this part's coordinator; empty if no coordinator is left. */
   private Optional<ClusterStatus> here() {
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       try {
@@ -117,7 +117,7 @@ final class OtherParts {
                 .toCompletableFuture()
                 .join());
       } catch (CompletionException silent) {
-        // It may be on its way to another node.
+        // The coordinator may be moving to another node.
       }
     }
     return Optional.empty();

@@ -1,6 +1,6 @@
 /**
- * Starting a node: its settings, its ports, its media driver and lanes, and its actors.
+ * Starts a node: its settings, ports, media driver, lanes and actors.
  *
- * <p>{@link dev.starling.cluster.node.ClusterNode} is the whole of it.
+ * <p>{@link dev.starling.cluster.node.ClusterNode} is the entry point.
  */
 package dev.starling.cluster.node;
