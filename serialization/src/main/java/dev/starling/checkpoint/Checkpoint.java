@@ -4,9 +4,9 @@ import dev.starling.params.StateReader;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The image of a learner's state, all of whose checksums were right. Immutable. */
+/** A serialized learner state (an image) whose checksums have been verified. Immutable. */
 public final class Checkpoint {
-  /** The most that an image may take. */
+  /** Maximum size of an image. */
   public static final int MAX_BYTES = 1 << 30;
 
   private static final int VERSION_SHIFT = Long.SIZE - Byte.SIZE;
@@ -18,10 +18,11 @@ public final class Checkpoint {
   }
 
   /**
-   * Checks an image from its first byte to its last.
+   * Validates an entire image.
    *
-   * @param image all that is left in it; kept and not to be changed, its position stays
-   * @throws DamagedCheckpointException when it is not as it was written; the message says where
+   * @param image its remaining bytes are the image; they are not copied and must not be modified.
+   *     The position is unchanged.
+   * @throws DamagedCheckpointException if the image is corrupt; the message says where
    */
   public static Checkpoint of(ByteBuffer image) throws DamagedCheckpointException {
     ByteBuffer whole = image.slice().order(ByteOrder.LITTLE_ENDIAN);
@@ -30,7 +31,7 @@ public final class Checkpoint {
     return new Checkpoint(whole);
   }
 
-  /** Identity of the run. */
+  /** Returns the run's identifier. */
   public long run() {
     return image.getLong(CheckpointLayout.RUN);
   }
@@ -39,17 +40,17 @@ public final class Checkpoint {
     return image.getInt(CheckpointLayout.LEARNER);
   }
 
-  /** Higher in the newer one of two images of a learner. */
+  /** Returns the sequence number, which increases with each checkpoint of a learner. */
   public long sequence() {
     return image.getLong(CheckpointLayout.SEQUENCE);
   }
 
-  /** Nanoseconds of run time at which the state was what it is here. */
+  /** Returns the run time, in nanoseconds, at which the state was captured. */
   public long runNs() {
     return image.getLong(CheckpointLayout.RUN_TIME);
   }
 
-  /** Updates of the learner that its model was made with. */
+  /** Returns the number of updates that the learner had made to the saved model. */
   public long updates() {
     return image.getLong(CheckpointLayout.UPDATES);
   }
@@ -58,7 +59,7 @@ public final class Checkpoint {
     return image.limit();
   }
 
-  /** The state from its start on, for one reader. */
+  /** Returns a new reader positioned at the start of the state. */
   public StateReader state() {
     return new CheckpointState(image.duplicate().order(ByteOrder.LITTLE_ENDIAN));
   }

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The checkpoints of one run in a directory of their own. Each learner has two places, {@code
- * LEARNER-0.checkpoint} and {@code LEARNER-1.checkpoint}, and a new checkpoint takes that of the
- * older one. It is written beside its place, forced to disk, renamed, and the directory forced too;
- * so whatever stops the machine, the one before it is whole. A save looks at two files, however
- * many learners there are. Used by one thread per learner.
+ * Stores one run's checkpoints in a directory. Each learner alternates between two files, {@code
+ * LEARNER-0.checkpoint} and {@code LEARNER-1.checkpoint}, and a new checkpoint replaces the older
+ * one. A save writes a temporary file, fsyncs it, renames it and fsyncs the directory, so the
+ * previous checkpoint survives any crash. A save inspects two files, regardless of the number of
+ * learners. Used by one thread per learner.
  */
 public final class CheckpointFiles {
   private static final int PLACES = 2;
@@ -31,9 +31,9 @@ public final class CheckpointFiles {
   private final long run;
 
   /**
-   * A store in {@code directory}, which is made when the first checkpoint is saved.
+   * Creates a store in {@code directory}, which is created on the first save.
    *
-   * @param run identity of the run, as the images carry it
+   * @param run the run identifier that the images carry
    */
   public CheckpointFiles(Path directory, long run) {
     this.directory = directory;
@@ -41,11 +41,11 @@ public final class CheckpointFiles {
   }
 
   /**
-   * The store of a run, in a directory of its own.
+   * Creates the store for a run in its own subdirectory.
    *
-   * @param directory for all runs
-   * @param id names the run: letters, digits, '.', '-' and '_', the first a letter or digit
-   * @throws IllegalArgumentException when the id would lead elsewhere
+   * @param directory the parent directory for all runs
+   * @param id the run's name: letters, digits, '.', '-' and '_', starting with a letter or digit
+   * @throws IllegalArgumentException if the id has another form and so could escape the directory
    */
   public static CheckpointFiles ofRun(Path directory, String id, long run) {
     if (!RUN_ID.matcher(id).matches()) {
@@ -55,16 +55,16 @@ public final class CheckpointFiles {
     return new CheckpointFiles(directory.resolve(id), run);
   }
 
-  /** Where the checkpoints are. */
   public Path directory() {
     return directory;
   }
 
   /**
-   * Returns when {@code image} is safe.
+   * Saves {@code image} and returns once it is durable.
    *
-   * @throws DamagedCheckpointException when it is no image of this run
-   * @throws IOException when the disk refuses, or has an image as new; what is on disk stays
+   * @throws DamagedCheckpointException if it is not a valid image of this run
+   * @throws IOException if the write fails or an image at least as new exists; existing files are
+   *     kept
    */
   public void save(ByteBuffer image) throws IOException {
     Checkpoint checkpoint = Checkpoint.of(image);
@@ -82,9 +82,9 @@ public final class CheckpointFiles {
   }
 
   /**
-   * Looks for the newest checkpoint of a learner that is whole.
+   * Finds a learner's newest intact checkpoint.
    *
-   * @throws IOException when a file is there and cannot be read at all
+   * @throws IOException if a file exists but cannot be read
    */
   public Found newest(int learner) throws IOException {
     List<Saved> whole = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class CheckpointFiles {
       try {
         whole.add(new Saved(read(file, learner), file));
       } catch (NoSuchFileException none) {
-        // Nothing has been saved there.
+        // This file has not been written yet.
       } catch (DamagedCheckpointException fault) {
         damaged.add(file + ": " + fault.getMessage());
       }
@@ -115,7 +115,7 @@ public final class CheckpointFiles {
     }
   }
 
-  /** That of the older one, or of one that cannot be used. */
+  /** Returns the file to overwrite: an unusable one, or else the older one. */
   private Path placeFor(Checkpoint checkpoint) throws IOException {
     int learner = checkpoint.learner();
     long[] sequences = new long[PLACES];
@@ -167,10 +167,10 @@ public final class CheckpointFiles {
     }
   }
 
-  /** A read may return less than there is. */
+  /** Reads until the buffer is full or the file ends; a single read may be short. */
   private static void fill(ByteBuffer target, FileChannel channel) throws IOException {
     while (target.hasRemaining() && channel.read(target) >= 0) {
-      // Goes on where it stopped.
+      // Each read continues at the buffer's position.
     }
   }
 
@@ -188,7 +188,10 @@ public final class CheckpointFiles {
     }
   }
 
-  /** Makes the new name last; a directory can be opened for that on the systems that we run on. */
+  /**
+   * Fsyncs the directory to make the rename durable. The supported platforms allow opening a
+   * directory for this.
+   */
   private void forceDirectory() throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -196,11 +199,11 @@ public final class CheckpointFiles {
   }
 
   /**
-   * What was found of a learner.
+   * The result of searching for a learner's checkpoint.
    *
-   * @param checkpoint the newest that is whole; empty when none is
-   * @param file that it is in
-   * @param damaged files of the learner that cannot be used, each with the reason
+   * @param checkpoint the newest intact checkpoint; empty if there is none
+   * @param file the file that holds it
+   * @param damaged the learner's unusable files, each with the reason
    */
   public record Found(Optional<Checkpoint> checkpoint, Optional<Path> file, List<String> damaged) {
     /** Copies the list. */

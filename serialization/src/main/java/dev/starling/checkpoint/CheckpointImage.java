@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Makes the image of a learner's state: {@link #begin}, then what the learner writes, then {@link
- * #finish}. Reused for image after image, with a buffer that grows to the largest. Used by one
- * thread.
+ * Serializes a learner's state into a checkpoint image: call {@link #begin}, let the learner write
+ * its state, then call {@link #finish}. Reusable; the buffer grows to the largest image. Used by
+ * one thread.
  */
 public final class CheckpointImage implements StateWriter {
   private static final int FIRST_BYTES = 1 << 12;
@@ -19,14 +19,14 @@ public final class CheckpointImage implements StateWriter {
   private int sectionStart = NONE;
 
   /**
-   * Begins a new image; what was not finished is forgotten.
+   * Starts a new image, discarding any unfinished one.
    *
-   * @param run identity of the run
+   * @param run the run's identifier
    * @param learner 0 or more
-   * @param sequence 0 or more, above that of the learner's last image
+   * @param sequence 0 or more, greater than that of the learner's previous image
    * @param runNs run time, 0 or more
-   * @param updates that the model was made with, 0 or more
-   * @throws IllegalArgumentException when one is negative that must not be
+   * @param updates number of updates made to the model, 0 or more
+   * @throws IllegalArgumentException if any argument other than {@code run} is negative
    */
   public CheckpointImage begin(long run, int learner, long sequence, long runNs, long updates) {
     if (learner < 0 || sequence < 0 || runNs < 0 || updates < 0) {
@@ -72,7 +72,7 @@ public final class CheckpointImage implements StateWriter {
     endSection();
   }
 
-  /** The whole image; valid until the next {@link #begin}. */
+  /** Completes and returns the image, which is valid until the next {@link #begin}. */
   public ByteBuffer finish() {
     endSection();
     image.putLong(CheckpointLayout.BYTES, image.position());

@@ -3,7 +3,7 @@ package dev.starling.checkpoint;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Where things are in an image: drawn in the package's description. */
+/** Field offsets of a checkpoint image. The package documentation shows the layout. */
 final class CheckpointLayout {
   static final long FORMAT = 0x02504B434C525453L;
   static final int RUN = 8;
@@ -27,7 +27,7 @@ final class CheckpointLayout {
 
   private CheckpointLayout() {}
 
-  /** CRC-32C of the bytes in [from, to), whatever position and limit say. */
+  /** Returns the CRC-32C of the bytes in [from, to), independent of the buffer's position. */
   static int checksum(ByteBuffer image, int from, int to) {
     CRC32C sum = new CRC32C();
     sum.update(image.slice(from, to - from));

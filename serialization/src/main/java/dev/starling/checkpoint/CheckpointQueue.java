@@ -14,13 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Saves and reads the checkpoints of a node's learners on one thread, so that those who ask never
- * wait for the disk. Images that wait for it are few, and their memory is used again: whoever finds
- * no room comes back later. All methods may be called from any thread; the thread ends by itself
- * when there is nothing to do.
+ * Performs a node's checkpoint I/O on one background thread, so that callers never block on the
+ * disk. Pending images are bounded and their buffers pooled; a caller that finds the queue full
+ * retries later. All methods may be called from any thread. The I/O thread exits when idle.
  */
 public final class CheckpointQueue {
-  /** Images that are being filled or wait for the disk. */
+  /** Maximum number of images being filled or waiting to be written. */
   public static final int MAX_WAITING = 8;
 
   private static final long IDLE_SECONDS = 2;
@@ -33,7 +32,7 @@ public final class CheckpointQueue {
   private final AtomicLong failed = new AtomicLong();
   private boolean faultSaid;
 
-  /** A saver with a thread of its own. */
+  /** Creates a queue with its own I/O thread. */
   public static CheckpointQueue start(CheckpointFiles store, Consumer<String> onFirstFault) {
     ThreadPoolExecutor thread =
         new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
@@ -48,10 +47,10 @@ public final class CheckpointQueue {
   }
 
   /**
-   * A saver on somebody's thread.
+   * Creates a queue on the given executor.
    *
-   * @param onFirstFault hears, in one line and once, that a checkpoint could not be saved
-   * @param disk runs one task after the other
+   * @param onFirstFault receives a one-line message for the first failed save only
+   * @param disk must run tasks sequentially
    */
   CheckpointQueue(CheckpointFiles store, Consumer<String> onFirstFault, Executor disk) {
     this.store = store;
@@ -60,10 +59,12 @@ public final class CheckpointQueue {
   }
 
   /**
-   * Fills an image and has it saved, if there is room for it.
+   * Fills an image and queues it for saving, unless the queue is full.
    *
-   * @param image fills what it is given, from {@link CheckpointImage#begin} on, before this returns
-   * @return bytes of the image; 0 when as many wait as may, and nothing was filled
+   * @param image called before this method returns to fill the image, starting with {@link
+   *     CheckpointImage#begin}
+   * @return the image's size in bytes; 0 if the queue is full, in which case {@code image} is not
+   *     called
    */
   public int trySave(Consumer<CheckpointImage> image) {
     if (!room.tryAcquire()) {
@@ -89,10 +90,10 @@ public final class CheckpointQueue {
   }
 
   /**
-   * Fills an image and has it saved, whether there is room or not: for a learner that goes, whose
-   * memory it takes the place of.
+   * Fills an image and queues it even if the queue is full. For a departing learner, whose freed
+   * memory offsets the image's.
    *
-   * @return completes on the saver's thread when the image is safe, or has turned out not to be
+   * @return completes on the I/O thread once the image is durable or the save has failed
    */
   public CompletionStage<Void> saveLast(Consumer<CheckpointImage> image) {
     CheckpointImage writer = new CheckpointImage();
@@ -101,7 +102,7 @@ public final class CheckpointQueue {
     return CompletableFuture.runAsync(() -> save(bytes), disk);
   }
 
-  /** Looks for a learner's newest checkpoint, once all that was asked before is saved. */
+  /** Finds a learner's newest checkpoint after all earlier saves have finished. */
   public CompletionStage<CheckpointFiles.Found> find(int learner) {
     CompletableFuture<CheckpointFiles.Found> answer = new CompletableFuture<>();
     disk.execute(
@@ -115,12 +116,12 @@ public final class CheckpointQueue {
     return answer;
   }
 
-  /** Completes when all that was asked before is done. */
+  /** Returns a stage that completes once all earlier requests have finished. */
   public CompletionStage<Void> flush() {
     return CompletableFuture.runAsync(() -> {}, disk);
   }
 
-  /** Checkpoints that could not be saved since the last call. */
+  /** Returns the number of failed saves since the last call. */
   public long takeFailed() {
     return failed.getAndSet(0);
   }

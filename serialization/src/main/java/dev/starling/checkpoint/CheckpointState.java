@@ -4,7 +4,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.StateReader;
 import java.nio.ByteBuffer;
 
-/** Reads the sections of a checked image, one after the other. Used by one thread. */
+/** Reads the sections of a validated image sequentially. Used by one thread. */
 final class CheckpointState implements StateReader {
   private final ByteBuffer image;
   private int kind;

@@ -8,22 +8,22 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.Adapter;
 
 /**
- * Actor references as text. The resolver is asked for at each use, since the serializer is made
- * before the system is complete.
+ * Converts actor references to and from text. The resolver is looked up on each use, because the
+ * serializer is created before the actor system has finished starting.
  */
 record ActorRefs(ExtendedActorSystem system) {
   private static final String PROTOCOL = "akka";
 
-  /** The reference's path, with an address that other nodes can reach. */
+  /** Returns the reference's path, with an address that other nodes can reach. */
   String format(ActorRef<?> ref) {
     return resolver().toSerializationFormat(ref);
   }
 
   /**
-   * The reference of that path; one to nobody leads to the dead letters.
+   * Resolves a path; the path of a nonexistent actor resolves to dead letters.
    *
-   * @throws MalformedMessageException when it is no path to an actor here or on another node: Akka
-   *     would write all of it to the log
+   * @throws MalformedMessageException if the text is not a local or remote actor path, which Akka
+   *     would write to the log in full
    */
   ActorRef<?> resolve(String path) {
     Address address = addressIn(path);

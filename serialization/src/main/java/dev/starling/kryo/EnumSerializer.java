@@ -5,7 +5,7 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 
-/** A constant of one enum as its ordinal: constants are only ever appended, never moved. */
+/** Serializes an enum constant as its ordinal. Constants may only be appended, never reordered. */
 final class EnumSerializer extends Serializer<Enum<?>> {
   private final Class<?> type;
   private final Object[] constants;
@@ -17,7 +17,7 @@ final class EnumSerializer extends Serializer<Enum<?>> {
   }
 
   @Override
-  @SuppressWarnings("EnumOrdinal") // that constants do not move is this class's contract
+  @SuppressWarnings("EnumOrdinal") // stable ordinals are this class's contract
   public void write(Kryo kryo, Output output, Enum<?> constant) {
     output.writeVarInt(constant.ordinal(), true);
   }

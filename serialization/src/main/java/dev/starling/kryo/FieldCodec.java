@@ -4,12 +4,14 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 
-/** One kind of component, as bytes. Without state, so that any number of threads share one. */
+/**
+ * Encodes and decodes one type of record component. Stateless, so threads can share an instance.
+ */
 abstract class FieldCodec {
   private final int minBytes;
 
   /**
-   * @param minBytes fewest bytes of a value, at least 1: it bounds how many a list can hold
+   * @param minBytes minimum encoded size of a value, at least 1; bounds the length of a list
    */
   FieldCodec(int minBytes) {
     this.minBytes = minBytes;
@@ -22,18 +24,24 @@ abstract class FieldCodec {
   /** Writes {@code value}, which is not null. */
   abstract void write(Kryo kryo, Output output, Object value);
 
-  /** Reads what {@link #write} wrote, or fails; allocates no more than the input can fill. */
+  /**
+   * Reads a value written by {@link #write}, or throws. Never allocates more than the input can
+   * fill.
+   */
   abstract Object read(Kryo kryo, Input input);
 
-  /** The type that must be registered, or be an interface of one that is; null when none must. */
+  /**
+   * Returns the type that must be registered, or implemented by a registered type; null if there is
+   * none.
+   */
   Class<?> messageType() {
     return null;
   }
 
   /**
-   * Reads a number of elements, and refuses one that the bytes that remain cannot hold.
+   * Reads an element count and rejects it if the remaining bytes cannot hold that many.
    *
-   * @param elementBytes fewest bytes of an element, at least 1
+   * @param elementBytes minimum encoded size of an element, at least 1
    */
   static int readLength(Input input, int elementBytes) {
     int length = input.readVarInt(true);

@@ -12,8 +12,8 @@ import java.lang.reflect.WildcardType;
 import java.util.List;
 
 /**
- * Chooses the codec of a component by its declared type, once, when the record is registered: a
- * type that cannot travel is thus found at start and not by the first message.
+ * Selects each component's codec from its declared type when the record is registered, so that an
+ * unserializable type fails at startup rather than on the first message.
  */
 final class FieldCodecs {
   private final ActorRefs actorRefs;
@@ -155,7 +155,7 @@ final class FieldCodecs {
     }
   }
 
-  /** A registered type inside another one, with its id. */
+  /** Encodes a nested registered type, preceded by its id. */
   private static final class MessageCodec extends FieldCodec {
     private final Class<?> declared;
 

@@ -6,11 +6,11 @@ import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.DefaultClassResolver;
 
 /**
- * Finds classes by registered id and in no other way. Kryo's own resolver also follows a class name
- * in the bytes, which allocates a string of whatever length the bytes say, and loads that class.
+ * Resolves classes by registered id only. Kryo's default resolver also accepts a class name from
+ * the input, allocating a string of any length that the input claims and loading that class.
  */
 final class FixedIdResolver extends DefaultClassResolver {
-  /** Kryo's ids on the wire: 0 is null and 1 a class name, so that ids start at 2. */
+  /** Offset of ids on the wire, where Kryo reserves 0 for null and 1 for a class name. */
   private static final int ID_SHIFT = 2;
 
   @Override

@@ -1,9 +1,9 @@
 package dev.starling.kryo;
 
 /**
- * Bytes that are no message of this version: cut, changed, of an unknown id, or refused by the
- * record that they would make. The cause, where there is one, is kept. The message is dropped;
- * nothing of it is used.
+ * The bytes are not a valid message of this version: they are truncated or corrupt, have an unknown
+ * id, or were rejected by the record's constructor. Any underlying cause is preserved. The whole
+ * message is dropped.
  */
 public final class MalformedMessageException extends RuntimeException {
 

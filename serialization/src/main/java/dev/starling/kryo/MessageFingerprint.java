@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * What messages look like as bytes, in one number: two builds with the same one read each other's
- * messages. It covers the ids, the order and types of the components, and the constants of enums;
- * names of records and components may change, since they do not travel. Stateless.
+ * A hash of the message schema: two builds with the same fingerprint can read each other's
+ * messages. It covers ids, the order and types of components, and enum constants. Names of records
+ * and components are not serialized and may change. Stateless.
  */
 public final class MessageFingerprint {
   private MessageFingerprint() {}
 
-  /** The fingerprint of all messages of these modules, as 8 hexadecimal digits. */
+  /** Returns the fingerprint of all messages of these modules as 8 hexadecimal digits. */
   public static String of(KryoRegistrations... modules) {
     Registry registry = new Registry(new FieldCodecs(new ActorRefs(null)));
     for (KryoRegistrations module : modules) {
@@ -55,7 +55,7 @@ public final class MessageFingerprint {
       if (plain.isEnum()) {
         return constants(plain);
       }
-      // A message within a message travels with its id; an interface stands for several.
+      // A nested message is identified by its id; an interface may stand for several ids.
       return ids.containsKey(plain)
           ? "#" + ids.get(plain)
           : plain.isInterface() ? "#" : plain.getName();

@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /**
- * A record as its components, one after the other. It is made again by its canonical constructor,
- * so that what the record refuses is refused from the wire too. Without state beyond the record's
- * shape.
+ * Serializes a record as the sequence of its components. Deserialization calls the canonical
+ * constructor, so the record's own validation also applies to network input. Holds no state beyond
+ * the record's shape.
  */
 final class RecordSerializer extends Serializer<Record> {
   private final Class<? extends Record> type;
@@ -25,7 +25,7 @@ final class RecordSerializer extends Serializer<Record> {
   private final Constructor<? extends Record> constructor;
 
   /**
-   * @throws IllegalArgumentException when a component's type cannot travel
+   * @throws IllegalArgumentException if a component's type is not serializable
    */
   RecordSerializer(Class<? extends Record> type, FieldCodecs codecs) {
     super(false, true);
@@ -35,7 +35,7 @@ final class RecordSerializer extends Serializer<Record> {
         Arrays.stream(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
     this.codecs = Arrays.stream(components).map(codecs::of).toArray(FieldCodec[]::new);
     this.constructor = canonicalConstructor();
-    // Messages nested in an actor are seldom public.
+    // Message records nested in an actor class are rarely public.
     AccessibleObject.setAccessible(accessors, true);
   }
 
@@ -65,7 +65,7 @@ final class RecordSerializer extends Serializer<Record> {
     }
   }
 
-  /** Refuses a component that is a message of its own when no type of {@code registered} fits. */
+  /** Rejects a nested message component that no type in {@code registered} is assignable to. */
   void requireRegistered(Collection<Class<?>> registered) {
     for (int i = 0; i < components.length; i++) {
       Class<?> messageType = codecs[i].messageType();

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The table of messages and their ids. Filled once, on one thread, by {@link KryoRegistrations};
- * then sealed, and read by any number of threads.
+ * Maps message types to their ids. {@link KryoRegistrations} fill it once, on one thread; it is
+ * then sealed and may be read by any number of threads.
  */
 public final class Registry {
-  /** Below are Kryo's own ids, which no message uses. */
+  /** Lower ids are reserved for Kryo. */
   public static final int FIRST_ID = 32;
 
-  /** An id takes two bytes at most. */
+  /** Keeps an encoded id within two bytes. */
   public static final int LAST_ID = 16_000;
 
   private record Entry(int id, Class<?> type, Serializer<?> serializer) {}
@@ -30,10 +30,10 @@ public final class Registry {
   }
 
   /**
-   * Adds a record; the package manual says what its components may be.
+   * Registers a record. The package documentation lists the allowed component types.
    *
-   * @param id from {@link #FIRST_ID} to {@link #LAST_ID}, never given to another type, in no
-   *     version
+   * @param id from {@link #FIRST_ID} to {@link #LAST_ID}; must never be reused for another type in
+   *     any version
    */
   public Registry record(int id, Class<? extends Record> type) {
     if (!type.isRecord()) {
@@ -44,8 +44,8 @@ public final class Registry {
   }
 
   /**
-   * Adds an enum whose constants are messages, or stand where a component is declared by an
-   * interface. A component declared by the enum itself needs no registration.
+   * Registers an enum whose constants are messages, or values of a component declared as an
+   * interface. A component declared as the enum itself needs no registration.
    *
    * @param id as for {@link #record}
    */
@@ -76,8 +76,8 @@ public final class Registry {
   }
 
   /**
-   * Checks that every component that travels as a message of its own can be one, now that all are
-   * known.
+   * Checks, once all types are registered, that every nested message component has a registered
+   * type.
    */
   void seal() {
     for (Entry entry : entries) {
@@ -87,12 +87,11 @@ public final class Registry {
     }
   }
 
-  /** All messages, by their ids. */
   Map<Integer, Class<?>> typesById() {
     return Map.copyOf(typesById);
   }
 
-  /** A Kryo that knows these messages and nothing else; for one thread. */
+  /** Creates a Kryo instance that accepts only the registered messages, for use by one thread. */
   Kryo newKryo() {
     Kryo kryo = new Kryo(new FixedIdResolver(), null);
     kryo.setRegistrationRequired(true);

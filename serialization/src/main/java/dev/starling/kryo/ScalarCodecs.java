@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Codecs of numbers, strings and arrays: all that is made of bytes alone. */
+/** Codecs for primitives, strings and primitive arrays. */
 final class ScalarCodecs {
   private static final Map<Class<?>, FieldCodec> BY_TYPE = new HashMap<>();
 
@@ -40,14 +40,17 @@ final class ScalarCodecs {
         Input::readDoubles);
   }
 
-  /** Reads the elements of an array whose length was found possible. */
+  /** Reads the elements of an array whose length has been validated. */
   private interface ElementsReader<A> {
     A read(Input input, int length);
   }
 
   private ScalarCodecs() {}
 
-  /** The codec of {@code type}, or null when it is none of these. */
+  /**
+   * Returns the codec for {@code type}, or null if it is not a primitive, box, string or supported
+   * array.
+   */
   static FieldCodec of(Class<?> type) {
     return BY_TYPE.get(type);
   }

@@ -9,21 +9,24 @@ import com.esotericsoftware.kryo.io.Output;
 import java.util.List;
 
 /**
- * Akka's serializer for the messages of the control plane; the package manual draws the bytes and
- * shows the configuration. Akka makes one per ActorSystem. Any number of threads may use it: each
- * has a Kryo of its own, since a Kryo keeps state while it works.
+ * The Akka serializer for control plane messages. The package documentation gives the wire format
+ * and the configuration. Akka creates one per ActorSystem. Thread-safe: each thread has its own
+ * Kryo instance, because Kryo is stateful.
  */
 public final class StarlingKryoSerializer extends JSerializer {
-  /** Akka writes this number beside the bytes. It never changes; Akka's own end at 40. */
+  /**
+   * The serializer id that Akka sends with each message. It must never change; Akka reserves the
+   * ids up to 40.
+   */
   public static final int IDENTIFIER = 7827;
 
   /**
-   * Largest message: a result of a million learners. The control plane sends summaries; parameters
-   * travel elsewhere.
+   * Maximum message size, enough for the result of a million learners. The control plane carries
+   * only summaries; parameters use the data plane.
    */
   public static final int MAX_MESSAGE_BYTES = 128 << 20;
 
-  /** Messages within messages. */
+  /** Maximum nesting depth of messages. */
   static final int MAX_DEPTH = 32;
 
   private static final String REGISTRATIONS = "starling.kryo.registrations";
@@ -34,7 +37,7 @@ public final class StarlingKryoSerializer extends JSerializer {
   /**
    * Called by Akka.
    *
-   * @throws IllegalArgumentException when a registration cannot be made or two of them disagree
+   * @throws IllegalArgumentException if a registration is invalid or two registrations conflict
    */
   public StarlingKryoSerializer(ExtendedActorSystem system) {
     Registry registry = new Registry(new FieldCodecs(new ActorRefs(system)));
@@ -50,16 +53,17 @@ public final class StarlingKryoSerializer extends JSerializer {
     return IDENTIFIER;
   }
 
-  /** The id at the head of each message says what it is. */
+  /** No manifest is needed: each message starts with its type id. */
   @Override
   public boolean includeManifest() {
     return false;
   }
 
   /**
-   * The message as bytes.
+   * Serializes a message.
    *
-   * @throws IllegalArgumentException when it is not registered, holds null, or is too large or deep
+   * @throws IllegalArgumentException if the message is not registered, contains null, or is too
+   *     large or too deeply nested
    */
   @Override
   public byte[] toBinary(Object message) {
@@ -74,9 +78,9 @@ public final class StarlingKryoSerializer extends JSerializer {
   }
 
   /**
-   * The message that the bytes hold.
+   * Deserializes a message.
    *
-   * @throws MalformedMessageException when they hold none, whatever they are
+   * @throws MalformedMessageException for any input that is not a valid message
    */
   @Override
   public Object fromBinaryJava(byte[] bytes, Class<?> ignored) {

@@ -1,8 +1,8 @@
 /**
- * How messages of the control plane look as bytes: Akka's serializer, over Kryo.
+ * The wire format of control plane messages: an Akka serializer built on Kryo.
  *
- * <p>Nothing is written or read but what was registered, under an id that never changes. A module
- * that has messages lists them in a class of its own, and the configuration names that class:
+ * <p>Only registered types are written or read, each under an id that never changes. A module
+ * registers its messages in a class, which the configuration lists:
  *
  * <pre>
  *   public final class ClusterMessages implements KryoRegistrations {
@@ -16,31 +16,31 @@
  *   akka.actor.serialization-bindings."…the marker interface…" = starling-kryo
  * </pre>
  *
- * <p>A message is a record or a constant of an enum. The components of a record may be
+ * <p>A message is a record or an enum constant. The components of a record may be
  *
  * <ul>
  *   <li>primitives and their boxes, {@code String}, {@code byte[]}, {@code int[]}, {@code long[]},
  *       {@code float[]}, {@code double[]};
- *   <li>enums (the constant's ordinal travels, so constants are only ever appended);
+ *   <li>enums (serialized by ordinal, so constants may only be appended);
  *   <li>{@code ActorRef<…>} of Akka Typed;
  *   <li>registered records, or an interface that registered records and enums implement;
- *   <li>{@code List} of any of these.
+ *   <li>a {@code List} of any of these.
  * </ul>
  *
- * <p>No component may be null. Numbers have a fixed width, little-endian; lengths and ids are
- * variable-length integers:
+ * <p>No component may be null. Numbers are fixed-width and little-endian; lengths and ids are
+ * varints:
  *
  * <pre>
- *   message     id + 2, then the components of the record in their order, or the enum's ordinal
- *   String      number of bytes, then UTF-8
- *   array       number of elements, then each
- *   List        number of elements, then each
+ *   message     id + 2, then the record's components in order, or the enum's ordinal
+ *   String      byte count, then UTF-8
+ *   array       element count, then the elements
+ *   List        element count, then the elements
  *   ActorRef    its path with the address, as a String
  *   record or interface as a component: as a message
  * </pre>
  *
- * <p>Bytes from elsewhere are not trusted: a length is held against the bytes that remain before
- * anything is allocated, nesting is bounded, no class is looked up by name, bytes that are left
- * over are an error, and every failure is a {@link dev.starling.kryo.MalformedMessageException}.
+ * <p>Input is untrusted: lengths are checked against the remaining bytes before any allocation,
+ * nesting is bounded, no class is looked up by name, trailing bytes are an error, and every failure
+ * is a {@link dev.starling.kryo.MalformedMessageException}.
  */
 package dev.starling.kryo;

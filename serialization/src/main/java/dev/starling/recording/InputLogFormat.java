@@ -1,25 +1,26 @@
 package dev.starling.recording;
 
 /**
- * How a recording of one learner's inputs looks, in big-endian order:
+ * The binary format of a recording of one learner's inputs and effects, big-endian:
  *
  * <pre>  header   int magic, int learner, int incarnation, int versions, int parameters
- *   entries  byte kind, then what the kind says; times are nanoseconds as long
+ *   entries  byte kind, then the fields of that kind; times are nanoseconds as long
  *   input    START, STEP, TICK, STOP: time          SENT: time, byte offer
  *            AWAIT: time, long updates made, nanoseconds elapsed
  *            PEERS: time, int words, words          FRAME: time, frame
- *   frame    byte kind; int session, source, target; long sequence, source version, trim bits;
- *            int offset, length; versions or value as long, or float32 bits as int
+ *   frame    byte kind; int session, source, target; long sequence, source version,
+ *            bits of the rate controller's integral term; int offset, length;
+ *            versions or value as long, or float32 bits as int
  *   effect   PUSH: int peer                         WAKE: byte wake, long deadline
  *            RECORD: byte measure, long bits        QUARANTINED: int bytes, UTF-8
  *            SEND: int target, long sequence, value; int first, end parameter
  *   END      long fingerprint of θ, own version and all versions as long
  * </pre>
  *
- * Each input is followed by the effects that it had, in their order.
+ * Each input is followed by its effects, in order.
  */
 final class InputLogFormat {
-  /** The bytes "SIL" and the version; to be changed with every change of the layout. */
+  /** The bytes "SIL" and the format version, which must change whenever the layout does. */
   static final int MAGIC = 0x53494C03;
 
   static final byte START = 1;
@@ -39,7 +40,7 @@ final class InputLogFormat {
 
   private InputLogFormat() {}
 
-  /** What an entry is, for people. */
+  /** Returns the display name of an entry kind. */
   static String words(byte kind) {
     return switch (kind) {
       case START -> "start";

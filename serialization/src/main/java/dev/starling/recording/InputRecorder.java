@@ -17,9 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 
 /**
- * Writes down all inputs of one learner, frames with their bytes, and all effects that they had:
- * see {@link InputReplay}, which reads it. A push takes about as many bytes as on the wire. Nothing
- * is allocated per input. Used by the learner's thread.
+ * Records all inputs of one learner, including frame payloads, and all resulting effects, for
+ * {@link InputReplay}. A recorded push is about as large as on the wire. Allocates nothing per
+ * input. Used by the learner's thread.
  */
 public final class InputRecorder implements InputLog {
   private static final int BUFFER_BYTES = 1 << 16;
@@ -28,10 +28,10 @@ public final class InputRecorder implements InputLog {
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
   /**
-   * Begins a recording of a learner that has not been started.
+   * Starts a recording of a learner that has not been started yet.
    *
-   * @param target takes all that it is given, and stays the caller's
-   * @param incarnation of the learner
+   * @param target must accept all bytes written to it; the caller keeps ownership
+   * @param incarnation the learner's incarnation
    */
   public InputRecorder(WritableByteChannel target, Learner learner, int incarnation) {
     this.target = target;
@@ -42,7 +42,7 @@ public final class InputRecorder implements InputLog {
     putInt(learner.parameters().length());
   }
 
-  /** Writes what the learner has come to, and hands on all that waits. */
+  /** Writes the learner's final fingerprint and versions, and flushes. */
   @Override
   public void onEnd(Learner learner) {
     putByte(InputLogFormat.END);
@@ -66,7 +66,7 @@ public final class InputRecorder implements InputLog {
     putLong(elapsedNs);
   }
 
-  /** Nothing to write: the recording has ended with the learner that was there before. */
+  /** Only flushes: a recording ends with the learner state that preceded the restore. */
   @Override
   public void onRestored(long nowNs) {
     flush();
@@ -184,7 +184,7 @@ public final class InputRecorder implements InputLog {
     buffer.clear();
   }
 
-  /** Writes effects down before they are performed. */
+  /** Records each effect before performing it. */
   private final class RecordedEffects implements LearnerEffects {
     private final LearnerEffects performing;
 

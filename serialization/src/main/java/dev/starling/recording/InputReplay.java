@@ -18,16 +18,16 @@ import java.util.BitSet;
 import java.util.function.Supplier;
 
 /**
- * Feeds what {@link InputRecorder} wrote to a fresh learner and compares, effect by effect, and at
- * the end θ and the versions, bit by bit. That a learner of a real run repeats itself here is the
- * proof that both hosts run the same one. A recording that breaks off, as that of a host that was
- * killed does, is compared as far as it goes. Used by one thread.
+ * Deterministic replay: feeds a recording from {@link InputRecorder} to a fresh learner and
+ * compares every effect, and finally θ and the versions, bit for bit. Reproducing a learner from a
+ * real run proves that both hosts run the same learner. A truncated recording, such as that of a
+ * killed host, is compared as far as it goes. Used by one thread.
  */
 public final class InputReplay {
   private static final double NANOS = 1e9;
   private static final Offer[] OFFERS = Offer.values();
 
-  /** What is longer was written by nobody. */
+  /** Sanity limit: a longer text means that the recording is corrupt. */
   private static final int MAX_TEXT_BYTES = 1 << 16;
 
   private static final int MAX_PEER_WORDS = 1 << 20;
@@ -51,11 +51,11 @@ public final class InputReplay {
   }
 
   /**
-   * Replays to the end of the recording or to the first difference.
+   * Replays up to the end of the recording or the first difference.
    *
-   * @param source gives the learner of the recording, with the same settings, seed and data; it is
-   *     closed here
-   * @throws IllegalArgumentException when this is no recording of such a learner
+   * @param source creates the recorded learner with the same settings, seed and data; this method
+   *     closes that learner
+   * @throws IllegalArgumentException if the input is not a recording of such a learner
    */
   public static Result run(InputStream recording, LearnerSource source) {
     DataInputStream in = new DataInputStream(new BufferedInputStream(recording));
@@ -105,7 +105,7 @@ public final class InputReplay {
         replayNext(in.readByte(), frame);
       }
     } catch (EOFException endOfFile) {
-      // What was there has been compared, and the result says that the end was not seen.
+      // Truncated: everything present was compared, and the result is marked incomplete.
       brokenOff = true;
     }
   }
@@ -139,7 +139,7 @@ public final class InputReplay {
     }
   }
 
-  /** Notes a difference, with the place that it is at. */
+  /** Records a difference and its position in the recording. */
   private void differ(String what) {
     difference =
         "at input %d, a %s %.6f s after the first: %s"
@@ -188,23 +188,23 @@ public final class InputReplay {
   }
 
   /**
-   * What came of a replay.
+   * The outcome of a replay.
    *
-   * @param learner whose recording it was
-   * @param inputs fed to the learner
-   * @param effects compared
-   * @param complete whether the recording has an end; else it broke off, and θ was not compared
-   * @param difference the first one; empty when there is none
+   * @param learner id of the recorded learner
+   * @param inputs number of inputs fed to the learner
+   * @param effects number of effects compared
+   * @param complete whether the end marker was reached; otherwise θ was not compared
+   * @param difference the first difference; empty if there is none
    */
   public record Result(
       int learner, long inputs, long effects, boolean complete, String difference) {
-    /** Whether the learner repeated itself, bit for bit, to the end. */
+    /** Returns whether the replay matched the recording bit for bit up to its end. */
     public boolean isEqual() {
       return complete && difference.isEmpty();
     }
   }
 
-  /** Compares each effect with the one that was recorded at its place. */
+  /** Compares each effect with the next recorded one. */
   private final class Comparing implements LearnerEffects {
     @Override
     public void push(int peer) {

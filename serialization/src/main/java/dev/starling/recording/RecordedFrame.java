@@ -7,7 +7,7 @@ import dev.starling.params.ParameterView;
 import java.io.DataInputStream;
 import java.io.IOException;
 
-/** One frame as a recording holds it. Reused for frame after frame; used by one thread. */
+/** A frame read from a recording. Reused for successive frames; used by one thread. */
 final class RecordedFrame implements FrameView, AutoCloseable {
   private static final FrameKind[] KINDS = FrameKind.values();
 
@@ -27,8 +27,8 @@ final class RecordedFrame implements FrameView, AutoCloseable {
   private int length;
 
   /**
-   * @param columns most versions in a frame
-   * @param most most parameters in a frame
+   * @param columns maximum number of versions in a frame
+   * @param most maximum number of parameters in a frame
    */
   RecordedFrame(int columns, int most) {
     versions = new long[columns];

@@ -12,15 +12,16 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * A file that takes what a lane writes without the lane ever waiting for the disk: chunks are
- * filled by the one thread and written by another. When as many wait as there may be, or the disk
- * fails, the recording breaks off: what it was given before is kept and nothing after it, since a
- * recording with a hole could not be replayed, and what is left out is counted. The run goes on.
+ * An asynchronous file channel that never blocks a lane (worker thread) on the disk: the lane fills
+ * chunks and a background thread writes them. If the chunk limit is reached or the disk fails, the
+ * recording is truncated. Earlier bytes are kept; all later ones are dropped and counted, because a
+ * recording with a hole could not be replayed. The run continues.
  *
- * <p>{@link #write} is for one thread at a time, {@link #close} for any, after the last write.
+ * <p>{@link #write} may be called by one thread at a time, and {@link #close} by any thread after
+ * the last write.
  */
 public final class RecordingFile implements WritableByteChannel {
-  /** Together the most that waits for the disk: 128 MiB, made as they are needed. */
+  /** Bounds the backlog to 128 MiB. Chunks are allocated on demand. */
   private static final int MAX_CHUNKS = 128;
 
   private static final int CHUNK_BYTES = 1 << 20;
@@ -39,10 +40,10 @@ public final class RecordingFile implements WritableByteChannel {
   private long droppedBytes;
   private boolean open = true;
 
-  /** Why the disk refused; written by the writing thread. */
+  /** The I/O failure, if any; set by the writer thread. */
   private volatile IOException fault;
 
-  /** Closes {@code disk} when it is closed. */
+  /** Takes ownership of {@code disk}, which {@link #close} closes. */
   public RecordingFile(WritableByteChannel disk, int maxChunks, int chunkBytes) {
     this.disk = disk;
     this.maxChunks = maxChunks;
@@ -55,9 +56,9 @@ public final class RecordingFile implements WritableByteChannel {
   }
 
   /**
-   * Makes a file, and the directory that it is in.
+   * Creates a new file and any missing parent directories.
    *
-   * @throws UncheckedIOException when it cannot be made or is there already
+   * @throws UncheckedIOException if the file cannot be created or already exists
    */
   public static RecordingFile create(Path file) {
     try {
@@ -71,7 +72,7 @@ public final class RecordingFile implements WritableByteChannel {
     }
   }
 
-  /** Takes or leaves out all of {@code source}; never waits. */
+  /** Consumes all of {@code source}, buffering or dropping its bytes. Never blocks. */
   @Override
   public int write(ByteBuffer source) {
     int bytes = source.remaining();
@@ -90,17 +91,17 @@ public final class RecordingFile implements WritableByteChannel {
     return bytes;
   }
 
-  /** Whether something was left out, or could not be written. */
+  /** Returns whether any bytes were dropped or could not be written. */
   public boolean hasBrokenOff() {
     return droppedBytes > 0 || fault != null;
   }
 
-  /** What was taken, to be written in time. */
+  /** Returns the number of bytes accepted for writing. */
   public long takenBytes() {
     return takenBytes;
   }
 
-  /** What was left out because the disk did not follow. */
+  /** Returns the number of bytes dropped because the disk fell behind or failed. */
   public long droppedBytes() {
     return droppedBytes;
   }
@@ -111,9 +112,9 @@ public final class RecordingFile implements WritableByteChannel {
   }
 
   /**
-   * Returns when all that was taken is written.
+   * Blocks until all accepted bytes are written, then closes the file.
    *
-   * @throws IOException when the disk refused some of it
+   * @throws IOException if a write failed
    */
   @Override
   public void close() throws IOException {
@@ -152,7 +153,7 @@ public final class RecordingFile implements WritableByteChannel {
     chunk = null;
   }
 
-  // Every empty buffer is equal to the one that stands for the end.
+  // Compare by identity: every empty buffer equals the END sentinel.
   @SuppressWarnings("ReferenceEquality")
   private void writeChunks() {
     try {

@@ -1,17 +1,17 @@
 package dev.starling.wire;
 
 /**
- * Why a frame was refused, so that frames can be counted by reason; checked in this order, and the
- * first that holds is told. A refused frame is dropped: gossip forgives a loss.
+ * The reason why a frame was rejected, for counting drops by reason. The checks run in this order,
+ * and the first failure is reported. A rejected frame is dropped, since gossip tolerates loss.
  */
 public enum FrameFault {
-  /** The frame is well formed and of this run. */
+  /** The frame is well formed and belongs to this run. */
   NONE,
-  /** There are fewer bytes than a header, or they are not all in the buffer. */
+  /** The frame is shorter than a header, or extends beyond the buffer. */
   TOO_SHORT,
-  /** Not a frame of Starling, or one of another version of the protocol. */
+  /** The frame is not a Starling frame, or has another protocol version. */
   WRONG_PROTOCOL,
-  /** A frame of another run that shares the channel, or of an earlier one. */
+  /** The frame belongs to another run on the same channel, or to an earlier run. */
   FOREIGN_RUN,
   /** A kind of frame that this version does not know. */
   UNKNOWN_KIND,
@@ -19,10 +19,10 @@ public enum FrameFault {
   UNKNOWN_ENCODING,
   /** A flag is set that this version does not know. */
   UNKNOWN_FLAG,
-  /** A learner, the push sequence, the source version, or the offset is below 0. */
+  /** A learner id, the push sequence, the source version or the offset is negative. */
   NEGATIVE_FIELD,
-  /** The capacity trim is infinite or not a number. */
+  /** The integral term of the gossip-rate controller is infinite or NaN. */
   INTEGRAL_NOT_FINITE,
-  /** The length is below 1 or not that of the payload, or offset + length is beyond 2³¹ − 1. */
+  /** The length is below 1 or does not match the payload, or offset + length exceeds 2³¹ − 1. */
   LENGTH_MISMATCH
 }

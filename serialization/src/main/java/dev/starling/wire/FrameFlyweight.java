@@ -9,16 +9,16 @@ import dev.starling.params.ParameterView;
 import org.agrona.DirectBuffer;
 
 /**
- * One frame, read where it lies in the transport's memory, which must be outside the heap. Made
- * once and aimed at one frame after the other with {@link #wrap}; it allocates nothing after that.
+ * A zero-copy view of one frame in the transport's off-heap memory. Create it once and {@link
+ * #wrap} each frame in turn; it allocates nothing after construction.
  *
- * <p>The header is read once, in {@code wrap}, and judged before anything is believed. The payload
- * is not copied: it is valid until the next {@code wrap} or until {@link #release}, and never after
- * the transport's callback has returned. What the versions and parameters say is not judged here:
- * the learner does that. Used by one thread.
+ * <p>{@code wrap} reads the header once and validates it before use. The payload is not copied: it
+ * is valid until the next {@code wrap} or {@link #release}, and never after the transport's
+ * callback has returned. The learner, not this class, validates the values of versions and
+ * parameters. Used by one thread.
  */
 public final class FrameFlyweight implements FrameView {
-  /** Version of the frames' layout: nodes of one cluster have the same. */
+  /** Version of the frame layout, which must be the same on all nodes of a cluster. */
   public static final int LAYOUT_VERSION = FrameLayout.PROTOCOL >>> 24;
 
   private final ParameterView parameters = new ParameterView();
@@ -36,13 +36,14 @@ public final class FrameFlyweight implements FrameView {
   private int length;
 
   /**
-   * Aims at the frame in {@code frameBytes} bytes of {@code buffer} from {@code frameOffset} on.
-   * Not one byte outside of them is read, whatever they hold.
+   * Wraps the frame that occupies {@code frameBytes} bytes of {@code buffer} at {@code
+   * frameOffset}. Never reads outside that range, whatever the frame contains.
    *
-   * @param session identity of the stream that the frame came by; see {@link #session()}
+   * @param session id of the stream on which the frame arrived; see {@link #session()}
    * @param run the run that the frame must belong to
-   * @return {@link FrameFault#NONE}, or why the frame is refused; then there is no frame to read
-   * @throws IllegalArgumentException when {@code buffer} lies on the heap
+   * @return {@link FrameFault#NONE}, or the reason for rejection, in which case there is no frame
+   *     to read
+   * @throws IllegalArgumentException if {@code buffer} is on the heap
    */
   public FrameFault wrap(
       DirectBuffer buffer, int frameOffset, int frameBytes, int session, long run) {
@@ -108,7 +109,7 @@ public final class FrameFlyweight implements FrameView {
     if (!Double.isFinite(capacityIntegral)) {
       return FrameFault.INTEGRAL_NOT_FINITE;
     }
-    // In long arithmetic, since a length from the wire may be anything.
+    // Use long arithmetic: a length from the wire is untrusted and could overflow.
     long payloadBytes = (long) frameBytes - FrameLayout.HEADER_BYTES;
     if (length < 1
         || (long) length * kind.payload().elementBytes() != payloadBytes
@@ -118,7 +119,7 @@ public final class FrameFlyweight implements FrameView {
     return FrameFault.NONE;
   }
 
-  /** Lets go of the frame: from here on its payload is refused. */
+  /** Releases the frame; accessing its payload afterwards throws. */
   public void release() {
     buffer = null;
   }
@@ -176,7 +177,7 @@ public final class FrameFlyweight implements FrameView {
   @Override
   public long version(int index) {
     requireFrame(Payload.VERSIONS);
-    // Checked here and not left to the buffer, whose checks can be switched off.
+    // Check explicitly, because the buffer's bounds checks can be disabled.
     if (index < 0 || index >= length) {
       throw new IndexOutOfBoundsException("version " + index + " of " + length + " in the frame");
     }

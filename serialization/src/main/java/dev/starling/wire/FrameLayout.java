@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Where the fields of a frame lie; the package manual draws it. */
+/** Field offsets of a frame. The package documentation shows the layout. */
 final class FrameLayout {
   static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
@@ -37,7 +37,7 @@ final class FrameLayout {
     }
   }
 
-  /** By code less 1. A code is never given a new meaning; new ones go to the end. */
+  /** Indexed by wire code − 1. Never reassign a code; append new kinds. */
   private static final FrameKind[] KINDS = {
     FrameKind.PUSH_VERSIONS,
     FrameKind.PUSH_PARAMETERS,
@@ -68,13 +68,13 @@ final class FrameLayout {
 
   private FrameLayout() {}
 
-  /** The kind of a code, or null where it has none. */
+  /** Returns the kind for a wire code, or null if the code is unknown. */
   static FrameKind kindOf(byte code) {
     return code >= 1 && code <= KINDS.length ? KINDS[code - 1] : null;
   }
 
   static byte codeOf(FrameKind kind) {
-    // Boxed bytes are cached, so that this allocates nothing.
+    // Boxed bytes are cached, so this allocates nothing.
     return CODES.get(kind);
   }
 }

@@ -9,10 +9,10 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * Writes the frames of one push or message after the other into the transport's memory, parameters
- * straight from θ. {@link #push} sets what all frames of it share; {@link #encodeVersions}, {@link
- * #encodeParameters} and {@link #encodeValue} write one frame each. One writer serves a sending
- * thread for ever; it allocates nothing. Used by one thread.
+ * Encodes the frames of pushes and messages into the transport's memory, copying parameters
+ * directly from θ. {@link #push} sets the header fields that the following frames share; {@link
+ * #encodeVersions}, {@link #encodeParameters} and {@link #encodeValue} each write one frame. A
+ * sending thread reuses one writer, which allocates nothing. Used by one thread.
  */
 public final class FrameWriter {
   private long run;
@@ -22,53 +22,54 @@ public final class FrameWriter {
   private long sourceVersion;
   private double capacityIntegral;
 
-  /** Bytes before the payload, a multiple of 8. */
+  /** Returns the header size, a multiple of 8. */
   public static int headerBytes() {
     return FrameLayout.HEADER_BYTES;
   }
 
   /**
-   * Most versions that one frame holds.
+   * Returns the maximum number of versions in one frame.
    *
-   * @param maxPayloadBytes what one message of the transport takes, this header included
+   * @param maxPayloadBytes maximum size of a transport message, including this frame header
    */
   public static int maxVersionsPerFrame(int maxPayloadBytes) {
     return maxElements(maxPayloadBytes, Long.BYTES);
   }
 
   /**
-   * Most parameters that one frame holds.
+   * Returns the maximum number of parameters in one frame.
    *
-   * @param maxPayloadBytes what one message of the transport takes, this header included
+   * @param maxPayloadBytes maximum size of a transport message, including this frame header
    */
   public static int maxParametersPerFrame(int maxPayloadBytes) {
     return maxElements(maxPayloadBytes, Float.BYTES);
   }
 
-  /** Bytes of a frame of {@code count} versions, header included. */
+  /** Returns the size of a frame of {@code count} versions, including the header. */
   public static int versionFrameBytes(int count) {
     return frameBytes(count, Long.BYTES);
   }
 
-  /** Bytes of a frame of {@code count} parameters, header included. */
+  /** Returns the size of a frame of {@code count} parameters, including the header. */
   public static int parameterFrameBytes(int count) {
     return frameBytes(count, Float.BYTES);
   }
 
-  /** Bytes of a frame of one value, header included. */
+  /** Returns the size of a single-value frame, including the header. */
   public static int valueFrameBytes() {
     return frameBytes(1, Long.BYTES);
   }
 
   /**
-   * Sets what the header of the next frames says.
+   * Sets the header fields of the following frames.
    *
-   * @param run identity of the run
-   * @param source learner that sends, 0 or more
-   * @param target learner that is to receive, 0 or more
-   * @param pushSequence number of the push, counted by the source, 0 or more
-   * @param sourceVersion the source's own version as the push begins, 0 or more
-   * @param capacityIntegral the source's trim, finite; 0 where there is none
+   * @param run the run's identifier
+   * @param source the sending learner, 0 or more
+   * @param target the receiving learner, 0 or more
+   * @param pushSequence the source's sequence number for this push, 0 or more
+   * @param sourceVersion the source's own version at the start of the push, 0 or more
+   * @param capacityIntegral integral term of the source's gossip-rate controller, finite; 0 if
+   *     there is none
    */
   public FrameWriter push(
       long run,
@@ -101,7 +102,7 @@ public final class FrameWriter {
     return this;
   }
 
-  /** Writes a frame of versions of a push: see the method of the same name below. */
+  /** Writes a {@link FrameKind#PUSH_VERSIONS} frame; see the overload that takes a kind. */
   public int encodeVersions(
       MutableDirectBuffer buffer, int frameOffset, long[] versions, int column, int count) {
     return encodeVersions(buffer, frameOffset, FrameKind.PUSH_VERSIONS, versions, column, count);
@@ -110,8 +111,8 @@ public final class FrameWriter {
   /**
    * Writes a frame of {@code versions[column]} to {@code versions[column + count − 1]}.
    *
-   * @param kind one that carries versions
-   * @param versions the version vector as it was when the push began, by column
+   * @param kind a kind that carries versions
+   * @param versions the version vector at the start of the push, indexed by column
    * @return bytes written: {@code versionFrameBytes(count)}
    */
   public int encodeVersions(
@@ -133,7 +134,7 @@ public final class FrameWriter {
     return bytes;
   }
 
-  /** Writes a frame of parameters of a push: see the method of the same name below. */
+  /** Writes a {@link FrameKind#PUSH_PARAMETERS} frame; see the overload that takes a kind. */
   public int encodeParameters(
       MutableDirectBuffer buffer,
       int frameOffset,
@@ -145,11 +146,11 @@ public final class FrameWriter {
   }
 
   /**
-   * Writes a frame of {@code count} parameters of θ from {@code parameterOffset} on: one copy, from
-   * θ's memory into the buffer's.
+   * Writes a frame of {@code count} parameters of θ, starting at {@code parameterOffset}, with a
+   * single memory copy.
    *
-   * @param buffer outside the heap
-   * @param kind one that carries parameters
+   * @param buffer must be off-heap
+   * @param kind a kind that carries parameters
    * @return bytes written: {@code parameterFrameBytes(count)}
    */
   public int encodeParameters(
@@ -175,9 +176,9 @@ public final class FrameWriter {
   }
 
   /**
-   * Writes a frame of one value.
+   * Writes a single-value frame.
    *
-   * @param kind one that carries a value
+   * @param kind a kind that carries a value
    * @return bytes written: {@code valueFrameBytes()}
    */
   public int encodeValue(MutableDirectBuffer buffer, int frameOffset, FrameKind kind, long value) {
@@ -234,7 +235,7 @@ public final class FrameWriter {
   }
 
   private static void requireRoom(MutableDirectBuffer buffer, int frameOffset, int bytes) {
-    // Not left to the buffer, whose checks can be switched off: a raw copy follows.
+    // Check explicitly: the buffer's bounds checks can be disabled, and a raw copy follows.
     if (frameOffset < 0 || frameOffset > buffer.capacity() - bytes) {
       throw new IndexOutOfBoundsException(
           bytes + " bytes at " + frameOffset + " of a buffer of " + buffer.capacity());

@@ -9,41 +9,44 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The versions in a frame that has been copied to memory of our own, where they can still be struck
- * out. The frame need not have been checked. Stateless.
+ * Reads and filters the versions in a private, mutable copy of a frame. The frame need not have
+ * been validated. Stateless.
  */
 public final class SentVersions {
   private SentVersions() {}
 
-  /** Tells which versions can be true. */
+  /** Decides which versions are plausible. */
   public interface Judge {
     /**
-     * @param column of the version in a {@link dev.starling.version.VersionVector}; may lie outside
+     * @param column the version's column in a {@link dev.starling.version.VersionVector}; may be
+     *     out of range
      */
     boolean allows(int column, long version);
   }
 
-  /** The version that the source says it has itself; of a frame with a whole header. */
+  /**
+   * Returns the version that the source claims for itself. The frame must have a complete header.
+   */
   public static long ofSource(DirectBuffer frame) {
     return frame.getLong(FrameLayout.SOURCE_VERSION_OFFSET, ORDER);
   }
 
-  /** The learner that sent it; of a frame with a whole header. */
+  /** Returns the sending learner. The frame must have a complete header. */
   public static int source(DirectBuffer frame) {
     return frame.getInt(FrameLayout.SOURCE_OFFSET, ORDER);
   }
 
-  /** Whether there is a header to read. */
+  /** Returns whether a frame of this size has a complete header. */
   public static boolean hasHeader(int frameBytes) {
     return frameBytes >= FrameLayout.HEADER_BYTES;
   }
 
   /**
-   * Puts {@link Version#NONE} in the place of what {@code judge} does not allow, as if the source
+   * Replaces each version that {@code judge} rejects with {@link Version#NONE}, as if the source
    * had never heard of that learner.
    *
-   * @param frameBytes of the frame, which begins at 0 and has a whole header
-   * @return how many were struck out
+   * @param frameBytes size of the frame, which starts at index 0 and has a complete header
+   * @return the number of versions replaced
    */
   public static int strike(MutableDirectBuffer frame, int frameBytes, Judge judge) {
     FrameKind kind = FrameLayout.kindOf(frame.getByte(FrameLayout.KIND_OFFSET));

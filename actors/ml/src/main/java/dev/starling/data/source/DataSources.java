@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Opens data by the name that a user gave it:
+ * Loads a data set from its data source name:
  *
  * <pre>
  * fashion-mini          7,000 images of 14×14 in 10 classes, embedded
  * digits                1,797 images of 8×8 in 10 classes, embedded
  * fashion-mnist         70,000 images of 28×28 in 10 classes, from an installed copy
- * my.csv, data/my.txt   a table or a LIBSVM file, gzipped or not, told by its content
+ * my.csv, data/my.txt   a table or a LIBSVM file, gzipped or not, detected from its content
  * DIR, idx:DIR          ?classes=K; the four files of the MNIST family, gzipped or not
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
@@ -36,19 +36,19 @@ import java.util.Set;
  * synthetic:two-means   ?samples=N &amp;noise=SD
  * </pre>
  *
- * <p>Of a table the last column is the target unless {@code target} names another, by its header or
- * its number from 1. The target is a class if its cells are words, or at most 100 different whole
- * numbers with two samples for each on average; else it is a number. What is in doubt, such as a
- * label seen once or a single 1.5 among whole numbers, is refused until {@code task} or {@code
- * classes} says what is meant.
+ * <p>A table's target is its last column unless {@code target} selects another by name or one-based
+ * number. The task is classification if the targets are text, or at most 100 distinct integers with
+ * two samples each on average; otherwise it is regression. Ambiguous targets, such as a label that
+ * occurs once or a single 1.5 among integers, are rejected until {@code task} or {@code classes} is
+ * given.
  *
- * <p>Features of files, and a target that is a number, get mean 0 and standard deviation 1 over the
- * training part, and <em>losses are in these units</em>: squares of the target's standard
- * deviation, halved; 0.5 is as good as always answering the mean. {@code scale=none} leaves the
- * numbers as they are. Images are scaled to [0, 1] and nothing else.
+ * <p>Numeric features from files and regression targets are standardized to mean 0 and standard
+ * deviation 1 over the training set, and <em>losses are in these units</em>: half the squared
+ * error, relative to the target's variance, so always predicting the mean gives 0.5. {@code
+ * scale=none} disables this. Images are only scaled to [0, 1].
  *
- * <p>Data that bring a test part keep it. The seed decides what else is held out, and what
- * synthetic data look like.
+ * <p>A predefined test set is kept. The seed determines the other held-out samples and the
+ * synthetic data.
  */
 public final class DataSources {
   private static final List<String> NAMES =
@@ -65,7 +65,7 @@ public final class DataSources {
           "synthetic:sine",
           "synthetic:two-means");
 
-  /** Kinds of data that are named by a path. */
+  /** Source kinds whose argument is a path. */
   private static final Set<String> FILES = Set.of("idx", "csv", "libsvm");
 
   private static final Set<String> BUILT_IN = Set.of(FashionMini.NAME, "digits", "fashion-mnist");
@@ -73,34 +73,34 @@ public final class DataSources {
 
   private DataSources() {}
 
-  /** The known names, as a user types them; capitals stand for a path. */
+  /** Returns the known names as a user types them; capitals stand for a path. */
   public static List<String> describe() {
     return NAMES;
   }
 
   /**
-   * Reads or makes the data called {@code spec}.
+   * Loads or generates the data named {@code spec}.
    *
-   * @throws DataException when there are no such data or they cannot be used
+   * @throws DataException if the data do not exist or are unusable
    */
   public static DataSplit open(String spec, long seed) {
     return open(located(SourceSpec.parse(spec), null), seed);
   }
 
   /**
-   * As {@link #open(String, long)}, on a machine that may have the files elsewhere.
+   * Like {@link #open(String, long)}, for a machine that may keep the files elsewhere.
    *
-   * @param folder in which files are looked for that are not where {@code spec} says
+   * @param folder fallback directory for files that are not at the path in {@code spec}
    */
   public static DataSplit open(String spec, long seed, Path folder) {
     return open(located(SourceSpec.parse(spec), folder), seed);
   }
 
   /**
-   * All samples of a file, read as the data were that {@code schema} is of: at their scale, with
-   * their classes and their columns by name.
+   * Reads all samples of a file with an existing {@code schema}: its scales, its classes, and its
+   * columns matched by name.
    *
-   * @throws DataException when it is no file of samples, or does not fit
+   * @throws DataException if the source is not a table or LIBSVM file, or does not match the schema
    */
   public static DataSet like(String spec, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec), null);
@@ -111,10 +111,10 @@ public final class DataSources {
   }
 
   /**
-   * As {@link #open(String, long, Path)}, read as the data were that {@code schema} is of: at their
-   * scale, with their classes and their columns by name.
+   * Like {@link #open(String, long, Path)}, but with an existing {@code schema}: its scales, its
+   * classes, and its columns matched by name.
    *
-   * @throws DataException when they do not fit, with what both have
+   * @throws DataException if the data do not match the schema; the message describes both
    */
   public static DataSplit like(String spec, long seed, Path folder, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec), folder);
@@ -124,7 +124,7 @@ public final class DataSources {
         : SchemaChange.of(open(source, seed), schema);
   }
 
-  /** Whether both name the same data, whatever else is said of them. */
+  /** Returns whether both names refer to the same data, ignoring their options. */
   public static boolean areSame(String one, String other) {
     return placeOf(one).equals(placeOf(other));
   }
@@ -135,10 +135,7 @@ public final class DataSources {
     return (isFile ? source.path() : source.place()).normalize();
   }
 
-  /**
-   * Whether {@code spec} names a table or another file of samples that a user has, by its name
-   * alone: no file is looked at.
-   */
+  /** Returns whether {@code spec} names a user's table or LIBSVM file. Reads no file content. */
   public static boolean isTable(String spec) {
     SourceSpec source = SourceSpec.parse(spec);
     return source.kind().equals("csv")
@@ -147,10 +144,10 @@ public final class DataSources {
   }
 
   /**
-   * {@code spec} with more options, which those that it has go before.
+   * Returns {@code spec} with additional options. Options already in {@code spec} take precedence.
    *
-   * @param options of a table; empty values say nothing
-   * @throws DataException when there are some, and {@code spec} is no table
+   * @param options table options; empty values are ignored
+   * @throws DataException if an option would be added and {@code spec} is not a table
    */
   public static String with(String spec, Map<String, String> options) {
     SourceSpec source = SourceSpec.parse(spec);
@@ -172,7 +169,8 @@ public final class DataSources {
   }
 
   /**
-   * {@code spec} with its path, if it names one, made absolute: as it can be read from anywhere.
+   * Returns {@code spec} with its path, if any, made absolute, so that it is independent of the
+   * working directory.
    */
   public static String absolute(String spec) {
     SourceSpec source = SourceSpec.parse(spec);
@@ -190,7 +188,7 @@ public final class DataSources {
     return BUILT_IN.contains(source.kind());
   }
 
-  /** Whether it begins with a kind or is a built-in name. */
+  /** Returns whether the source has a kind prefix or is a built-in data set. */
   private static boolean isNamed(SourceSpec source) {
     return isBuiltIn(source)
         || (FILES.contains(source.kind()) && source.text().startsWith(source.kind() + ":"))
@@ -198,9 +196,10 @@ public final class DataSources {
   }
 
   /**
-   * What {@code source} is on this machine, with its kind told by its content where it has none.
+   * Resolves {@code source} on this machine, detecting its kind from the content if it has no
+   * prefix.
    *
-   * @param folder in which files are looked for that are not where the source says; null for none
+   * @param folder fallback directory for files that are not at the given path; null for none
    */
   static SourceSpec located(SourceSpec source, Path folder) {
     if (isNamed(source)) {

@@ -9,7 +9,7 @@ import dev.starling.data.table.TableFile;
 import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
 
-/** Opens the embedded images of handwritten digits: counts of 0 to 16 become features in [0, 1]. */
+/** Loads the embedded handwritten digits, scaling pixel counts of 0 to 16 to features in [0, 1]. */
 final class Digits {
   static final int CLASSES = 10;
   private static final int BRIGHTEST = 16;

@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Makes the embedded {@code fashion-mini} out of Fashion-MNIST: the first 6,000 training and the
- * first 1,000 test images, each block of 2×2 pixels replaced by its mean, rounded to the nearest
- * whole number with halves up, so that 28×28 becomes 14×14. Labels stay as they are.
+ * Generates the embedded {@code fashion-mini} from the first 6,000 training and first 1,000 test
+ * images of Fashion-MNIST. Images are downsampled from 28×28 to 14×14 by 2×2 average pooling,
+ * rounded half up. Labels are unchanged.
  *
- * <p>Run it with two folders: the one that holds the four original files, and the one to write the
- * four small ones to. The unzipped bytes are the same on every machine; the zipped ones depend on
- * the zlib of the JDK.
+ * <p>Takes two arguments: the directory of the four original files, and the output directory. The
+ * uncompressed bytes are the same on every machine; the compressed ones depend on the JDK's zlib.
  */
 public final class FashionMini {
   static final String NAME = "fashion-mini";
@@ -46,7 +45,7 @@ public final class FashionMini {
     }
   }
 
-  /** The small twin of one of the four files of Fashion-MNIST. */
+  /** Returns the reduced version of one of Fashion-MNIST's four files. */
   static IdxArray make(Path source, String fileName) {
     int count = fileName.startsWith("train") ? TRAIN_IMAGES : TEST_IMAGES;
     boolean images = fileName.contains("images");
@@ -63,7 +62,10 @@ public final class FashionMini {
     return images ? pooled(whole, count) : firstLabels(whole, count);
   }
 
-  /** The first {@code count} images at half the height and width; an odd last line is left out. */
+  /**
+   * Returns the first {@code count} images at half the height and width; an odd last row or column
+   * is dropped.
+   */
   static IdxArray pooled(IdxArray images, int count) {
     int rows = images.size(1) / 2;
     int columns = images.size(2) / 2;

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Finds an installed copy of Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017): 60,000 + 10,000 images
- * of 28×28 in 10 classes. It is not shipped for its size; {@link FashionMini} is cut out of it.
+ * Locates an installed copy of Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017): 60,000 + 10,000
+ * images of 28×28 in 10 classes. It is too large to ship; {@link FashionMini} is a downsampled
+ * subset.
  */
 final class FashionMnist {
   private static final String FOLDER = "fashion-mnist";
 
-  /** As its authors call them, in the order of the labels. */
+  /** The authors' class names, in label order. */
   private static final List<String> NAMES =
       List.of(
           "T-shirt/top",
@@ -39,7 +40,7 @@ final class FashionMnist {
     return open(placesToLook(), seed);
   }
 
-  /** Reads the first of {@code places} that holds it. */
+  /** Loads the data set from the first of {@code places} that has it. */
   static DataSplit open(List<Path> places, long seed) {
     for (Path place : places) {
       if (IdxFolder.isPresent(place)) {
@@ -55,7 +56,7 @@ final class FashionMnist {
         "Fashion-MNIST is not installed on this node: run 'apt-get install dataset-fashion-mnist' there");
   }
 
-  /** Its images, or some of them, with the names of their classes. */
+  /** Adds the class names to Fashion-MNIST images or a subset of them. */
   static DataSplit named(DataSplit images) {
     return new DataSplit(
         images.train(),

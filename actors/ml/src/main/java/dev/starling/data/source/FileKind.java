@@ -13,18 +13,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells by its content what a file of samples is. */
+/** Data file formats, detected from the content. */
 enum FileKind {
-  /** Rows and columns. */
+  /** A delimited table. */
   TABLE("csv"),
-  /** Lines of index:value. */
+  /** Sparse lines of index:value pairs. */
   LIBSVM("libsvm"),
-  /** A folder of the MNIST family. */
+  /** A directory of MNIST-style IDX files. */
   IMAGES("idx");
 
   private static final int LOOKED_AT_LINES = 20;
 
-  /** What files begin with that people take for tables, and what to do with them. */
+  /** Magic numbers of unsupported formats that users mistake for tables, each with advice. */
   private static final List<String[]> OTHERS =
       List.of(
           new String[] {"PK\003\004", "a workbook or an archive: save its sheet as CSV"},
@@ -41,14 +41,14 @@ enum FileKind {
     this.prefix = prefix;
   }
 
-  /** What may stand before its name in a source. */
+  /** Returns the format's optional prefix in a data source name. */
   String prefix() {
     return prefix;
   }
 
   /**
-   * @param encoding of its text; "" when that is to be found out
-   * @throws DataException when it is not there, or nothing that can be read
+   * @param encoding the text encoding; "" to detect it
+   * @throws DataException if the file is missing or unreadable
    */
   static FileKind of(Path file, String encoding) {
     if (Files.isDirectory(file)) {
@@ -58,7 +58,7 @@ enum FileKind {
     return of(TextFile.of(file, encoding));
   }
 
-  /** What a text is that is no folder of images. */
+  /** Detects whether a text file is a table or in LIBSVM format. */
   static FileKind of(TextFile text) {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
@@ -73,7 +73,7 @@ enum FileKind {
     return LibsvmSamples.isLikely(lines) ? LIBSVM : TABLE;
   }
 
-  /** Refuses files that are known to be something else. */
+  /** Rejects files in a known binary format. */
   static void requireText(Path file) {
     String start;
     try (InputStream in = DataFile.open(file)) {

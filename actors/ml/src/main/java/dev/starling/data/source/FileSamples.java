@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Opens files of samples, tables and LIBSVM's, as their users name them.
+ * Loads tables and LIBSVM files from their data source names.
  *
- * <p>{@code reading=1} in the options of a source stands for how the first version read tables,
- * which models from then depend on: no column is left out, and {@link Scaling} has the scale.
+ * <p>The source option {@code reading=1} selects the first version's table preprocessing, on which
+ * models from that version depend: no column is dropped, and {@link Scaling} scales the data.
  */
 final class FileSamples {
   static final String READING = "reading";
@@ -34,7 +34,7 @@ final class FileSamples {
 
   private FileSamples() {}
 
-  /** Reads and divides a file, of which 70 % train. */
+  /** Reads a file and splits it, by default with 70 % for training. */
   static DataSplit split(SourceSpec source, boolean isTable, long seed) {
     List<String> notes = new ArrayList<>();
     SampleFile file = open(source, isTable, notes);
@@ -50,13 +50,13 @@ final class FileSamples {
         notes);
   }
 
-  /** A part that an option of {@code source} names; null when it names none. */
+  /** Returns the validation or test file that an option of {@code source} names, or null. */
   private static SampleReader.OtherPart other(SourceSpec source, boolean isTable, String part) {
     SourceSpec beside = source.beside(part);
     return beside == null ? null : schema -> like(beside, isTable, schema);
   }
 
-  /** Reads a file that every model is judged by; its training part is the validation part. */
+  /** Reads an evaluation-only file. The result's training set is the same as its validation set. */
   static DataSplit judging(SourceSpec source, boolean isTable, long seed) {
     List<String> notes = new ArrayList<>();
     SampleFile file = open(source, isTable, notes);
@@ -65,12 +65,12 @@ final class FileSamples {
         : SampleReader.judging(file, seed, isScaled(source), notes);
   }
 
-  /** All samples of a file, read as the data were that {@code schema} is of. */
+  /** Reads all samples of a file with an existing {@code schema}. */
   static DataSet like(SourceSpec source, boolean isTable, DataSchema schema) {
     return SampleReader.all(file(source, isTable, schema), schema);
   }
 
-  /** The same, divided as {@link #split} does it. */
+  /** Reads a file with an existing {@code schema} and splits it as {@link #split} does. */
   static DataSplit like(SourceSpec source, boolean isTable, DataSchema schema, long seed) {
     return SampleReader.splitLike(
         file(source, isTable, schema),
@@ -80,7 +80,7 @@ final class FileSamples {
         other(source, isTable, "test"));
   }
 
-  /** The same, divided as {@link #judging} does it. */
+  /** Reads a file with an existing {@code schema} and splits it as {@link #judging} does. */
   static DataSplit judgingLike(SourceSpec source, boolean isTable, DataSchema schema, long seed) {
     return SampleReader.judgingLike(file(source, isTable, schema), seed, schema);
   }

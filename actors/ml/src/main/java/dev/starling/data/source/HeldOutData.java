@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What all nodes of a run hold in common when each trains on data of its own: the samples by which
- * every model is judged, and what own data have to be like. Nobody trains on it, and the scale that
- * own data are brought to is taken from it alone, so that it tells nothing of anybody's.
+ * The evaluation data that all nodes share when each node trains on its own private data. They
+ * provide the validation and test sets for every model, and the schema that each node's data must
+ * match. No learner trains on them, and the scaling is fitted on them alone, so it reveals nothing
+ * about any node's data.
  *
- * <p>Data that bring a test part are judged by that and the validation part that they would have in
- * any run. Of a CSV or LIBSVM file, and of a folder of test images alone, a third validates and the
- * rest tests. Immutable.
+ * <p>Data with a predefined test set use that set and the same validation set as in any other run.
+ * A CSV or LIBSVM file, or a directory with only test images, is split into one third validation
+ * and two thirds test. Immutable.
  */
 public final class HeldOutData {
   private final SourceSpec source;
@@ -38,10 +39,11 @@ public final class HeldOutData {
   }
 
   /**
-   * Reads what {@code spec} names, as {@link DataSources} has it.
+   * Loads the data source {@code spec}, in the syntax of {@link DataSources}.
    *
-   * @param folder in which files are looked for that are not where {@code spec} says; null for none
-   * @throws DataException when there are no such data or they cannot be used
+   * @param folder fallback directory for files that are not at the path in {@code spec}; null for
+   *     none
+   * @throws DataException if the data do not exist or are unusable
    */
   public static HeldOutData open(String spec, long seed, Path folder) {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
@@ -59,9 +61,9 @@ public final class HeldOutData {
   }
 
   /**
-   * As {@link #open}, read as the data were that {@code schema} is of.
+   * Like {@link #open}, but with an existing {@code schema}.
    *
-   * @throws DataException also when they do not fit, with what both have
+   * @throws DataException also if the data do not match the schema; the message describes both
    */
   public static HeldOutData like(String spec, long seed, Path folder, DataSchema schema) {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
@@ -107,17 +109,17 @@ public final class HeldOutData {
     return parts.test();
   }
 
-  /** What features and targets mean, for everybody's data. */
+  /** Returns the schema that applies to every node's data. */
   public DataSchema schema() {
     return parts.schema();
   }
 
-  /** What was guessed of them and done to them, a line each. */
+  /** Returns notes on what was inferred and preprocessed, one line each. */
   public List<String> notes() {
     return parts.notes();
   }
 
-  /** As the user named it. */
+  /** Returns the source name that the user gave. */
   String name() {
     return source.text();
   }

@@ -17,7 +17,7 @@ final class IdxArray {
   static final int IMAGE_DIMENSIONS = 3;
   private static final int UNSIGNED_BYTE = 0x0800;
 
-  /** One here, four as float32, and one for the test part. */
+  /** Heap bytes per value: one in this array, four as float32, and one allowed for the test set. */
   private static final int BYTES_PER_VALUE = 6;
 
   private final int[] sizes;
@@ -28,7 +28,7 @@ final class IdxArray {
     this.values = values;
   }
 
-  /** Reads all of {@code in}; {@code name} is for messages. */
+  /** Reads {@code in} to its end; {@code name} is used in error messages. */
   static IdxArray read(InputStream in, String name, int dimensions) throws IOException {
     requireMagic(name, dimensions, readInt(in));
     int[] sizes = new int[dimensions];
@@ -67,7 +67,7 @@ final class IdxArray {
     return new IdxArray(sizes, values);
   }
 
-  /** Says that there is no room for the data of which this is the largest part. */
+  /** Returns an out-of-memory error for the data set of which this array is the largest part. */
   HeapFullException tooLarge(String name, OutOfMemoryError full) {
     return tooLarge(name, values.length, full);
   }
@@ -76,7 +76,7 @@ final class IdxArray {
     return HeapFullException.of(name, values * BYTES_PER_VALUE, full);
   }
 
-  /** Number of items: the first size. */
+  /** Returns the number of items, the size of the first dimension. */
   int count() {
     return sizes[0];
   }
@@ -86,7 +86,7 @@ final class IdxArray {
     return sizes[index];
   }
 
-  /** Values of one item: the product of all sizes but the first. */
+  /** Returns the number of values per item, the product of the other dimensions. */
   int itemLength() {
     return values.length / sizes[0];
   }
@@ -97,7 +97,7 @@ final class IdxArray {
   }
 
   /**
-   * Writes the values of {@code item} to {@code target}, each replaced by what {@code table} says.
+   * Copies the values of {@code item} to {@code target}, mapped through the lookup {@code table}.
    */
   void copyItem(int item, float[] table, float[] target, int offset) {
     int length = itemLength();
@@ -107,7 +107,7 @@ final class IdxArray {
     }
   }
 
-  /** The array as its file holds it, unzipped. */
+  /** Returns the array in uncompressed IDX format. */
   byte[] toBytes() {
     ByteBuffer buffer = ByteBuffer.allocate(Integer.BYTES * (1 + sizes.length) + values.length);
     buffer.putInt(UNSIGNED_BYTE | sizes.length);

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Reads the four files of the MNIST family. Pixels become features in [0, 1]; the test part is kept
- * as it comes, and a tenth of the training part is held out for validation.
+ * Reads the four IDX files of an MNIST-style data set. Pixels are scaled to [0, 1]. The test set is
+ * kept as it is, and a tenth of the training set is held out for validation.
  */
 final class IdxFolder {
   static final String TRAIN_IMAGES = "train-images-idx3-ubyte";
@@ -35,27 +35,30 @@ final class IdxFolder {
 
   private IdxFolder() {}
 
-  /** Opens one of the four by its standard name. */
+  /** Opens one of the four files by its standard name. */
   interface Opener {
-    /** Its bytes, unzipped. */
+    /** Returns the file's decompressed bytes. */
     InputStream open(String fileName) throws IOException;
   }
 
-  /** Whether {@code folder} holds the training images, so that the other three may be expected. */
+  /**
+   * Returns whether {@code folder} has the training images, and so should have the other three
+   * files.
+   */
   static boolean isPresent(Path folder) {
     return locate(folder, TRAIN_IMAGES) != null;
   }
 
-  /** Whether {@code folder} holds the test images and nothing to train on. */
+  /** Returns whether {@code folder} has test images but no training images. */
   static boolean isTestAlone(Path folder) {
     return locate(folder, TEST_IMAGES) != null && !isPresent(folder);
   }
 
   /**
-   * Reads the four files of {@code folder}, gzipped or not, with "-idx3" or ".idx3" in their names.
+   * Reads the four files in {@code folder}, gzipped or not, with "-idx3" or ".idx3" in their names.
    *
-   * @param classes the number of classes, or 0 to take it from the training labels, which must then
-   *     hold every class from 0 to the largest
+   * @param classes the number of classes, or 0 to infer it from the training labels, which must
+   *     then include every class from 0 to the largest
    */
   static DataSplit read(String name, Path folder, int classes, long seed) {
     if (!Files.isDirectory(folder)) {
@@ -90,15 +93,15 @@ final class IdxFolder {
     }
   }
 
-  /** What is known of images whose pixels go from 0 to {@code brightest} in their files. */
+  /** Returns the schema of images whose raw pixel values range from 0 to {@code brightest}. */
   static DataSchema pixels(int count, int brightest, int classes) {
     return DataSchema.ofNumbers("pixel", count, new Scale(0, brightest), Target.unnamed(classes));
   }
 
   /**
-   * Reads two of the four: images and their labels.
+   * Reads one image file and its label file.
    *
-   * @param classes as {@link #read(String, Path, int, long)} has it
+   * @param classes as for {@link #read(String, Path, int, long)}
    */
   static DataSet readPair(Path folder, String imagesName, String labelsName, int classes) {
     String name = folder.toString();
@@ -112,7 +115,7 @@ final class IdxFolder {
     return dataSet(name, images, labels, all, known);
   }
 
-  /** One of the four; {@code name} tells in messages which data it belongs to. */
+  /** Reads one of the four files; {@code name} identifies the data set in error messages. */
   static IdxArray array(Opener opener, String name, String fileName, int dimensions) {
     String fullName = name + "/" + fileName;
     try (InputStream in = opener.open(fileName)) {
@@ -130,7 +133,7 @@ final class IdxFolder {
     return file;
   }
 
-  /** The file under one of its usual names, or null. */
+  /** Finds the file under one of its common names, or returns null. */
   private static Path locate(Path folder, String fileName) {
     String dotted = fileName.replace("-idx", ".idx");
     for (String candidate : new String[] {fileName, fileName + ".gz", dotted, dotted + ".gz"}) {
@@ -174,7 +177,8 @@ final class IdxFolder {
     }
   }
 
-  // One damaged byte would otherwise make dozens of classes that nothing belongs to.
+  // Requires every label up to the largest: one corrupt byte would otherwise create dozens of
+  // empty classes.
   private static int classesOf(String name, IdxArray labels) {
     boolean[] seen = new boolean[BRIGHTNESS.length];
     int rowOfLargest = 0;

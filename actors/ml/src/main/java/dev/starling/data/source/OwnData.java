@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds and reads the one labelled set in a folder that only this node trains on: the training
- * images and labels of the MNIST family, or a CSV or a LIBSVM file. What its classes are, how many
- * features it has and how it is scaled is not asked of it but of the {@link HeldOutData} of the
- * run, and what does not fit is refused with both values. Stateless.
+ * Loads a node's private training data, the single labelled data set in a directory: MNIST-style
+ * training images and labels, or a CSV or LIBSVM file. Classes, feature count and scaling come from
+ * the run's {@link HeldOutData}, not from these data; a mismatch is rejected with both values in
+ * the message. Stateless.
  */
 public final class OwnData {
   private static final String WANTED =
@@ -33,7 +33,7 @@ public final class OwnData {
           + IdxFolder.TRAIN_LABELS
           + ", or one .csv, .tsv, .data, .libsvm or .svm file (each may be gzipped)";
 
-  /** Options of the held-out data that hold for everybody's. */
+  /** Options of the held-out data that also apply to every node's own data. */
   private static final Set<String> SHARED_OPTIONS = Set.of("target", "without", "missing");
 
   private static final List<String> TABLES = List.of(".csv", ".tsv", ".data");
@@ -41,9 +41,10 @@ public final class OwnData {
   private OwnData() {}
 
   /**
-   * Reads it, at the scale of the run.
+   * Reads the data set in {@code folder} with the run's scaling.
    *
-   * @throws DataException when there is none, more than one, or one that does not fit {@code run}
+   * @throws DataException if there is no data set, more than one, or one that does not match {@code
+   *     run}
    */
   public static DataSet read(Path folder, HeldOutData run) {
     Path set = find(folder, run);
@@ -91,7 +92,7 @@ public final class OwnData {
     return set.equals(folder) ? IdxFolder.TRAIN_IMAGES : set.getFileName().toString();
   }
 
-  /** The held-out data may lie beside a node's own. */
+  /** Recognizes the held-out file, which may be in the same directory as the node's own data. */
   private static boolean isHeldOut(Path file, HeldOutData run) {
     boolean isFile = run.source().kind().equals("csv") || run.source().kind().equals("libsvm");
     try {
@@ -101,7 +102,7 @@ public final class OwnData {
     }
   }
 
-  /** The reader of a file, by its name; "" when there is none. */
+  /** Returns the source kind for the file's extension, or "" if it is unsupported. */
   private static String kindOf(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     String bare = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;
@@ -119,7 +120,10 @@ public final class OwnData {
     return FileSamples.like(specOf(set, run), kindOf(set).equals("csv"), schemaOf(run));
   }
 
-  /** Tables beside images hold brightness from 0 to 1, as models see it. */
+  /**
+   * Returns the schema for reading a table. If the run's data are images, the table holds pixels
+   * already scaled to [0, 1].
+   */
   private static DataSchema schemaOf(HeldOutData run) {
     DataSchema schema = run.schema();
     return !run.source().kind().equals("idx") && !DataSources.isBuiltIn(run.source())
@@ -139,7 +143,7 @@ public final class OwnData {
     }
   }
 
-  /** What is said of the run's columns is said of this file's too. */
+  /** Returns a source for {@code file} that inherits the run's column options. */
   private static SourceSpec specOf(Path file, HeldOutData run) {
     Map<String, String> options = new LinkedHashMap<>(run.source().options());
     options.keySet().retainAll(kindOf(file).equals("csv") ? SHARED_OPTIONS : Set.of());

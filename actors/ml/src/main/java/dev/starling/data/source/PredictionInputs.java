@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Opens rows for which a model is to predict, from a table or a LIBSVM file, told by its content.
- * Columns are matched by name, in any order; others are passed over, the target among them.
+ * Opens inference input from a table or a LIBSVM file, detected from the content. Columns are
+ * matched by name, in any order; extra columns, including the target, are ignored.
  */
 public final class PredictionInputs {
   private static final String STANDARD_INPUT = "standard input";
@@ -32,8 +32,8 @@ public final class PredictionInputs {
   /**
    * Opens a file.
    *
-   * @param spec its path, and options as {@link DataSources} has them
-   * @throws DataException when it is not there, or lacks a column that the model needs
+   * @param spec the path, with options in the syntax of {@link DataSources}
+   * @throws DataException if the file is missing or lacks a column that the model needs
    */
   public static PredictionInput open(String spec, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec));
@@ -49,9 +49,9 @@ public final class PredictionInputs {
   }
 
   /**
-   * Opens what comes in from another program. How it is written is told by its beginning.
+   * Opens piped input, inferring its format from the start of the stream.
    *
-   * @param spec {@code -}, and options as {@link #open} takes them
+   * @param spec {@code -}, with the same options as {@link #open}
    * @param in read to its end by {@link PredictionInput#forEach}
    */
   public static PredictionInput open(String spec, InputStream in, DataSchema schema) {
@@ -71,7 +71,7 @@ public final class PredictionInputs {
     try {
       return DataSources.located(named, null);
     } catch (UnknownDataException unknown) {
-      // Of the data that Starling brings along nobody wants to be told.
+      // The original message lists the built-in data sets, which are no use as inference input.
       throw new DataException(named.place() + ": there is no such file", unknown);
     }
   }
@@ -81,7 +81,7 @@ public final class PredictionInputs {
   }
 
   /**
-   * @param head tells how it is written
+   * @param head the start of the text, from which the format is inferred
    */
   private static PredictionInput of(
       TextFile head, TextFile all, SourceSpec source, boolean isLibsvm, DataSchema schema) {

@@ -13,21 +13,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Regression data made from a seed, for experiments whose answer is known.
+ * Seeded synthetic regression data, for experiments with a known solution.
  *
  * <ul>
  *   <li>{@code linear}: y = a·x + ε, with x standard normal in {@code features} dimensions (default
- *       10) and a a unit vector in a random direction; then standardised (see {@link Scaling})
- *       unless {@code scale=none};
+ *       10) and a a random unit vector; then standardized (see {@link Scaling}) unless {@code
+ *       scale=none};
  *   <li>{@code sine}: y = sin(πx) + ε, with x uniform in [−1, 1);
  *   <li>{@code two-means}: y = −1 + ε for the first half and +1 + ε for the second, with one
- *       feature that is always 0: a linear model then learns its intercept alone, and the loss
- *       ½(b−y)² is a scalar quadratic whose pooled optimum is 0, or nearly with noise.
+ *       feature that is always 0. A linear model then learns only its intercept, and the loss
+ *       ½(b−y)² is a scalar quadratic whose pooled optimum is 0, or close to 0 with noise.
  * </ul>
  *
  * ε is normal with standard deviation {@code noise} (default 0.1, and 0 in {@code two-means}; in
- * {@code linear} that is relative to the deviation of a·x, which is 1). {@code samples} (default
- * 2,000) counts the training part; validation and test are drawn besides, a quarter of it each.
+ * {@code linear} it is relative to the standard deviation of a·x, which is 1). {@code samples}
+ * (default 2,000) is the size of the training set; the validation and test sets are drawn in
+ * addition, each a quarter of that size.
  */
 final class SyntheticData {
   static final List<String> NAMES = List.of("linear", "sine", "two-means");
@@ -136,7 +137,7 @@ final class SyntheticData {
   }
 
   private DataSplit split(Generator generator) {
-    // Even, so that two-means stays balanced in every part.
+    // An even size keeps two-means balanced in every set.
     int held = 2 * (int) ((samples + 7L) / 8);
     String name = spec.argument();
     return new DataSplit(

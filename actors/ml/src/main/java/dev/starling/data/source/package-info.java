@@ -1,9 +1,9 @@
 /**
- * Where data come from: {@link dev.starling.data.source.DataSources} turns a name such as {@code
- * fashion-mini} or {@code prices.csv} into data.
+ * Data sources. {@link dev.starling.data.source.DataSources} loads a data set from a name such as
+ * {@code fashion-mini} or {@code prices.csv}.
  *
- * <p>Two data sets are embedded, each with its licence beside it: {@code fashion-mini}, which
- * {@link dev.starling.data.source.FashionMini} makes out of Fashion-MNIST, and {@code digits}.
- * Images and synthetic:sine and two-means are never standardised.
+ * <p>Two data sets are embedded, each with its licence: {@code fashion-mini}, which {@link
+ * dev.starling.data.source.FashionMini} generates from Fashion-MNIST, and {@code digits}. Images,
+ * {@code synthetic:sine} and {@code synthetic:two-means} are never standardized.
  */
 package dev.starling.data.source;

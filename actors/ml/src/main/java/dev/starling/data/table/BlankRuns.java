@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * Text whose columns are parted by runs of blanks, with one tab for each run: none where a line
- * begins or ends, and blanks within quotes as they are. Used by one thread.
+ * A reader that converts whitespace-delimited text to tab-delimited text. Each run of spaces and
+ * tabs becomes one tab; runs at the start or end of a line are dropped, and quoted whitespace is
+ * preserved. Used by one thread.
  */
 final class BlankRuns extends Reader {
   private final Reader in;

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Different words with a number for each, from 0 in the order in which they come, found without
- * making a string of what is looked up. Used by one thread while it grows.
+ * An open-addressing hash table that numbers distinct categories from 0 in order of first
+ * occurrence. Lookups take a character range and allocate no string. Used by one thread while it
+ * grows.
  */
 final class CategoryIndex {
   private static final int NOWHERE = -1;
@@ -19,7 +20,7 @@ final class CategoryIndex {
   private boolean overflown;
 
   /**
-   * @param most words that it takes; what comes after them is only noted
+   * @param most maximum number of categories; further ones only set the overflow flag
    */
   CategoryIndex(int most) {
     this.most = most;
@@ -32,7 +33,7 @@ final class CategoryIndex {
     return table;
   }
 
-  /** Counts a word that stands in {@code line}. */
+  /** Counts an occurrence of a category in {@code line}. */
   void add(char[] text, int from, int to, long line) {
     int slot = slotOf(text, from, to);
     int index = slots[slot];
@@ -50,12 +51,12 @@ final class CategoryIndex {
     counts[index]++;
   }
 
-  /** The number of a word, or −1 for one that is not there. */
+  /** Returns the index of a category, or −1 if it is absent. */
   int find(char[] text, int from, int to) {
     return slots[slotOf(text, from, to)];
   }
 
-  /** Whether there were more words than it takes. */
+  /** Returns whether there were more distinct categories than the maximum. */
   boolean isOverflown() {
     return overflown;
   }
@@ -72,12 +73,12 @@ final class CategoryIndex {
     return words;
   }
 
-  /** How often a word came. */
+  /** Returns the number of occurrences of a category. */
   long count(int index) {
     return counts[index];
   }
 
-  /** Where it came first. */
+  /** Returns the line of a category's first occurrence. */
   long line(int index) {
     return lines[index];
   }

@@ -5,18 +5,22 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.text.NumberText;
 
 /**
- * Turns the cells of one column into features, before they are scaled. Used by one thread.
+ * Encodes the cells of one column as unscaled features. Used by one thread.
  *
- * @param column where it stands in the file, from 0; −1 when the file lacks it, and all are gaps
- * @param name what it is called in messages
- * @param words of which each becomes a feature; null for numbers
+ * @param column zero-based position in the file; −1 if the file lacks the column, so that all
+ *     values are missing
+ * @param name the column's name in messages
+ * @param words the categories for one-hot encoding; null for a numeric column
  */
 record ColumnCoder(int column, String name, CategoryIndex words, NumberText numbers) {
   int features() {
     return words == null ? 1 : words.size();
   }
 
-  /** How many different words stand in the column, without the one that Starling has for gaps. */
+  /**
+   * Returns the number of distinct categories in the file, excluding the one added for missing
+   * values.
+   */
   int wordsInFile() {
     boolean hasGaps = words.find(new char[0], 0, 0) >= 0;
     return words.size() - (hasGaps ? 1 : 0);
@@ -32,7 +36,7 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
         : NumberText.isMissing(text, row.start(column), row.end(column));
   }
 
-  /** Writes the features of a cell, the first at {@code at}. */
+  /** Writes a cell's features, starting at index {@code at}. */
   void code(String file, Row row, double[] features, int at) {
     if (words != null) {
       codeWord(row, features, at);
@@ -41,7 +45,7 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
     }
   }
 
-  /** Whether a cell that has been coded holds a word that is none of those known. */
+  /** Returns whether an already encoded cell holds an unknown category. */
   boolean isUnknown(Row row, double[] features, int at) {
     if (words == null || isMissing(row)) {
       return false;

@@ -11,19 +11,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Where the columns that a model knows stand in another table.
+ * Maps the columns of a model's schema to their positions in another table.
  *
- * @param coders one for each column of the schema, in its order
- * @param target where the target stands, from 0; −1 when the table lacks it
+ * @param coders one per column of the schema, in schema order
+ * @param target zero-based position of the target column; −1 if the table lacks it
  */
 record ColumnMatch(List<ColumnCoder> coders, int target) {
   private static final int TOLD_MAX = 20;
 
   /**
-   * Matches columns by their names, in any order. Where either table has none, they stand at the
-   * same places, or there are only those that the model needs, in its order.
+   * Matches columns by name, in any order. If either side has no names, the columns must be at the
+   * same positions, or the table must have exactly the model's columns, in order.
    *
-   * @throws DataException when a column lacks, by its name
+   * @throws DataException naming any missing column
    */
   static ColumnMatch of(String file, TableFormat format, TableOptions options, DataSchema schema) {
     List<String> wanted = schema.columns().stream().map(FeatureColumn::name).toList();
@@ -38,7 +38,7 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
             ? IntStream.range(0, wanted.size()).boxed().toList()
             : wanted.stream().map(name -> place(name, format, isNamed)).toList();
     if (!isNamed && !isBare && !wanted.stream().allMatch(ColumnMatch::isPlain)) {
-      // Names on the one side alone: the order has to do, with the target as the last.
+      // Only one side has names: match by position, with the target last by default.
       target = target < 0 ? format.lastColumn() : target;
       places = others(format, options, file, target);
       requireAsMany(file, places.size(), wanted.size());
@@ -51,7 +51,7 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
     return name.matches("column \\d+");
   }
 
-  /** −1 when there is no such column. */
+  /** Returns the column's position, or −1 if there is no such column. */
   private static int place(String name, TableFormat format, boolean isNamed) {
     if (isNamed || !isPlain(name)) {
       return format.names().indexOf(name);

@@ -2,7 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.text.NumberText;
 
-/** What the cells of one column are, counted while a table is read for the first time. */
+/** Statistics of one column for type inference, collected in the first pass over a table. */
 final class ColumnSurvey {
   private final NumberText numbers;
   private final CategoryIndex texts;
@@ -18,7 +18,7 @@ final class ColumnSurvey {
   private double previous;
 
   /**
-   * @param mostTexts different cells of which it keeps count
+   * @param mostTexts maximum number of distinct cell values to count
    */
   ColumnSurvey(NumberText numbers, int mostTexts) {
     this.numbers = numbers;
@@ -70,35 +70,37 @@ final class ColumnSurvey {
     return gaps > 0 || (holdsNumbers() && missingNumbers > 0);
   }
 
-  /** Cells that hold nothing, whatever the others hold. */
+  /** Returns the number of cells that are missing whatever the column's type. */
   long emptyCells() {
     return gaps;
   }
 
-  /** Cells that hold nothing where the others hold numbers. */
+  /** Returns the number of cells that count as missing only in a numeric column. */
   long missingNumbers() {
     return missingNumbers;
   }
 
-  /** All cells that hold nothing. */
+  /** Returns the total number of missing values. */
   long gaps() {
     return holdsNumbers() ? gaps + missingNumbers : gaps;
   }
 
-  /** Whether all that it holds can be taken for numbers. */
+  /** Returns whether all non-missing cells are numbers or booleans. */
   boolean holdsNumbers() {
     return firstWord.isEmpty() && numeric + truths > 0;
   }
 
-  /** Whether it holds words and so many numbers that the words look like slips. */
+  /**
+   * Returns whether the column is mostly numeric, so that its few text cells are probably typos.
+   */
   boolean holdsStrayWords() {
     long words = rows - gaps - missingNumbers - truths - numeric;
-    // Few numbers that repeat may be categories, such as 0, 1, 2 and 3+.
+    // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
     boolean differ = texts.isOverflown() || 2L * texts.size() > rows - gaps;
     return words > 0 && differ && (texts.isOverflown() ? 10 : 5) * words <= numeric;
   }
 
-  /** Whether it numbers the rows: 0, 1, 2 … or 1, 2, 3 … */
+  /** Returns whether the column is a row index: 0, 1, 2 … or 1, 2, 3 … */
   boolean countsRows() {
     return counting && rows > 2;
   }
@@ -107,12 +109,15 @@ final class ColumnSurvey {
     return whole && numeric == rows;
   }
 
-  /** Whether nearly every row has a word of its own. */
+  /**
+   * Returns whether the column looks like a text identifier, with more distinct values than half
+   * its rows.
+   */
   boolean namesRows() {
     return !holdsNumbers() && 2L * texts.size() > rows;
   }
 
-  /** The different cells that are no gaps, and how often each came. */
+  /** Returns the distinct non-missing values and their counts. */
   CategoryIndex texts() {
     return texts;
   }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells whether the first row of a table names its columns. It does where it holds words above
- * numbers, or words that their columns never repeat though they repeat others; and where it counts
- * the columns, as some programs write it when they have no names.
+ * Infers whether a table's first row is a header. It is if it has text above numeric columns, or
+ * values that never recur in columns whose other values repeat, or consecutive column numbers,
+ * which some programs write for unnamed columns.
  */
 final class HeaderGuess {
-  /** Fewer columns are counted by chance. */
+  /** With fewer columns, consecutive numbers may be a coincidence. */
   private static final int LEAST_COUNTED_COLUMNS = 3;
 
   private final List<SampleRow> rows;
@@ -22,7 +22,7 @@ final class HeaderGuess {
   private int cellsLikeOthers;
 
   /**
-   * @param rows from the one in question on, all of {@code columns} cells
+   * @param rows the candidate header followed by the other rows, each with {@code columns} cells
    */
   HeaderGuess(List<SampleRow> rows, int columns, NumberText numbers) {
     this.rows = rows;
@@ -43,7 +43,7 @@ final class HeaderGuess {
             : namesAboveWords > 0 && cellsLikeOthers == 0);
   }
 
-  /** Whether the row could as well be the other thing. */
+  /** Returns whether the evidence is ambiguous. */
   boolean isDoubtful() {
     return countsColumns()
         || (cellsLikeOthers > 0 && namesAboveNumbers > 0)
@@ -77,7 +77,7 @@ final class HeaderGuess {
     }
   }
 
-  /** Whether it reads 0, 1, 2 … or 1, 2, 3 … */
+  /** Returns whether the first row is 0, 1, 2 … or 1, 2, 3 … */
   private boolean countsColumns() {
     if (columns < LEAST_COUNTED_COLUMNS) {
       return false;

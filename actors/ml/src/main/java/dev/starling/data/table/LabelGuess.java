@@ -13,33 +13,32 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Decides what the targets of a file are: classes or numbers.
+ * Infers from a file's targets whether the task is classification or regression.
  *
  * <ul>
- *   <li>{@code task=classification} or {@code task=regression} decides;
- *   <li>{@code classes=K} says that labels are whole numbers from 0 to K−1, and all others are
- *       errors;
- *   <li>otherwise words are classes; and whole numbers are, when there are between 2 and {@value
- *       #GUESSED_CLASSES_MAX} different ones and on average two samples for each; all else is a
- *       number to predict.
+ *   <li>{@code task=classification} or {@code task=regression} overrides the inference;
+ *   <li>{@code classes=K} declares integer labels from 0 to K−1, and any other label is an error;
+ *   <li>otherwise text targets mean classification, as do integer targets with 2 to {@value
+ *       #GUESSED_CLASSES_MAX} distinct values and at least two samples per value on average;
+ *       anything else means regression.
  * </ul>
  *
- * A guess that one bad cell would turn is refused instead: a class that has a single sample, and
- * targets that would be classes but for one, or for up to {@value #STRAY_PERCENT} percent.
+ * The file is rejected if the inference could hinge on a bad cell: if a class has a single sample,
+ * or if the targets would be classes except for one cell or up to {@value #STRAY_PERCENT} percent
+ * of them.
  *
- * <p>Classes stand in the order of their labels, numbers by their size, unless {@code classes} is
- * given.
+ * <p>Unless {@code classes} is given, classes are sorted by label, numeric labels by value.
  */
 final class LabelGuess {
   static final Set<String> OPTIONS = new TreeSet<>(List.of("task", "classes"));
 
-  /** Different labels of one file. */
+  /** Maximum number of distinct labels in a file. */
   static final int CLASSES_MAX = 10_000;
 
   private static final int GUESSED_CLASSES_MAX = 100;
   private static final int STRAY_PERCENT = 1;
 
-  /** From here on whole numbers may be one double, though they are written differently. */
+  /** From this magnitude on, different integers may parse to the same double. */
   private static final double LARGEST_EXACT = 1L << 53;
 
   private final String file;
@@ -50,7 +49,7 @@ final class LabelGuess {
   private final int declaredClasses;
 
   /**
-   * @param column what the target's column is called in messages
+   * @param column the target column's name in messages
    */
   LabelGuess(String file, String column, SourceSpec spec, NumberText numbers) {
     this.file = file;
@@ -75,7 +74,7 @@ final class LabelGuess {
   }
 
   /**
-   * @param texts the cells of the target that are no gaps
+   * @param texts the distinct non-missing values of the target column
    */
   Labels of(CategoryIndex texts) {
     if (texts.size() == 0) {
@@ -104,7 +103,10 @@ final class LabelGuess {
     return labels;
   }
 
-  /** Whether labels are words: all of them, for a few words among many numbers are slips. */
+  /**
+   * Returns whether the labels are text. Rejects a few text cells among many numbers as probable
+   * typos.
+   */
   private boolean isVerbal(CategoryIndex texts, double[] values) {
     long words = 0;
     long all = 0;
@@ -132,12 +134,15 @@ final class LabelGuess {
     return IntStream.range(0, texts.size()).mapToLong(texts::count).sum();
   }
 
-  /** Whether the cell holds nothing where others hold numbers. */
+  /** Returns whether the cell is a missing value in a numeric column. */
   private static boolean isMissing(String cell) {
     return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
   }
 
-  /** Whether digits stand for a name, which would change as a number: 007, or a very long one. */
+  /**
+   * Returns whether the digits are an identifier that parsing would alter, such as 007 or a very
+   * long number.
+   */
   private static boolean isCode(String text, double value) {
     boolean hasLeadingZero =
         text.length() > 1 && text.charAt(0) == '0' && Character.isDigit(text.charAt(1));
@@ -236,7 +241,7 @@ final class LabelGuess {
     return new Labels(file, column, classes, texts, classOf, numbers);
   }
 
-  /** Refuses a guessed class that has one sample: more likely a slip than a class. */
+  /** Rejects an inferred class with a single sample, which is more likely a typo than a class. */
   private void requireRepeated(CategoryIndex texts, int index, long count, String otherwise) {
     if (count == 1 && !classification) {
       throw new DataException(

@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads what the cells of the target column say: the class by its name, or the number. Used by one
- * thread.
+ * Label encoder: parses cells of the target column into class indices or regression targets. Used
+ * by one thread.
  */
 final class Labels {
-  /** Stands for the class of a cell that holds nothing. */
+  /** Class index of a missing label. */
   static final int NONE = -1;
 
   private static final int TOLD_MAX = 20;
@@ -22,16 +22,16 @@ final class Labels {
   private final List<String> classes;
   private final NumberText numbers;
 
-  /** Every way in which a class is written, and which class that is. */
+  /** Every spelling of a label; {@link #classOf} maps each to its class. */
   private final CategoryIndex texts;
 
   private final int[] classOf;
 
   /**
-   * @param column what it is called in messages
-   * @param classes empty when the target is a number
-   * @param texts cells that stand for a class
-   * @param classOf the class of each
+   * @param column the target column's name in messages
+   * @param classes the class labels; empty for regression
+   * @param texts the spellings of the labels
+   * @param classOf the class index of each spelling
    */
   Labels(
       String file,
@@ -52,7 +52,7 @@ final class Labels {
     return new Labels(file, column, List.of(), new CategoryIndex(0), new int[0], numbers);
   }
 
-  /** Of classes that are known, written as they are called. */
+  /** Creates an encoder for known classes, each spelled exactly as its label. */
   static Labels known(String file, String column, List<String> classes, NumberText numbers) {
     int[] classOf = new int[classes.size()];
     Arrays.setAll(classOf, i -> i);
@@ -64,9 +64,9 @@ final class Labels {
   }
 
   /**
-   * The class, counted from 0, or the number; NaN when the cell holds nothing.
+   * Returns the zero-based class or the regression target; NaN if the value is missing.
    *
-   * @throws DataException when it holds something else
+   * @throws DataException if the cell is not a valid target
    */
   double of(char[] text, int from, int to, long line) {
     if (classes.isEmpty()) {
@@ -82,7 +82,7 @@ final class Labels {
     return otherwiseWritten(text, from, to, line);
   }
 
-  /** How many of the cells that were counted hold no target. */
+  /** Returns how many of the surveyed cells have a missing target. */
   long missing(ColumnSurvey cells) {
     long missing = cells.emptyCells();
     if (classes.isEmpty()) {
@@ -108,7 +108,7 @@ final class Labels {
     return value;
   }
 
-  /** The class of a number that is written in another way: 1.0 for 1. */
+  /** Returns the class of a numeric label in another spelling, such as 1.0 for 1. */
   private double otherwiseWritten(char[] text, int from, int to, long line) {
     double value = numbers.of(text, from, to);
     int index = Double.isNaN(value) ? -1 : classes.indexOf(nameOf(value));
@@ -129,7 +129,7 @@ final class Labels {
         + (classes.size() > TOLD_MAX ? " and so on" : "");
   }
 
-  /** What a class is called whose label is a number. */
+  /** Returns the canonical spelling of a numeric label. */
   static String nameOf(double label) {
     return BigDecimal.valueOf(label).stripTrailingZeros().toPlainString();
   }

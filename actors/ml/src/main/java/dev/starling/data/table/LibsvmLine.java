@@ -6,8 +6,8 @@ import dev.starling.data.text.NumberText;
 import java.util.Arrays;
 
 /**
- * One line of LIBSVM's text format, taken apart in memory that the next line takes over: {@code
- * label index:value index:value …}, {@code #} before a comment, {@code qid:N} passed over. Used by
+ * Parser for one line of LIBSVM's text format, {@code label index:value index:value …}. {@code #}
+ * starts a comment and {@code qid:N} is ignored. The buffers are reused for the next line. Used by
  * one thread.
  */
 final class LibsvmLine {
@@ -25,10 +25,10 @@ final class LibsvmLine {
   }
 
   /**
-   * Takes a line apart.
+   * Parses a line.
    *
-   * @return whether it holds a sample
-   * @throws DataException when an index or a value is none, or indices do not ascend
+   * @return whether the line holds a sample
+   * @throws DataException if an index or value is malformed, or the indices are not ascending
    */
   boolean read(String line, long number) {
     int comment = line.indexOf('#');
@@ -91,7 +91,7 @@ final class LibsvmLine {
     return label;
   }
 
-  /** How many features are named. */
+  /** Returns the number of index:value pairs. */
   int size() {
     return size;
   }

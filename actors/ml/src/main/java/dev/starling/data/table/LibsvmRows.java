@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** The lines of a LIBSVM file, for which a model is to predict; the format gives each a label. */
+/** Inference input from a LIBSVM file. The format requires a label on every line. */
 public final class LibsvmRows implements PredictionInput {
   private final TextFile file;
   private final RowScaler scaler;
@@ -55,7 +55,10 @@ public final class LibsvmRows implements PredictionInput {
     return new Cell(line.label(), !Double.isNaN(numbers.of(line.label())));
   }
 
-  /** What the model does not know is passed over; what the line does not name is 0. */
+  /**
+   * Returns the dense features. Indices unknown to the model are ignored, and absent features are
+   * 0.
+   */
   private double[] features(LibsvmLine line) {
     Arrays.fill(features, 0);
     for (int i = 0; i < line.size(); i++) {

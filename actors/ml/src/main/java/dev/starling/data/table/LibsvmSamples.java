@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 
 /**
  * The samples of a file in LIBSVM's text format (Chang and Lin, "LIBSVM: a library for support
- * vector machines", 2011). Indices count from 1, or from 0 where a line says so; features that a
- * line does not name are 0. The largest index, or {@code features=N}, is the last feature.
+ * vector machines", 2011). Indices are one-based, or zero-based if any line uses index 0; absent
+ * features are 0. The largest index, or {@code features=N}, sets the number of features.
  */
 public final class LibsvmSamples implements SampleFile {
   public static final Set<String> OPTIONS = new TreeSet<>(LabelGuess.OPTIONS);
@@ -55,7 +55,7 @@ public final class LibsvmSamples implements SampleFile {
     first = Math.min(first, 1);
   }
 
-  /** A file of which nothing is known. */
+  /** Opens a file and infers its schema. */
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
     LibsvmSamples samples = new LibsvmSamples(file);
     int wanted = spec.whole("features", 0, 1);
@@ -77,9 +77,9 @@ public final class LibsvmSamples implements SampleFile {
   }
 
   /**
-   * A file whose features are those of {@code schema}; what it names beyond them is passed over.
+   * Opens a file with the features of {@code schema}, ignoring any other indices.
    *
-   * @throws DataException when the schema is of no such file
+   * @throws DataException if the schema does not come from a LIBSVM file
    */
   public static LibsvmSamples like(TextFile file, DataSchema schema) {
     LibsvmSamples samples = new LibsvmSamples(file);
@@ -95,9 +95,9 @@ public final class LibsvmSamples implements SampleFile {
   }
 
   /**
-   * The index of the first feature of {@code schema} in such a file.
+   * Returns the LIBSVM index, 0 or 1, of the first feature of {@code schema}.
    *
-   * @throws DataException when the schema is of no such file
+   * @throws DataException if the schema does not come from a LIBSVM file
    */
   static int firstIndex(TextFile file, DataSchema schema) {
     String name = schema.columns().get(0).name();
@@ -110,7 +110,7 @@ public final class LibsvmSamples implements SampleFile {
     return Integer.parseInt(name);
   }
 
-  /** Whether text that begins so is in this format. */
+  /** Returns whether a file that starts with these lines looks like LIBSVM format. */
   public static boolean isLikely(List<String> lines) {
     int pairs = 0;
     for (String line : lines) {

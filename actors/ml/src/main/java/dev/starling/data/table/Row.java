@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The cells of one row, in memory that the next row takes over: valid until then. Blanks around
- * cells are gone. Used by one thread.
+ * The whitespace-trimmed cells of one row. The buffers are reused, so the content is valid only
+ * until the next row is read. Used by one thread.
  */
 public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
   private char[] text = new char[1 << 10];
@@ -36,7 +36,10 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     }
   }
 
-  /** Some programs write é as two characters; both ways are one word. */
+  /**
+   * Detects combining accents. Some programs write é as two characters, and both forms must be the
+   * same category.
+   */
   private static boolean hasAccentApart(char[] buffer, int first, int count) {
     for (int i = first; i < first + count; i++) {
       if (buffer[i] >= FIRST_ACCENT && buffer[i] <= LAST_ACCENT) {
@@ -70,7 +73,10 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     size = column + 1;
   }
 
-  /** No-break blanks come from web pages, zeros from exports of a fixed width. */
+  /**
+   * Also trims no-break spaces, which come from web pages, and NULs, which come from fixed-width
+   * exports.
+   */
   private static boolean isBlank(char c) {
     return c <= ' ' || c == '\u00A0';
   }
@@ -80,7 +86,7 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return this;
   }
 
-  /** Where the row begins, counted as an editor does. */
+  /** Returns the one-based line number at which the row starts. */
   public long line() {
     return line;
   }
@@ -89,7 +95,7 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return size;
   }
 
-  /** The characters that {@link #start} and {@link #end} point into. */
+  /** Returns the buffer that {@link #start} and {@link #end} index into. */
   public char[] chars() {
     return text;
   }
@@ -122,7 +128,7 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return cells;
   }
 
-  /** How many cells hold something. */
+  /** Returns the number of non-empty cells. */
   int filled() {
     int filled = 0;
     for (int column = 0; column < size; column++) {

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A row that is kept, to see how a table is written.
+ * A copy of a row, kept for inferring the table's format.
  *
- * @param quoted which cells stood in quotes
+ * @param quoted whether each cell was quoted
  */
 public record SampleRow(List<String> cells, List<Boolean> quoted) {
 
@@ -27,7 +27,7 @@ public record SampleRow(List<String> cells, List<Boolean> quoted) {
     return cells.stream().filter(cell -> !cell.isEmpty()).count();
   }
 
-  /** The last cell that holds something, from 0; −1 for none. */
+  /** Returns the zero-based index of the last non-empty cell, or −1 if there is none. */
   public int lastFilled() {
     int last = size() - 1;
     while (last >= 0 && cells.get(last).isEmpty()) {
@@ -36,7 +36,10 @@ public record SampleRow(List<String> cells, List<Boolean> quoted) {
     return last;
   }
 
-  /** Cells of which nobody asks how they are parted: those in quotes. */
+  /**
+   * Returns whether the cell was quoted, so that delimiters within it are no evidence of the
+   * format.
+   */
   boolean isQuoted(int column) {
     return quoted.get(column);
   }

@@ -9,16 +9,19 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-/** What parts the cells of a row, in the order in which equally good ones are preferred. */
+/** Field delimiters, in order of preference when several fit equally well. */
 public enum Separator {
   TAB('\t'),
   SEMICOLON(';'),
   BAR('|'),
   COMMA(','),
-  /** Runs of blanks. */
+  /** Runs of spaces and tabs. */
   BLANKS('\t');
 
-  /** Characters of the longest cell. Beyond it, a quote is missing or the file is no table. */
+  /**
+   * Maximum cell length in characters. A longer cell means a missing quote, or that the file is not
+   * a table.
+   */
   private static final int LONGEST_CELL = 1 << 20;
 
   private final char mark;
@@ -31,7 +34,10 @@ public enum Separator {
     return mark;
   }
 
-  /** The one whose mark is {@code mark}; a blank stands for runs of them. Null for none. */
+  /**
+   * Returns the delimiter for {@code mark}, where a space means {@link #BLANKS}; null if there is
+   * none.
+   */
   static Separator of(char mark) {
     return mark == ' '
         ? BLANKS
@@ -39,11 +45,11 @@ public enum Separator {
   }
 
   /**
-   * Hands out the rows of {@code text} that hold something, until {@code wanted} says no.
+   * Passes the non-empty rows of {@code text} to {@code wanted} until it returns false.
    *
-   * @param name of the file, for messages
-   * @throws IOException when the text cannot be read
-   * @throws DataException when it is no table
+   * @param name file name for error messages
+   * @throws IOException if the text cannot be read
+   * @throws DataException if the text cannot be parsed as a table
    */
   public void forEachRow(String name, Reader text, Predicate<Row> wanted) throws IOException {
     Reader marked = this == BLANKS ? new BlankRuns(text) : text;

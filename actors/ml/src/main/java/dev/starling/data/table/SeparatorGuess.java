@@ -10,24 +10,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds what parts the cells of a table: the separator by which most rows have as many cells, and
- * the fewest cells look as if another would part them further.
+ * Infers a table's delimiter: the one that gives most rows the same number of cells, and leaves the
+ * fewest cells that another delimiter would split further.
  *
- * @param rows of the beginning, as that separator parts them
- * @param columns that most of them have
+ * @param rows the first rows, split by that delimiter
+ * @param columns the most common number of cells per row
  */
 public record SeparatorGuess(Separator separator, List<SampleRow> rows, int columns, double score) {
   private static final int SCORED_ROWS = 1_000;
 
-  /** What stands in the first line of files that spreadsheets are to open. */
+  /** Prefix of the first line with which files for spreadsheets declare their delimiter. */
   private static final String DECLARED = "sep=";
 
   private static final NumberText POINT = new NumberText(false);
   private static final NumberText COMMA = new NumberText(true);
 
   /**
-   * @param head the beginning of the text, whole lines
-   * @throws DataException when no separator makes columns of it
+   * Returns the best-scoring delimiter, or the comma if none gives more than one column.
+   *
+   * @param head the first complete lines of the text
+   * @throws DataException if the text cannot be parsed with the comma either
    */
   public static SeparatorGuess of(String name, String head) throws IOException {
     SeparatorGuess best = null;
@@ -40,7 +42,7 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
     return best == null ? by(Separator.COMMA, name, head) : best;
   }
 
-  /** The separator that the first line declares, as {@code sep=;}; null for none. */
+  /** Returns the delimiter that the first line declares, as in {@code sep=;}, or null. */
   public static Separator declared(String firstLine) {
     String line = firstLine.strip().replace("\"", "");
     return line.length() == DECLARED.length() + 1 && line.regionMatches(true, 0, DECLARED, 0, 4)
@@ -48,7 +50,7 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
         : null;
   }
 
-  /** Null when quotes show that it parts nothing. */
+  /** Scores a delimiter; returns null if the text's quoting cannot be parsed with it. */
   private static SeparatorGuess tried(Separator separator, String name, String head)
       throws IOException {
     try {
@@ -97,7 +99,7 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
     return sum / rows.size();
   }
 
-  /** Whether no other separator would part the cell. */
+  /** Returns whether no other delimiter would split the cell. */
   private static boolean isWhole(Separator separator, String cell) {
     for (Separator other : Separator.values()) {
       boolean stronger = other.ordinal() < separator.ordinal();

@@ -13,25 +13,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Decides which columns of a table become features, and how: numbers as they are, words as one
- * feature for each of them. Columns that hold nothing or number the rows are left out, which is
- * said.
+ * Selects and encodes a table's feature columns: numeric columns as they are, categorical ones
+ * one-hot. Empty columns and row indices are dropped with a note.
  */
 final class TableColumns {
-  /** Different words of one column that can become features. */
+  /** Maximum number of categories in a one-hot encoded column. */
   static final int WORDS_MAX = 100;
 
-  /** Columns that are told of one by one. */
+  /** Maximum number of columns listed in a message. */
   private static final int TOLD_MAX = 10;
 
-  /** What programs call a column that numbers the rows. */
+  /** Common names of a row index column. */
   private static final Pattern ROW_NUMBERS =
       Pattern.compile(
           "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");
 
   private static final Pattern NAMELESS = Pattern.compile("|unnamed: \\d+|\\.\\.\\.1");
 
-  /** Fewer are counted by chance, where no header says what they are. */
+  /** Without a header, fewer consecutively numbered rows may be a coincidence. */
   private static final int LEAST_COUNTED_ROWS = 10;
 
   private final TableSurvey survey;
@@ -53,7 +52,10 @@ final class TableColumns {
     options.keep().forEach(name -> kept.add(columnOf(name)));
   }
 
-  /** The column that holds the target: the one that is named, or the last that holds anything. */
+  /**
+   * Returns the target column: the one that the user named, or else the last non-empty column that
+   * is not excluded.
+   */
   static int target(TableFormat format, TableOptions options, String file) {
     if (!options.target().isEmpty()) {
       return format.columnOf(options.target(), file);
@@ -68,8 +70,10 @@ final class TableColumns {
   }
 
   /**
-   * @param notes takes up what was done
-   * @throws DataException when nothing is left to learn from, or a column of words has too many
+   * Returns the encoders of the feature columns.
+   *
+   * @param notes receives notes on the preprocessing
+   * @throws DataException if no feature remains, or a categorical column has too many categories
    */
   static List<ColumnCoder> features(
       TableSurvey survey, TableOptions options, int target, List<String> notes) {
@@ -107,7 +111,7 @@ final class TableColumns {
     }
   }
 
-  /** What counts the rows tells a model nothing, unless there is nothing else. */
+  /** Drops row indices, which carry no information, unless there is no other feature. */
   private void leaveOutRowNumbers() {
     for (int column : rowNumbers) {
       if (coders.isEmpty() && tooManyWords.isEmpty()) {
@@ -170,7 +174,7 @@ final class TableColumns {
     }
   }
 
-  /** Says how many there are in each of {@code columns}: {@code 3 in column 'sex', 2 in …}. */
+  /** Formats a count for each of {@code columns}: {@code 3 in column 'sex', 2 in …}. */
   static String counted(
       TableSurvey survey, List<ColumnCoder> columns, ToLongFunction<ColumnCoder> count) {
     String first =
@@ -206,7 +210,10 @@ final class TableColumns {
     }
   }
 
-  /** All that has to be left out, what the user left out already among it. */
+  /**
+   * Returns the {@code --without} value to suggest, including the columns that the user already
+   * excluded.
+   */
   private String tellWithout() {
     List<String> all = new ArrayList<>(options.without());
     all.addAll(tooManyWords);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Opens a table with columns: finds out how it is written and what its columns hold, or reads it as
- * the data were that a model knows.
+ * Opens a delimited table, either inferring its format and column types or reading it with a
+ * model's existing schema.
  */
 public final class TableFile {
   public static final Set<String> OPTIONS = new TreeSet<>(TableOptions.NAMES);
@@ -27,9 +27,9 @@ public final class TableFile {
   private TableFile() {}
 
   /**
-   * A table of which nothing is known.
+   * Opens a table and infers its schema.
    *
-   * @param notes takes up what was guessed and done
+   * @param notes receives notes on what was inferred and preprocessed
    */
   public static SampleFile open(TextFile file, SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
@@ -107,11 +107,11 @@ public final class TableFile {
   }
 
   /**
-   * A table that is read as {@code schema} has it: columns are matched by name, in any order, and
-   * others passed over. Without names they have to be as many, in the same order.
+   * Opens a table with an existing {@code schema}. Columns are matched by name, in any order, and
+   * extra columns are ignored. Unnamed columns must match in number and order.
    *
-   * @throws DataException when a column lacks that the model needs, or a label is none of its
-   *     classes
+   * @throws DataException if a column that the model needs is missing, or a label is not one of the
+   *     model's classes
    */
   public static SampleFile like(TextFile file, SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);

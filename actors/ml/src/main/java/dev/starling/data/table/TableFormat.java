@@ -5,13 +5,14 @@ import dev.starling.data.NearestName;
 import java.util.List;
 
 /**
- * How a table is written.
+ * The CSV dialect and layout of a table.
  *
- * @param skippedRows that come before the header or, without one, the first sample: titles
- * @param columns how many there are, at least 1
- * @param lastColumn the last one that holds anything, from 0
- * @param names of the columns as the header has them, "" for none; empty without a header
- * @param doubts what was guessed, with the option that decides it
+ * @param skippedRows number of title rows before the header, or before the first sample if there is
+ *     no header
+ * @param columns number of columns, at least 1
+ * @param lastColumn zero-based index of the last non-empty column
+ * @param names column names from the header, "" for an unnamed column; empty without a header
+ * @param doubts notes on uncertain inferences, each with the option that overrides it
  */
 record TableFormat(
     Separator separator,
@@ -31,9 +32,9 @@ record TableFormat(
   }
 
   /**
-   * The column that a user names by its header or by its number from 1.
+   * Returns the index of the column that a user gave by name or by one-based number.
    *
-   * @throws DataException when there is none, with what was meant perhaps
+   * @throws DataException if there is no such column; the message suggests a similar name
    */
   int columnOf(String wanted, String file) {
     int named = names.indexOf(wanted);
@@ -55,13 +56,13 @@ record TableFormat(
                 columns));
   }
 
-  /** The column in a sentence: {@code column 'age'} or {@code column 3}. */
+  /** Returns a phrase for messages: {@code column 'age'} or {@code column 3}. */
   String told(int column) {
     String name = nameOf(column);
     return hasHeader() && !names.get(column).isEmpty() ? "column '" + name + "'" : name;
   }
 
-  /** What a column is called in messages and models: by its name, or by its number from 1. */
+  /** Returns the column's name in messages and models: its header, or else its one-based number. */
   String nameOf(int column) {
     return hasHeader() && !names.get(column).isEmpty()
         ? names.get(column)

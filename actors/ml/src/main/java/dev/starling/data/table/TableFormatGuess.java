@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds out how a table is written, from its beginning and from what its user says of it. */
+/** Infers a table's format from the start of the file and the user's options. */
 public final class TableFormatGuess {
-  /** How much of the file is looked at. */
+  /** Number of characters inspected. */
   private static final int HEAD_CHARS = 1 << 18;
 
   private static final Pattern COMMA_DECIMALS = Pattern.compile("[+-]?\\d*,\\d+");
@@ -34,13 +34,13 @@ public final class TableFormatGuess {
   }
 
   /**
-   * @throws DataException when the file is empty or no table
+   * @throws DataException if the file is empty or not a table
    */
   public static TableFormat of(TextFile file, TableOptions options) {
     return of(file, options, List.of());
   }
 
-  /** As {@link #of}, of a table that is to have columns of {@code schema}. */
+  /** Like {@link #of}, but uses the column names of {@code schema} to recognize the header. */
   public static TableFormat of(TextFile file, TableOptions options, DataSchema schema) {
     return of(
         file,
@@ -80,7 +80,10 @@ public final class TableFormatGuess {
         doubts);
   }
 
-  /** Whole lines, unless the first is longer than all that is looked at. */
+  /**
+   * Returns the head of the file as complete lines, unless the first line exceeds the inspected
+   * length.
+   */
   private String head() throws IOException {
     char[] head = new char[HEAD_CHARS];
     int length = 0;
@@ -104,7 +107,7 @@ public final class TableFormatGuess {
         .orElse(0);
   }
 
-  /** Rows before the table itself: those with one cell where the others have more. */
+  /** Counts the title rows above the table: leading rows with a single value or too few cells. */
   private static int titles(SeparatorGuess guess) {
     int titles = 0;
     for (SampleRow row : guess.rows()) {
@@ -141,7 +144,10 @@ public final class TableFormatGuess {
     return commas > points;
   }
 
-  /** A comma or a point before three digits parts thousands or decimals. */
+  /**
+   * Resolves an ambiguous comma or point before three digits, which may be a thousands or a decimal
+   * separator.
+   */
   private boolean unclear(SeparatorGuess guess, String cell) {
     boolean isComma = cell.indexOf(',') >= 0;
     boolean decimalComma = isComma && guess.separator() != Separator.COMMA;
@@ -157,7 +163,10 @@ public final class TableFormatGuess {
     return decimalComma;
   }
 
-  /** The first row, with a last cell where all others end with a separator that says nothing. */
+  /**
+   * Returns the first row, with an empty cell appended if all other rows end in a trailing
+   * delimiter.
+   */
   private static SampleRow padded(List<SampleRow> rows, int columns) {
     SampleRow first = rows.get(0);
     boolean endsEmpty =
@@ -178,7 +187,7 @@ public final class TableFormatGuess {
     List<SampleRow> rows = guess.rows().subList(titles, guess.rows().size());
     SampleRow first = padded(rows, guess.columns());
     if (first.size() == guess.columns() - 1 && guess.columns() > 2) {
-      // As R writes it: the names of the rows have none.
+      // R writes no header cell for its column of row names.
       List<String> names = new ArrayList<>(List.of(""));
       names.addAll(first.cells());
       return names;

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a user says of a table, in the options of its source.
+ * The table options in a data source name.
  *
- * @param target name or number, from 1, of the column to tell; "" for the last
- * @param without names or numbers of columns that are left out
- * @param keep names or numbers of columns that would be left out as row numbers, and are not
- * @param encoding such as {@code windows-1251}; "" to find out
+ * @param target name or one-based number of the target column; "" for the last column
+ * @param without names or numbers of columns to exclude
+ * @param keep names or numbers of columns to keep even if they look like a row index
+ * @param encoding a charset name such as {@code windows-1251}; "" to detect it
  */
 public record TableOptions(
     String target,
@@ -21,7 +21,7 @@ public record TableOptions(
     Decimal decimal,
     Missing missing,
     String encoding) {
-  /** Options that only tables with columns take. */
+  /** Names of the options for delimited tables. */
   static final Set<String> NAMES =
       new TreeSet<>(
           List.of(
@@ -35,27 +35,27 @@ public record TableOptions(
               "validation",
               "test"));
 
-  /** Whether the first row names the columns. */
+  /** Whether the first row is a header. */
   enum Header {
     AUTO,
     YES,
     NO
   }
 
-  /** What parts a number from its decimals. */
+  /** The decimal separator. */
   enum Decimal {
     AUTO,
     POINT,
     COMMA
   }
 
-  /** What becomes of a cell that holds nothing. */
+  /** The handling of missing values. */
   enum Missing {
-    /** The median stands for a number, a word of its own for a word. */
+    /** Impute the median in a numeric column and a separate category in a categorical one. */
     FILL,
-    /** Its row is left out. */
+    /** Drop the row. */
     DROP,
-    /** The file is refused. */
+    /** Reject the file. */
     REFUSE
   }
 

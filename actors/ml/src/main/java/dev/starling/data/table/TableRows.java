@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The rows of a table, for which a model is to predict. */
+/** Inference input from a delimited table. */
 public final class TableRows implements PredictionInput {
   private final TextFile file;
   private final TableFormat format;
@@ -24,7 +24,7 @@ public final class TableRows implements PredictionInput {
   private final RowScaler scaler;
   private final double[] features;
 
-  /** Cells that every row has to have. */
+  /** Minimum number of cells per row. */
   private final int needed;
 
   public TableRows(TextFile file, TableFormat format, TableOptions options, DataSchema schema) {
@@ -103,7 +103,10 @@ public final class TableRows implements PredictionInput {
     return new Cell(isNumber && !isPlain(text) ? Labels.nameOf(number) : text, isNumber);
   }
 
-  /** Whether a number reads the same everywhere; 007 stays what it is. */
+  /**
+   * Returns whether a number is already locale-independent and can stay as written, so that 007
+   * remains 007.
+   */
   private boolean isPlain(String number) {
     return number
         .chars()

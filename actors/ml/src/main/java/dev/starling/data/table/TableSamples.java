@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The samples of a table with columns: each row but those without a target and, where the user
- * wants that, those with a gap.
+ * The samples of a delimited table. Rows without a target are skipped, and optionally rows with any
+ * missing value.
  */
 final class TableSamples implements SampleFile {
   private final TextFile file;
@@ -28,12 +28,12 @@ final class TableSamples implements SampleFile {
   private final int features;
   private final int size;
 
-  /** Stands for a number of samples that is not known yet. */
+  /** Marks a sample count that is not known yet. */
   static final long UNCOUNTED = -1;
 
   /**
-   * @param targetColumn where the target stands, from 0
-   * @param samples how many there are, or {@link #UNCOUNTED}, which costs another reading
+   * @param targetColumn zero-based position of the target
+   * @param samples the sample count, or {@link #UNCOUNTED} to count them in an extra pass
    */
   TableSamples(
       TextFile file,
@@ -61,7 +61,7 @@ final class TableSamples implements SampleFile {
     return count[0];
   }
 
-  /** What is known of columns before anything is measured. */
+  /** Returns the unfitted schema, without scales or imputation values. */
   static DataSchema unscaled(List<ColumnCoder> coders, Target target) {
     List<FeatureColumn> columns = new ArrayList<>();
     for (ColumnCoder coder : coders) {

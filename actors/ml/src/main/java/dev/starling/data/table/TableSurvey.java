@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A table that was read once, to see what its columns hold. */
+/** Per-column statistics from a first pass over a table. */
 final class TableSurvey {
   private final TextFile file;
   private final TableFormat format;
@@ -24,8 +24,9 @@ final class TableSurvey {
   }
 
   /**
-   * @param target the column whose different cells are all kept, as far as they can be classes
-   * @throws DataException when a row has other columns than the rest
+   * @param target the target column, whose distinct values are kept up to the maximum number of
+   *     classes
+   * @throws DataException if a row's number of columns differs from the others'
    */
   static TableSurvey of(TextFile file, TableFormat format, int target) {
     TableSurvey survey = new TableSurvey(file, format);
@@ -39,7 +40,7 @@ final class TableSurvey {
     return survey;
   }
 
-  /** Hands out every row that is a sample. */
+  /** Passes every data row to {@code action}, skipping titles and the header. */
   static void forEachRow(TextFile file, TableFormat format, Consumer<Row> action) {
     int[] toSkip = {format.skippedRows() + (format.hasHeader() ? 1 : 0)};
     try (Reader text = file.open()) {
@@ -83,7 +84,7 @@ final class TableSurvey {
     }
   }
 
-  /** Cells may lack at the end of a row only where no row has any. */
+  /** Checks that short rows omit only columns that are empty in all rows. */
   private void requireWholeRows() {
     for (int column = shortestRow; column < columns.size(); column++) {
       if (!columns.get(column).isEmpty()) {

@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A list that people keep in a spreadsheet and that is no data set, whole in memory. Its encoding
- * and what parts its cells are found out; empty lines and those that begin with # are passed over.
+ * Reads a spreadsheet-style list that is not a data set entirely into memory. The encoding and
+ * delimiter are detected; empty lines and lines starting with # are skipped.
  */
 public final class TextTable {
 
   /**
-   * A line that holds something.
+   * A non-empty line.
    *
-   * @param number in the file, from 1
-   * @param cells without quotes and blanks around them
+   * @param number one-based line number in the file
+   * @param cells unquoted and trimmed
    */
   public record Line(long number, List<String> cells) {
     public Line {
@@ -31,16 +31,16 @@ public final class TextTable {
   private TextTable() {}
 
   /**
-   * All lines, one with names of columns included.
+   * Returns all lines, including any header.
    *
-   * @throws DataException when the file is not there, cannot be read or is no table
+   * @throws DataException if the file is missing, unreadable or not a table
    */
   public static List<Line> read(Path path) {
     TextFile file = TextFile.of(path);
     try (BufferedReader reader = file.open()) {
       StringBuilder text = new StringBuilder();
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        // What is passed over stays as an empty line, so that the others keep their numbers.
+        // Replace comments with empty lines to preserve line numbers.
         text.append(line.strip().startsWith("#") ? "" : line).append('\n');
       }
       return text.toString().isBlank() ? List.of() : lines(file.name(), text.toString());
@@ -62,9 +62,9 @@ public final class TextTable {
   }
 
   /**
-   * The number that a cell writes, {@code 1.5} or {@code 1,5}.
+   * Parses a number with a decimal point or comma: {@code 1.5} or {@code 1,5}.
    *
-   * @throws NumberFormatException when it writes none
+   * @throws NumberFormatException if the cell is not a number
    */
   public static double number(String cell) {
     double number = new NumberText(false).of(cell.replace(',', '.'));

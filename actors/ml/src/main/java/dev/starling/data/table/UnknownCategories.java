@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Words of one column that a model has never seen. Used by one thread. */
+/**
+ * Collects the categories of one column that were not seen in training, for a warning. Used by one
+ * thread.
+ */
 final class UnknownCategories {
-  /** So many are told by name. */
+  /** Maximum number of categories listed in the warning. */
   private static final int MOST_NAMED = 3;
 
   private final FeatureColumn column;
@@ -30,7 +33,7 @@ final class UnknownCategories {
     }
   }
 
-  /** A line, or none where the model knows all. */
+  /** Returns one warning line, or none if all categories were known. */
   List<String> told() {
     List<String> lines = new ArrayList<>();
     if (rows > 0) {

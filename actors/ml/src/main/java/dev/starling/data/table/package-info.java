@@ -1,10 +1,10 @@
 /**
- * Tables and LIBSVM files: what parts their cells, what their columns hold, and which of them
- * become features.
+ * Readers for delimited tables and LIBSVM files: delimiter detection, column type inference and
+ * feature encoding.
  *
- * <p>The last column is the target unless {@code target=} names another by its header or its
- * number. Words are classes, and so are few whole numbers that repeat; all else is a number; what
- * is in doubt is refused until {@code task=classification}, {@code task=regression} or {@code
- * classes=K} decides.
+ * <p>The target is the last column unless {@code target=} selects another by name or number. Text
+ * targets, or a few repeating integers, mean classification; anything else means regression.
+ * Ambiguous targets are rejected until {@code task=classification}, {@code task=regression} or
+ * {@code classes=K} is given.
  */
 package dev.starling.data.table;

@@ -10,41 +10,46 @@ import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * A network that is ready to compute, whichever of DL4J's two kinds it is. Used by one thread at a
- * time.
+ * A common interface for an initialized {@code MultiLayerNetwork} or {@code ComputationGraph}. Used
+ * by one thread at a time.
  */
 interface Dl4jNetwork {
 
-  /** The network as DL4J's interface for both kinds has it. */
+  /** Returns the underlying DL4J model. */
   Model network();
 
-  /** Whether it has more than one input or output. */
+  /** Returns whether the network has more than one input or output. */
   default boolean isForked() {
     return false;
   }
 
   Layer[] layers();
 
-  /** What has parameters, in the order in which the flat vector holds them. */
+  /** Returns the trainable components in the order of the flat parameter vector. */
   List<Trainable> inOrder();
 
-  /** The convolution that takes the samples as images; empty where they come as rows. */
+  /**
+   * Returns the convolution that takes samples directly as images; empty if the input is flat rows.
+   */
   Optional<ConvolutionLayer> first();
 
-  /** The layer that gives the result. */
+  /** Returns the output layer. */
   Layer last();
 
   /**
-   * Sets what the next gradient is computed from.
+   * Sets the batch for the next gradient computation.
    *
-   * @param weights a column of them; null where all samples count as one
+   * @param weights a column vector of sample weights; null if all are 1
    */
   void take(INDArray features, INDArray labels, INDArray weights);
 
-  /** What the network says, as it does when it is not trained. */
+  /** Runs the forward pass in inference mode. */
   INDArray output(INDArray features);
 
-  /** Makes of a gradient what the configuration wants; may be asked for once the layers are set. */
+  /**
+   * Creates the updater that post-processes gradients as configured. Call it only after the layers
+   * are configured.
+   */
   BaseMultiLayerUpdater<?> newUpdater();
 
   /** Returns the iteration count of the configuration. */

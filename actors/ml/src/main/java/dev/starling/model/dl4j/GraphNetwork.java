@@ -14,7 +14,7 @@ import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
 import org.deeplearning4j.nn.updater.graph.ComputationGraphUpdater;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** Layers that branch and join, with one input and one output: {@code ComputationGraph}. */
+/** Adapter for a DL4J {@code ComputationGraph} with one input and one output. */
 record GraphNetwork(ComputationGraph graph) implements Dl4jNetwork {
   @Override
   public Model network() {

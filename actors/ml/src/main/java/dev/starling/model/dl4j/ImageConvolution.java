@@ -7,11 +7,12 @@ import java.nio.FloatBuffer;
 import org.agrona.CloseHelper;
 
 /**
- * A convolution as one product of matrices for each image, so that all of it stays in the cache:
+ * An im2col convolution with one matrix product per image, so that the working set stays in the CPU
+ * cache:
  *
  * <pre>  Z = W·U + b      ∇W = Σ Δ·Uᵀ      ∇U = Wᵀ·Δ</pre>
  *
- * <p>with U the {@link ImageWindows} of the image, and a row of W, Z and Δ for each map. Buffers
+ * <p>U is the image's {@link ImageWindows} matrix; W, Z and Δ have one row per feature map. Buffers
  * are read and written from their position to their limit. Used by one thread at a time.
  */
 final class ImageConvolution implements AutoCloseable {
@@ -54,7 +55,8 @@ final class ImageConvolution implements AutoCloseable {
   }
 
   /**
-   * Of the derivatives by the sums makes those by weights and bias, over all images, and pixels.
+   * Backpropagates {@code deltas}, the gradient with respect to the pre-activations. Writes the
+   * weight and bias gradients, summed over all images, and each image's input gradient.
    */
   void backward(
       FloatBuffer images,
@@ -100,7 +102,7 @@ final class ImageConvolution implements AutoCloseable {
     return sum;
   }
 
-  /** Outside the heap for BLAS, and as an array for loops. */
+  /** A matrix stored twice: off-heap for BLAS, and as an array for loops. */
   private static final class Matrix {
     final ParameterVector vector;
     final MatrixView view;

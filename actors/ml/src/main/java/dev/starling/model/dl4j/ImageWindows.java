@@ -3,18 +3,18 @@ package dev.starling.model.dl4j;
 import java.util.Arrays;
 
 /**
- * What the windows of a convolution see of an image, as a matrix: a row for each channel and place
- * within a window, a column for each window. An image has one number more than pixels, which stands
- * for all of the margin. Immutable.
+ * The im2col index table of a convolution. The unfolded matrix has one row per channel and kernel
+ * position, and one column per window. An image array has one extra element after its pixels, which
+ * represents all padding. Immutable.
  */
 final class ImageWindows {
   private final int[] pixelAt;
   private final int pixels;
   private final int windows;
 
-  /** One direction of an image, in pixels; {@code margin} is that before the first. */
+  /** The geometry of one image axis, in pixels; {@code margin} is the leading padding. */
   record Axis(int length, int kernel, int stride, int margin, int dilation, int windows) {
-    /** Below 0 in the margin. */
+    /** Returns the pixel index, which is negative within the padding. */
     private int pixel(int window, int place) {
       int pixel = window * stride + place * dilation - margin;
       return pixel < length ? pixel : -1;
@@ -36,7 +36,7 @@ final class ImageWindows {
     }
   }
 
-  /** Of all channels. */
+  /** Returns the number of pixels over all channels. */
   int pixels() {
     return pixels;
   }
@@ -56,7 +56,7 @@ final class ImageWindows {
     }
   }
 
-  /** The way back: each pixel is the sum over all places that saw it. */
+  /** Computes col2im: each pixel becomes the sum of all matrix entries that refer to it. */
   void fold(float[] matrix, float[] image) {
     Arrays.fill(image, 0);
     for (int at = 0; at < pixelAt.length; at++) {

@@ -6,10 +6,10 @@ import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * How the features of a sample lie before the first layer: as a row, or as a square image where the
- * network says that it takes images and not how large they are.
+ * The shape in which a sample enters the first layer: a flat row, or a square image if the network
+ * takes images without declaring their size.
  *
- * @param image channels, height and width in the network's order; empty for a row
+ * @param image channels, height and width in the network's order; empty for a flat row
  */
 record InputShape(int features, long[] image) {
   private static final long[] ROW = {};
@@ -19,7 +19,7 @@ record InputShape(int features, long[] image) {
         features, layered.first().map(images -> image(images, features)).orElse(ROW));
   }
 
-  /** The samples of a batch where they are. */
+  /** Returns a view of the batch's features, without copying. */
   INDArray view(Batch batch) {
     return shaped(Rows.of(batch.features(), batch.rows(), features));
   }

@@ -5,8 +5,8 @@ import dev.starling.params.ParameterVector;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * The targets of a batch as DL4J takes them: a 1 in the column of the class, or with one column the
- * target itself. Used by one thread at a time.
+ * Converts a batch's targets to DL4J labels: one-hot rows, or the target itself for a single
+ * output. Used by one thread at a time.
  */
 final class Labels implements AutoCloseable {
   private final int width;
@@ -23,7 +23,7 @@ final class Labels implements AutoCloseable {
     return width;
   }
 
-  /** Valid until the next call. */
+  /** Returns the label matrix, which is valid until the next call. */
   INDArray of(Batch batch) {
     values.fill(0);
     for (int row = 0; row < batch.rows(); row++) {
@@ -36,12 +36,17 @@ final class Labels implements AutoCloseable {
     return Rows.of(values, batch.rows(), width);
   }
 
-  /** What a sample counts that is a batch of its own, whose column of weights DL4J refuses. */
+  /**
+   * Returns the sample weight of a single-row batch, for which DL4J rejects a weight column;
+   * otherwise 1.
+   */
   float weightOfAll(Batch batch) {
     return batch.rows() == 1 ? batch.weight(0) : 1;
   }
 
-  /** A column of what each sample counts; null where all count as one, or there is one alone. */
+  /**
+   * Returns the sample weights as a column vector; null if all are 1 or the batch has a single row.
+   */
   INDArray weightsOf(Batch batch) {
     boolean areEqual = true;
     for (int row = 0; row < batch.rows(); row++) {

@@ -14,9 +14,9 @@ import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
- * LeNet for square images: two convolutions of 5 × 5, each with a maximum over 2 × 2 after it, then
- * a dense layer and the classes. After LeCun, Bottou, Bengio and Haffner, "Gradient-based learning
- * applied to document recognition" (1998), with the widths that DL4J's own examples have.
+ * LeNet for square images: two 5 × 5 convolutions, each followed by 2 × 2 max pooling, then a dense
+ * layer and a softmax output. Based on LeCun, Bottou, Bengio and Haffner, "Gradient-based learning
+ * applied to document recognition" (1998), with the layer widths of DL4J's examples.
  */
 final class LeNet {
   private static final int[] WINDOW = {5, 5};
@@ -25,7 +25,9 @@ final class LeNet {
   private static final int SECOND_MAPS = 50;
   private static final int HIDDEN = 500;
 
-  /** Smaller images would be used up by the second convolution, so that theirs get a margin. */
+  /**
+   * Smaller images get "same" padding, because the second convolution would shrink them to nothing.
+   */
   private static final int SMALLEST_WITHOUT_MARGIN = 16;
 
   private static final int SMALLEST = 4;
@@ -33,7 +35,7 @@ final class LeNet {
 
   private LeNet() {}
 
-  /** A {@link dev.starling.model.ModelSpec}. */
+  /** Implements {@link dev.starling.model.ModelSpec#create}. */
   static Model create(int features, int classes, int maxBatch) {
     if (classes < 2) {
       throw new IllegalArgumentException(
@@ -45,9 +47,10 @@ final class LeNet {
   }
 
   /**
-   * The layers for images of so many numbers.
+   * Returns the network configuration for images of {@code features} values.
    *
-   * @throws IllegalArgumentException when they are no square images, grey or of three colours
+   * @throws IllegalArgumentException if that is not the size of a square image with one or three
+   *     channels
    */
   static MultiLayerConfiguration layers(int features, int classes) {
     int channels = isSquare(features) ? 1 : COLOURS;

@@ -11,10 +11,13 @@ import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
-/** Whether a network can learn the data at hand; what cannot work is refused in one line. */
+/**
+ * Validates that a network can be trained on the given data, and rejects it with a one-line message
+ * otherwise.
+ */
 record NetworkCheck(String name, Dl4jNetwork layered) {
 
-  /** Refuses what no data could be learnt with. */
+  /** Rejects architectures that are unsupported whatever the data. */
   void requireTrainable() {
     if (layered.isForked()) {
       throw refusal("it needs one input and one output");
@@ -34,9 +37,9 @@ record NetworkCheck(String name, Dl4jNetwork layered) {
   }
 
   /**
-   * Numbers that come out for a sample.
+   * Validates the network's input and output against the data and returns its number of outputs.
    *
-   * @param classes 0 where the target is a number
+   * @param classes 0 for regression
    */
   int outputs(InputShape shape, int features, int classes) {
     long[] told;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The kinds {@code dl4j} and {@code lenet}. Stateless. */
+/** Provides the model kinds {@code dl4j} and {@code lenet}. Stateless. */
 public final class NetworkFamily implements ModelFamily {
   private static final String FILE = "dl4j";
   private static final String LENET = "lenet";

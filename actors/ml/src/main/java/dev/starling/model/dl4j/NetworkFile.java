@@ -16,13 +16,14 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * What a file says of a network: the zip that DL4J's {@code ModelSerializer} writes, a
- * configuration in JSON, or the {@code model.json} of a run that trained one. Of a zip, only
- * configuration, parameters and normalizer are read: DL4J would deserialize any Java object in it.
+ * The content of a network file: a zip from DL4J's {@code ModelSerializer}, a JSON configuration,
+ * or the {@code model.json} of a run that trained such a network. Only the configuration,
+ * parameters and normalizer are read from a zip, because DL4J's own loader would deserialize any
+ * Java object in it.
  *
- * @param definition DL4J's JSON
- * @param parameters of the zip
- * @param normalizer of the zip, if it has one
+ * @param definition DL4J's JSON configuration
+ * @param parameters the parameters, if the file is a DL4J zip
+ * @param normalizer the zip's normalizer, if it has one
  */
 record NetworkFile(
     String definition, Optional<float[]> parameters, Optional<SavedNormalizer> normalizer) {
@@ -32,11 +33,11 @@ record NetworkFile(
 
   private static final String SAVED_MODEL = "model.json";
 
-  /** Where it keeps the configuration. */
+  /** The key of the configuration in {@code model.json}. */
   private static final String IN_SAVED_MODEL = "definition";
 
   /**
-   * @throws IllegalArgumentException in one line that names the file
+   * @throws IllegalArgumentException with a one-line message that names the file
    */
   static NetworkFile read(Path file) {
     if (!Files.isRegularFile(file)) {

@@ -17,9 +17,9 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * A network of DL4J as a function of θ. It holds parameters of its own, into which θ is copied for
- * each batch: a few thousandths of what the batch takes. DL4J allocates in each step, outside the
- * heap in memory that it keeps. Used by one thread at a time.
+ * Adapts a DL4J network to a function of θ. The network has its own parameters, into which θ is
+ * copied for every batch; the copy takes a few thousandths of the batch's time. DL4J allocates in
+ * every step, in off-heap memory that it retains. Used by one thread at a time.
  */
 final class NetworkModel implements LibraryModel {
   private final NetworkSpec spec;
@@ -103,7 +103,7 @@ final class NetworkModel implements LibraryModel {
 
   @Override
   public void beforeBatch(RandomStream random) {
-    // Of this thread alone; dropout draws from it.
+    // Dropout draws from this generator, which is thread-local.
     Nd4j.getRandom().setSeed(random.nextLong());
   }
 

@@ -17,14 +17,15 @@ import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.nd4j.linalg.api.buffer.DataType;
 
 /**
- * A network as its configuration describes it.
+ * A DL4J network architecture, with optional pretrained parameters.
  *
- * @param name of the file, for messages
- * @param definition DL4J's JSON
- * @param isGraph whether it is a {@code ComputationGraph}
- * @param start θ to begin from; empty where the configuration says how to draw one
- * @param normalizer that the network was trained with; empty if there is none or it is ignored
- * @param areStatisticsLocal whether each learner keeps those of batch normalisation to itself
+ * @param name file name for error messages
+ * @param definition DL4J's JSON configuration
+ * @param isGraph whether the network is a {@code ComputationGraph}
+ * @param start the initial θ; empty to initialize randomly as configured
+ * @param normalizer the normalizer that the network was trained with; empty if there is none or it
+ *     is ignored
+ * @param areStatisticsLocal whether batch normalization statistics stay local to each learner
  */
 record NetworkSpec(
     String name,
@@ -36,7 +37,7 @@ record NetworkSpec(
     implements ModelSpec {
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** Reads the configuration of a network, or the network itself. */
+  /** Reads a network configuration or a saved network. */
   static NetworkSpec read(Path file, boolean areStatisticsLocal, boolean usesNormalizer) {
     NetworkFile read = NetworkFile.read(file);
     NetworkSpec described = of(file.toString(), read.definition());
@@ -78,9 +79,9 @@ record NetworkSpec(
   }
 
   /**
-   * A network with parameters that {@code seed} decides.
+   * Creates a network with parameters initialized from {@code seed}.
    *
-   * @throws IllegalArgumentException when DL4J refuses it
+   * @throws IllegalArgumentException if DL4J rejects the configuration
    */
   Dl4jNetwork make(long seed) {
     try {
@@ -91,7 +92,7 @@ record NetworkSpec(
     }
   }
 
-  /** What DL4J says, whose messages go over many lines. */
+  /** Returns the first line of a DL4J error message, which often spans many lines. */
   static String firstLine(Throwable refusal) {
     Throwable said = refusal;
     while (said.getMessage() == null && said.getCause() != null) {
@@ -100,7 +101,10 @@ record NetworkSpec(
     return String.valueOf(said.getMessage()).lines().findFirst().orElse("");
   }
 
-  /** The definition for parameters as they are here: DL4J reads no others. */
+  /**
+   * Returns the configuration with its data type set to float32, which must match the parameters
+   * for DL4J to load them.
+   */
   String ofFloats() {
     return isGraph ? vertices().toJson() : layers().toJson();
   }

@@ -15,11 +15,11 @@ import org.deeplearning4j.util.ModelSerializer;
 import org.nd4j.linalg.dataset.api.preprocessor.DataNormalization;
 import org.nd4j.linalg.factory.Nd4j;
 
-/** Networks as DL4J's {@code ModelSerializer} writes them. Stateless. */
+/** Writes networks in the zip format of DL4J's {@code ModelSerializer}. Stateless. */
 public final class NetworkZip {
   private NetworkZip() {}
 
-  /** A network in the memory of this program, whose optimizer is left out. */
+  /** Serializes a network in memory without its updater. */
   public static byte[] of(Model network) {
     ByteArrayOutputStream zip = new ByteArrayOutputStream();
     try {
@@ -48,10 +48,10 @@ public final class NetworkZip {
   }
 
   /**
-   * With what brings samples to the size at which the network was trained. {@code ModelSerializer}
-   * reads such files, and fails to write them to a stream.
+   * Writes a network with its normalizer. {@code ModelSerializer} can read such a zip, but fails to
+   * write one to a stream.
    *
-   * @param out stays open
+   * @param out not closed by this method
    */
   static void write(String definition, float[] theta, byte[] normalizer, OutputStream out)
       throws IOException {

@@ -32,9 +32,10 @@ import org.nd4j.linalg.api.shape.Shape;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * Puts an {@link ImageConvolution} into a layer of DL4J, at the place that it has for cuDNN. Its
- * own convolution leaves maps in another order than the next layers read them, and four fifths of
- * LeNet's time went into finding them. For images of one size; used by one thread at a time.
+ * Installs an {@link ImageConvolution} in a DL4J layer through the helper hook meant for cuDNN.
+ * DL4J's own convolution lays out feature maps in a different order than the following layers read
+ * them, which cost four fifths of LeNet's time. Supports one image size; used by one thread at a
+ * time.
  */
 final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
   private final boolean hasBias;
@@ -45,14 +46,14 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
   }
 
   /**
-   * Gives one to each plain convolution of float32 among {@code layers}.
+   * Installs a helper in each plain float32 convolution among {@code layers}.
    *
-   * @return to be closed by the caller
+   * @return the helpers, which the caller must close
    */
   static List<QuickConvolution> in(Layer[] layers) {
     List<QuickConvolution> all = new ArrayList<>();
     for (Layer layer : layers) {
-      // With a helper DL4J would keep the noise of one batch on the weights for ever.
+      // Skip layers with weight noise: with a helper, DL4J would keep one batch's noise forever.
       if (layer instanceof ConvolutionLayer plain
           && plain.getClass() == ConvolutionLayer.class
           && plain.layerConf().getCnn2dDataFormat() == CNN2DFormat.NCHW
@@ -105,7 +106,7 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
             new ImageWindows.Axis(
                 (int) input.size(2 + i), kernel[i], strides[i], pad[i], dilation[i], size[i]);
       }
-      // What is made within one of DL4J's workspaces is gone with the batch.
+      // Memory allocated inside a DL4J workspace is reclaimed after the batch.
       try (MemoryWorkspace outside = Nd4j.getMemoryManager().scopeOutOfWorkspaces()) {
         convolution =
             new ImageConvolution(
@@ -125,7 +126,7 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
     return sums;
   }
 
-  /** DL4J has gone forward with the same weights before. */
+  /** Relies on DL4J having run the forward pass with the same weights. */
   @Override
   public Pair<Gradient, INDArray> backpropGradient(
       INDArray input,
@@ -189,7 +190,9 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
     CloseHelper.close(convolution);
   }
 
-  /** What DL4J hands over in place of a missing bias need not be of float32. */
+  /**
+   * Returns the bias, or a dummy buffer if there is none: DL4J's placeholder may not be float32.
+   */
   private FloatBuffer biasOf(INDArray bias) {
     return hasBias ? memoryOf(bias) : FloatBuffer.allocate((int) bias.length());
   }
@@ -200,7 +203,7 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
         : array.dup('c');
   }
 
-  /** Of an array whose numbers lie one after the other; valid while that is reachable. */
+  /** Returns a buffer over a contiguous array's memory, valid while the array is reachable. */
   private static FloatBuffer memoryOf(INDArray array) {
     return new FloatPointer(array.data().addressPointer()).capacity(array.length()).asBuffer();
   }

@@ -4,11 +4,11 @@ import dev.starling.params.ParameterVector;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.indexing.NDArrayIndex;
 
-/** Samples that lie one after the other, as a matrix of ND4J's on the same memory. Stateless. */
+/** Views row-major samples as an ND4J matrix without copying. Stateless. */
 final class Rows {
   private Rows() {}
 
-  /** The first {@code rows} of {@code vector}, each of {@code width} numbers. */
+  /** Returns the start of {@code vector} as a {@code rows} × {@code width} matrix. */
   static INDArray of(ParameterVector vector, int rows, int width) {
     return vector
         .array()

@@ -6,9 +6,9 @@ import java.util.List;
 import org.deeplearning4j.nn.api.Trainable;
 
 /**
- * Parameters that no gradient teaches: means and variances of batch normalisation. What DL4J gives
- * as their gradient is how far they move with a batch, whatever the step size; so they make that
- * move at once, and the learner's step leaves them alone.
+ * The running means and variances of batch normalization, which are in θ but not trained by
+ * gradient descent. DL4J reports their per-batch change, independent of the learning rate, as their
+ * gradient. That change is therefore applied immediately and excluded from the optimizer's step.
  */
 record RunningStatistics(int[] indices) {
 
@@ -28,7 +28,7 @@ record RunningStatistics(int[] indices) {
     return new RunningStatistics(found.stream().mapToInt(Integer::intValue).toArray());
   }
 
-  /** Moves them within θ, and takes them out of the gradient. */
+  /** Updates the statistics in θ and zeroes their entries in the gradient. */
   void step(ParameterVector theta, ParameterVector gradient) {
     for (int index : indices) {
       theta.set(index, theta.get(index) - gradient.get(index));

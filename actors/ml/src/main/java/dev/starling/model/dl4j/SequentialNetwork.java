@@ -11,7 +11,7 @@ import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
 import org.deeplearning4j.nn.updater.MultiLayerUpdater;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** Layers one after the other: DL4J's {@code MultiLayerNetwork}. */
+/** Adapter for a DL4J {@code MultiLayerNetwork}. */
 record SequentialNetwork(MultiLayerNetwork list) implements Dl4jNetwork {
   @Override
   public Model network() {

@@ -1,10 +1,10 @@
 /**
- * Networks of Eclipse Deeplearning4j as models of Starling: {@code dl4j:FILE}, and {@code lenet},
- * which is one of them.
+ * Eclipse Deeplearning4j networks as Starling models: {@code dl4j:FILE} and the built-in {@code
+ * lenet}.
  *
- * <p>DL4J computes the gradient, with what the network's configuration adds to it (regularisation,
- * clipping); the learner makes the step. θ is DL4J's flat vector of parameters. {@link
- * dev.starling.model.dl4j.NetworkFamily} is all that others see, and the one class here that can be
- * loaded without DL4J.
+ * <p>DL4J computes the gradient, including the configured regularization and clipping; the
+ * learner's optimizer takes the step. θ is DL4J's flat parameter vector. {@link
+ * dev.starling.model.dl4j.NetworkFamily} is the entry point for model names, and the only class
+ * here that can be loaded without DL4J.
  */
 package dev.starling.model.dl4j;
