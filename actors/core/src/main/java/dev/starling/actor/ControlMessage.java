@@ -1,7 +1,7 @@
 package dev.starling.actor;
 
 /**
- * Marks what may travel between nodes on the control plane. All of it is registered with the Kryo
- * serializer; parameters are never among it.
+ * Marker interface for control-plane messages between nodes. All of them are registered with the
+ * Kryo serializer, and none carries model parameters.
  */
 public interface ControlMessage {}

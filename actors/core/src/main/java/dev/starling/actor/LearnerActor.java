@@ -11,9 +11,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
 /**
- * The mailbox of one learner. It takes a slot on the lane when a run starts and gives it up, on the
- * lane, whichever way it ends: a frame that reached a freed θ would end the JVM. It is never
- * restarted by supervision; a fault is reported to whoever started it, and stops it.
+ * The Akka actor of one learner. It takes a slot on its lane (worker thread) when a run starts, and
+ * releases the slot on that thread however the actor ends, because a frame that reached a freed θ
+ * would crash the JVM. Supervision never restarts it: a failure is reported to the sender of the
+ * start message, and stops the actor.
  */
 public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   private final int learner;
@@ -29,12 +30,12 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     this.lane = lane;
   }
 
-  /** An actor for one learner that runs on {@code lane}'s thread. */
+  /** Creates the behavior of a learner that runs on {@code lane}'s thread. */
   public static Behavior<LearnerMessage> create(int learner, LearnerLane lane) {
     return Behaviors.setup(context -> new LearnerActor(context, learner, lane));
   }
 
-  /** Not by Akka's builder, whose handlers allocate 70 bytes for each message. */
+  /** Avoids Akka's receive builder, whose handlers allocate 70 bytes per message. */
   @Override
   public Receive<LearnerMessage> createReceive() {
     return new Receive<>() {
@@ -71,10 +72,10 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     if (!lane.isPrepared(next.runId()) || handingOver) {
       return this;
     }
-    // Known and without a slot: its state is being looked for.
+    // A known run without a slot means that the state lookup is still in progress.
     boolean isKnown = start != null && start.runId().equals(next.runId());
     if (isKnown && slot != null && slot.isTaken()) {
-      // Whoever asked last hears what becomes of it.
+      // Later events go to the most recent requester.
       start = next;
       acknowledge(next);
     } else if (!isKnown || slot != null) {
@@ -92,7 +93,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     return this;
   }
 
-  // The search that was begun last is meant, not one that was asked for in the same words.
+  // Compare by identity: only the latest lookup counts, not an earlier one with an equal request.
   @SuppressWarnings("ReferenceEquality")
   private Behavior<LearnerMessage> onFound(Found found) {
     if (found.start() != start || handingOver) {
@@ -177,7 +178,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
     }
   }
 
-  /** What the actor tells itself; it never leaves the lane. */
+  /** Messages that the actor sends to itself; they never leave the lane. */
   sealed interface Own extends LearnerMessage, NoSerializationVerificationNeeded {}
 
   private record Found(LearnerMessage.Start start, StartingState state) implements Own {}

@@ -4,29 +4,29 @@ import akka.actor.typed.ActorRef;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The lane under a learner's actor, as the actor sees it. All calls come from the lane's own
- * thread: the dispatcher runs each learner's mailbox there.
+ * An actor's interface to the lane (worker thread) that runs its learner. All calls come from the
+ * lane's own thread, where the dispatcher runs each learner's mailbox.
  */
 public interface LearnerLane {
 
-  /** Name of the node that the lane belongs to. */
+  /** Returns the name of the lane's node. */
   String node();
 
   /** Whether the run is prepared on this node, so that {@link #learnerSlot} will succeed. */
   boolean isPrepared(String runId);
 
   /**
-   * Looks for what a learner of the prepared run that comes back can go on from. Blocks nothing;
-   * completes on any thread, never with a fault, and with {@link StartingState#NEXT_PUSH} when
-   * there is nothing that could be read.
+   * Looks up the state from which a restarting learner of the prepared run can resume. Does not
+   * block. The result completes on any thread and never exceptionally; it is {@link
+   * StartingState#NEXT_PUSH} if no readable state exists.
    */
   CompletionStage<StartingState> find(String runId, int learner);
 
   /**
-   * Builds the learner and enters it into the lane's table; its frames are mixed from now on, and
-   * its clocks start when the run's do, or at once where they run.
+   * Builds the learner and registers it in the lane's table. Its frames are mixed from now on; its
+   * clocks start with the run's, or at once if those are already running.
    *
-   * @param state that it begins with; a saved one that turns out not to fit is said and passed over
+   * @param state the initial state; an incompatible saved state is reported and ignored
    * @param self receives {@link LearnerMessage.Step} when a mini-batch is due
    */
   VirtualSlot learnerSlot(
@@ -42,32 +42,33 @@ public interface LearnerLane {
    */
   String describeFailure(int learner, Throwable fault);
 
-  /** A learner's place on its lane. */
+  /** A learner's slot on its lane. */
   interface VirtualSlot {
 
-    /** As which of its lives the learner took the slot. */
+    /** Returns the incarnation that took the slot. */
     int incarnation();
 
-    /** Where the model came from that the learner began with. */
+    /** Returns the source of the learner's initial model. */
     StateSource source();
 
-    /** Updates that its model was made with, in all incarnations. */
+    /** Returns the number of the learner's updates in its model, across all incarnations. */
     long updates();
 
-    /** Whether the slot is still the learner's; the lane takes it back when the run is over. */
+    /** Whether the learner still holds the slot; the lane reclaims it when the run ends. */
     boolean isTaken();
 
     /** Runs the mini-batch that is due. */
     void step();
 
     /**
-     * Leaves the slot as {@link #leave} does, and saves what the learner is. Blocks nothing.
+     * Releases the slot like {@link #leave}, and saves the learner's state. Does not block.
      *
-     * @return completes on any thread and never with a fault, once the state is safe or given up
+     * @return a stage that completes on any thread and never exceptionally, once the state is saved
+     *     or the attempt is abandoned
      */
     CompletionStage<Void> handOver();
 
-    /** Leaves the table and frees the learner's memory; a second call does nothing. */
+    /** Unregisters the learner and frees its memory. Idempotent. */
     void leave();
   }
 }

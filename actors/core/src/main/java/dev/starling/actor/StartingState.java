@@ -4,16 +4,17 @@ import dev.starling.params.StateReader;
 import java.util.function.Supplier;
 
 /**
- * What a learner that takes a slot begins with.
+ * The initial state of a learner that takes a slot.
  *
- * @param saved its state, from the start for each who asks; null unless the source is a checkpoint
- * @param knownUpdates that it has made as far as is known; of use where no state says it
+ * @param saved supplies a new reader at the start of the saved state on each call; null unless the
+ *     source is a checkpoint
+ * @param knownUpdates the learner's last known update count, used if there is no saved state
  */
 public record StartingState(StateSource source, Supplier<StateReader> saved, long knownUpdates) {
-  /** Its own starting model. */
+  /** Starts from a freshly initialised model. */
   public static final StartingState NEW = new StartingState(StateSource.NEW, null, 0);
 
-  /** The next model that it receives. */
+  /** Starts from the next model received. */
   public static final StartingState NEXT_PUSH = new StartingState(StateSource.NEXT_PUSH, null, 0);
 
   public StartingState {
@@ -22,17 +23,19 @@ public record StartingState(StateSource source, Supplier<StateReader> saved, lon
     }
   }
 
-  /** What {@code saved} holds. */
+  /** Returns a state that resumes from the checkpoint in {@code saved}. */
   public static StartingState of(Supplier<StateReader> saved) {
     return new StartingState(StateSource.CHECKPOINT, saved, 0);
   }
 
-  /** The same, of a learner that has made so many updates as far as is known. */
+  /** Returns a copy with the given last known update count. */
   public StartingState knowing(long updates) {
     return new StartingState(source, saved, updates);
   }
 
-  /** What is left when the saved state turns out not to fit: the next model that it receives. */
+  /**
+   * Returns the fallback for an incompatible saved state: starting from the next model received.
+   */
   public StartingState withoutSaved() {
     return NEXT_PUSH.knowing(knownUpdates);
   }

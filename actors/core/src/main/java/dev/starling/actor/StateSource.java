@@ -1,11 +1,11 @@
 package dev.starling.actor;
 
-/** Where the model comes from that a learner begins with. */
+/** The source of a learner's initial model. */
 public enum StateSource {
-  /** Its own starting model: it has never run before. */
+  /** A freshly initialised model: the learner has never run before. */
   NEW,
-  /** The newest of its checkpoints that could be read. */
+  /** The learner's newest readable checkpoint. */
   CHECKPOINT,
-  /** The next model that it receives: it has run before, and there is no checkpoint of it. */
+  /** The next model received: the learner has run before but has no checkpoint. */
   NEXT_PUSH
 }

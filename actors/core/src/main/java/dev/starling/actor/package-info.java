@@ -1,6 +1,6 @@
 /**
- * The learner as an Akka actor: a mailbox around a slot on a lane. Arithmetic, clocks and frames
- * are elsewhere; here one message is one mini-batch, so that mixing happens between the steps and
- * no lock exists. A learner's actor does not know that it is sharded.
+ * The learner as an Akka actor: a mailbox around a slot on a lane (worker thread). Arithmetic,
+ * clocks and frames are handled elsewhere. One message runs one mini-batch, so mixing happens
+ * between steps and needs no lock. A learner's actor is unaware of cluster sharding.
  */
 package dev.starling.actor;

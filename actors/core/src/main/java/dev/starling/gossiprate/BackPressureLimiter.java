@@ -1,30 +1,31 @@
 package dev.starling.gossiprate;
 
 /**
- * Notices when a learner's pushes are held back, and clamps its gossip rate to what is carried. It
- * judges by what the learner sees itself: over windows of at least {@value #WINDOW_TICKS} ticks of
- * the gossip clock, how many found a push still being sent (the link is full), whether every one of
- * them ran late (the lane is saturated), how many pushes were sent, and how long each took.
+ * Detects back-pressure on a learner's pushes and limits its gossip rate to the achieved rate. It
+ * uses only local observations, over windows of at least {@value #WINDOW_TICKS} ticks of the gossip
+ * clock: how many ticks found a push still being sent (the link is full), whether all ticks ran
+ * late (the lane is saturated), how many pushes were sent, and how long each took.
  *
- * <p>The clamp takes hold when more than a quarter of a window's ticks were busy, or all of them
- * ran later than the clock's mean interval, and the rate carried is below the rate asked for. It
- * ends when fewer than a tenth are busy and none of that holds. Below a quarter nothing is clamped:
- * with a push that takes D, a rate of λ carries λ/(1 + λ·D), and a higher λ still makes up for it.
+ * <p>The limit engages when the achieved rate is below the requested rate and either more than a
+ * quarter of a window's ticks were busy, or all of them were late by more than the clock's mean
+ * interval. It is lifted once fewer than a tenth are busy and neither condition holds. Below a
+ * quarter no limit is needed: if a push takes D, a rate of λ achieves λ/(1 + λ·D), and a higher λ
+ * can still compensate.
  *
- * <p>A full link lets the clock tick at {@value #PROBE} times the carried rate C at most: skipped
- * ticks cost nothing and find out when there is room again, whereas at C itself a link that one
- * learner has to itself would carry less each time. (With D fixed, C settles at 0.94/D.) A
- * saturated lane gets {@value #RELIEF}·C, so that its backlog drains, and comes back by steps of
+ * <p>On a full link the clock ticks at no more than {@value #PROBE} times the achieved rate C.
+ * Skipped ticks cost nothing and probe for new bandwidth, whereas ticking at C itself would lower
+ * the throughput of a dedicated link with every window. (With D fixed, C settles at 0.94/D.) A
+ * saturated lane gets {@value #RELIEF}·C, so that its backlog drains, and recovers by factors of
  * {@value #GROWTH}. At λ = 4, D = 0.5 s: 67 % of the ticks are busy, C = 1.33 per second. A
  * proposal of this project. Used by one thread.
  */
 public final class BackPressureLimiter {
   static final int WINDOW_TICKS = 16;
 
-  /** While the clamp holds windows may be shorter, since the ticks are fewer. */
+  /** Windows may be shorter while the limit is engaged, because ticks are rarer. */
   private static final int HELD_WINDOW_TICKS = 8;
 
-  /** But a window shall see so many pushes leave, of which one may come at every 16th tick. */
+  /** Minimum expected pushes per window; as few as one tick in 16 may send one. */
   private static final double PUSHES_PER_WINDOW = 2;
 
   private static final double BUSY_TO_HOLD = 0.25;
@@ -33,10 +34,10 @@ public final class BackPressureLimiter {
   private static final double RELIEF = 0.9;
   private static final double GROWTH = 1.25;
 
-  /** The clock never stops for a link that carries nothing, or it would not learn of its return. */
+  /** Floor on the rate, as a fraction of λ, so that the clock notices when a dead link recovers. */
   private static final double LEAST_SHARE = 1.0 / 8;
 
-  /** Weight of the newest window in the rate. */
+  /** Weight of the newest window in the moving average of the rate. */
   private static final double SMOOTHING = 0.25;
 
   private static final double NS_PER_SECOND = 1e9;
@@ -57,35 +58,35 @@ public final class BackPressureLimiter {
   private long transitNs;
   private final PushDelay delay = new PushDelay();
 
-  /** λ for the clock, where {@code asked} is wanted; never 0 unless that is. */
+  /** Returns the clock rate for a requested λ; 0 only if {@code asked} is 0. */
   public double limit(double asked) {
     return holding ? Math.min(asked, Math.max(ceiling, asked * LEAST_SHARE)) : asked;
   }
 
-  /** Whether pushes are held back. */
+  /** Whether the limit is engaged. */
   public boolean isHolding() {
     return holding;
   }
 
-  /** C in pushes per second; only while the clamp holds. */
+  /** Returns the achieved rate C, in pushes per second; valid only while the limit is engaged. */
   public double carriedRate() {
     return sentInWindow / secondsOfWindow;
   }
 
   /**
-   * Time that pushes took to be sent and then, as far as the transport can tell, to arrive: see
-   * {@link PushDelay}; 0 unless the clamp holds.
+   * Returns the effective push delay: the send time plus, if the transport reports it, the transit
+   * time; see {@link PushDelay}. Returns 0 unless the limit is engaged.
    */
   public double delaySeconds() {
     return holding ? delay.seconds(carriedRate()) : 0;
   }
 
   /**
-   * A push was due.
+   * Records a tick of the gossip clock.
    *
-   * @param wasBusy whether it was skipped because the last one is still being sent
-   * @param lateNs by how much the tick ran late
-   * @param asked λ that was asked for, unclamped, above 0
+   * @param wasBusy whether the push was skipped because the previous one is still being sent
+   * @param lateNs how late the tick ran
+   * @param asked the requested λ before limiting, above 0
    */
   public void onTick(boolean wasBusy, long lateNs, double asked, long nowNs) {
     if (!begun) {
@@ -98,7 +99,7 @@ public final class BackPressureLimiter {
     if (ticks < enough) {
       return;
     }
-    // The ticks of a backlog come at once and say nothing about the time that they stand for.
+    // Backlogged ticks arrive in a burst, so the window must also span enough time.
     double windowSeconds = (nowNs - windowStartNs) / NS_PER_SECOND;
     if (windowSeconds * limit(asked) >= enough / 2.0) {
       judge(asked, windowSeconds);
@@ -111,7 +112,7 @@ public final class BackPressureLimiter {
     return (int) Math.max(HELD_WINDOW_TICKS, PUSHES_PER_WINDOW * ticksPerPush);
   }
 
-  /** A push was handed to the transport whole, after {@code tookNs}. */
+  /** Records that a push was handed to the transport completely, after {@code tookNs}. */
   public void onSent(long tookNs) {
     double seconds = (tookNs + transitNs) / NS_PER_SECOND;
     transitNs = 0;
@@ -122,12 +123,12 @@ public final class BackPressureLimiter {
     }
   }
 
-  /** What is about to be told as sent arrives so much later. */
+  /** Records the remaining network delay of the push about to be reported as sent. */
   public void onTransit(long laterNs) {
     transitNs = laterNs;
   }
 
-  /** Reads what a tick needs into the cache; what it returns means nothing. */
+  /** Prefetches the fields that a tick reads; the result is meaningless. */
   public long prefetch() {
     return ticks + transitNs;
   }
@@ -168,7 +169,10 @@ public final class BackPressureLimiter {
     holding = true;
   }
 
-  /** Pushes and time apart, since the mean of rates over windows that end at a tick is too high. */
+  /**
+   * Smooths counts and durations separately: averaging per-window rates would overestimate, because
+   * windows end at a tick.
+   */
   private void smoothWindow(double windowSeconds) {
     sentInWindow = smoothed(sentInWindow, sent);
     secondsOfWindow = smoothed(secondsOfWindow, windowSeconds);

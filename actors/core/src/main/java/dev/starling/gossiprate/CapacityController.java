@@ -4,17 +4,18 @@ import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 
 /**
- * Decides a learner's gossip rate λ from what the learner itself sees: the network's update rate,
- * the number of live learners, and the staleness of the pushes that it receives. What link and lane
- * can carry of it is the business of {@link BackPressureLimiter}. Used by one thread.
+ * The gossip-rate policy ("capacity"). Chooses a learner's gossip rate λ from local observations:
+ * the network's update rate, the number of live learners, and the staleness of received pushes.
+ * {@link BackPressureLimiter} then limits λ to what the link and the lane sustain. Used by one
+ * thread.
  */
 public interface CapacityController {
 
   /**
-   * The controller that {@code settings} ask for.
+   * Creates the controller that {@code settings} describe.
    *
-   * @param readersPerEvent how many learners read a model at each gossip event: 1 of a push, 2 of
-   *     an exchange
+   * @param readersPerEvent number of learners that receive a model per gossip event: 1 for a push,
+   *     2 for an exchange
    */
   static CapacityController of(
       CapacitySettings settings, Topology topology, Origins origins, int readersPerEvent) {
@@ -28,42 +29,42 @@ public interface CapacityController {
   }
 
   /**
-   * λ now, in pushes per second.
+   * Returns the current λ, in pushes per second.
    *
-   * @param updateRate r̂: updates per second of one learner
-   * @param live n: live learners, this one included
+   * @param updateRate r̂: updates per second per learner
+   * @param live n: live learners, including this one
    * @return 0 for no gossip
    */
   double rate(double updateRate, int live);
 
   /**
-   * Whether a learner gossips only in a window after each of its updates, then at n·λ: see {@link
-   * OpportunisticCapacity}.
+   * Whether a learner gossips only in a window after each of its updates, at the rate n·λ; see
+   * {@link OpportunisticCapacity}.
    */
   default boolean isWindowed() {
     return false;
   }
 
-  /** Whether a model tells of all origins in it; else of its source alone. */
+  /** Whether a push carries the versions of all origins, rather than only the sender's. */
   default boolean relaysVersions() {
     return true;
   }
 
   /**
-   * A push was mixed. A controller that learns from that overrides this and the trim; the others
-   * have no feedback.
+   * Reports a mixed push. Closed-loop controllers override this method and {@link #trim()};
+   * open-loop controllers ignore it.
    *
-   * @param staleness updates of its source that were new, or NaN when that says nothing
-   * @param weight w of the push
-   * @param sourceIntegral trim of its source
+   * @param staleness number of the source's updates that were new, or NaN if not informative
+   * @param weight the push's mixing weight w
+   * @param sourceIntegral the source's integral term
    */
   default void onMixed(double staleness, double weight, double sourceIntegral) {}
 
-  /** What travels with each push and is averaged as the model is; 0 where there is nothing. */
+  /** Returns the integral term, piggybacked on each push and averaged like the model; 0 if none. */
   default double trim() {
     return 0;
   }
 
-  /** Takes over a trim saved earlier. */
+  /** Restores a saved integral term. */
   default void restoreIntegral(double saved) {}
 }

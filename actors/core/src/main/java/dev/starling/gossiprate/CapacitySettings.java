@@ -1,10 +1,10 @@
 package dev.starling.gossiprate;
 
-/** How a learner decides its gossip rate λ. */
+/** Settings of the gossip-rate policy ("capacity"), which chooses a learner's gossip rate λ. */
 public sealed interface CapacitySettings {
 
   /**
-   * λ is given.
+   * A constant λ.
    *
    * @param rate pushes per second; 0 for no gossip
    */
@@ -18,11 +18,11 @@ public sealed interface CapacitySettings {
   }
 
   /**
-   * λ follows from the wanted staleness: see {@link StalenessTargetCapacity}.
+   * λ is derived from a staleness target; see {@link StalenessTargetCapacity}.
    *
-   * @param target S*: wanted mean staleness in updates, above 0
-   * @param feedback whether λ is trimmed by the staleness that the learner sees
-   * @param gain g of the trim, above 0
+   * @param target S*: target mean staleness in updates, above 0
+   * @param feedback whether an integral controller corrects λ from the observed staleness
+   * @param gain the integral gain g, in (0, 1]
    */
   record Law(double target, boolean feedback, double gain) implements CapacitySettings {
     /** The gain at which the closed loop held its target in all simulated runs. */
@@ -37,24 +37,24 @@ public sealed interface CapacitySettings {
       }
     }
 
-    /** The law alone, without feedback. */
+    /** Returns open-loop settings: the analytical rate without feedback. */
     public static Law feedForward(double target) {
       return new Law(target, false, DEFAULT_GAIN);
     }
 
-    /** The law, trimmed by feedback of the default gain. */
+    /** Returns closed-loop settings: the analytical rate with feedback at the default gain. */
     public static Law closedLoop(double target) {
       return new Law(target, true, DEFAULT_GAIN);
     }
   }
 
   /**
-   * One of the opportunistic schemes: see {@link OpportunisticCapacity}. Either λ is given or a
-   * target.
+   * An opportunistic scheme; see {@link OpportunisticCapacity}. Exactly one of the rate and the
+   * target must be set.
    *
-   * @param scheme which one
-   * @param rate mean pushes per second; 0 where the target decides
-   * @param target S*: wanted mean staleness in updates; 0 where the rate is given
+   * @param scheme the scheme to use
+   * @param rate mean pushes per second; 0 if the target is set
+   * @param target S*: target mean staleness in updates; 0 if the rate is set
    */
   record Opportunistic(Scheme scheme, double rate, double target) implements CapacitySettings {
     public Opportunistic {
@@ -78,13 +78,13 @@ public sealed interface CapacitySettings {
     }
   }
 
-  /** Who pushes when, and what a push tells. */
+  /** Determines which learners push when, and which versions a push carries. */
   enum Scheme {
-    /** Everybody at all times, each of itself alone. */
+    /** Every learner pushes at all times, with only its own version. */
     OWN_MODEL,
-    /** The last updater, of itself alone: freshest takes all. */
+    /** The last learner to update pushes, with only its own version: freshest takes all. */
     FRESHEST,
-    /** The last updater, of all that its model contains. */
+    /** The last learner to update pushes, with its whole version vector. */
     LAST_UPDATER
   }
 }

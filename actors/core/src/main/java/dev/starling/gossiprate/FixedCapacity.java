@@ -1,6 +1,6 @@
 package dev.starling.gossiprate;
 
-/** A given λ: the baseline of every controller. 0 for a learner alone. */
+/** A constant λ, the baseline for all other controllers. λ is 0 for a learner without peers. */
 final class FixedCapacity implements CapacityController {
   private final double rate;
 

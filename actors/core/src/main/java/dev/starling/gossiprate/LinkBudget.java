@@ -3,35 +3,35 @@ package dev.starling.gossiprate;
 import java.util.Arrays;
 
 /**
- * Fits a learner's gossip into its link: first by smaller pushes, then by fewer updates. With D the
- * time that the link takes for a push, gossip at the rate λ has the load
+ * Fits a learner's gossip into its link's bandwidth, first by compressing pushes further, then by
+ * throttling updates. If the link takes a time D per push, gossip at the rate λ has the utilization
  *
  * <pre>  ρ = λ·D</pre>
  *
- * <p>Above {@value #MOST_LOAD} pushes get as much smaller as it takes; they get larger again where
- * that would give half of it. Where the smallest are too large, updates are kept apart by the time
- * that their λ/r pushes need, and the law then asks for less.
+ * <p>Above {@value #MOST_LOAD}, pushes shrink as far as needed; they grow again when the larger
+ * size would stay below half of that. If even the smallest pushes are too large, updates are spaced
+ * by the time that their λ/r pushes need, and the staleness law then requests a lower λ.
  *
- * <p>D is the median over {@value #WINDOW} pushes. A slower link is believed at once and a faster
- * one by and by, since a transport takes all at once until its buffers are full. A proposal of this
+ * <p>D is the median over {@value #WINDOW} pushes. The estimate rises at once and falls gradually,
+ * because a transport accepts data instantly until its buffers are full. A proposal of this
  * project. Used by one thread.
  */
 public final class LinkBudget {
   static final double MOST_LOAD = 0.85;
   static final int WINDOW = 5;
 
-  /** What is left of an estimate after a window that was faster. */
+  /** Decay factor of the estimate of D per faster window. */
   private static final double MEMORY = 0.98;
 
-  /** Where pushes are rare, it falls to 1/e in this time. */
+  /** Time constant of that decay when pushes are rare. */
   private static final double MEMORY_SECONDS = 5;
 
   private static final int REPAIR_PUSHES = 32;
 
-  /** Updates that may follow each other at once, as those of a random clock do. */
+  /** Burst size: updates allowed back to back, as a random clock produces them. */
   private static final int BURST_UPDATES = 8;
 
-  /** A link that is down stops nobody for good. */
+  /** Cap on the gap between updates, so that a dead link does not stop training. */
   private static final double LONGEST_GAP_NS = 10e9;
 
   private static final double NS_PER_SECOND = 1e9;
@@ -42,28 +42,29 @@ public final class LinkBudget {
   private double nsPerWord;
   private int choice;
 
-  /** By how much pushes are larger than chosen, in the mean: whole models follow losses. */
+  /** Mean excess over the chosen push size, caused by the whole models sent after losses. */
   private double repairWords;
 
   private long paidNs = Long.MIN_VALUE;
 
   /**
-   * @param words of the pushes to choose from, the largest first
+   * @param words the available push sizes in 32-bit words, largest first
    */
   public LinkBudget(int[] words) {
     this.words = words.clone();
   }
 
-  /** Which of them is sent now. */
+  /** Returns the index of the push size in use. */
   public int choice() {
     return choice;
   }
 
   /**
-   * The link has taken a push.
+   * Records a sent push and adapts the push size.
    *
-   * @param gossipRate λ in pushes per second, as asked for
-   * @param isJammed whether as many pushes wait as may; there is no time for a whole window then
+   * @param gossipRate the requested λ, in pushes per second
+   * @param isJammed whether the send queue is full, in which case there is no time to wait for a
+   *     whole window
    */
   public void onSent(int sentWords, long tookNs, double gossipRate, boolean isJammed) {
     repairWords += (Math.max(0, sentWords - words[choice]) - repairWords) / REPAIR_PUSHES;
@@ -88,10 +89,10 @@ public final class LinkBudget {
   }
 
   /**
-   * An update is made.
+   * Charges an update to the budget.
    *
    * @param pushesPerUpdate λ/r
-   * @return when the next may be made; at most {@code nowNs} where the link has room
+   * @return the earliest time of the next update; at most {@code nowNs} if the link has room
    */
   public long onUpdate(double pushesPerUpdate, long nowNs) {
     if (!isSmallest()) {

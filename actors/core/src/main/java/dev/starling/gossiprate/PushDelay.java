@@ -1,12 +1,12 @@
 package dev.starling.gossiprate;
 
 /**
- * The delay of a learner's pushes as staleness feels it. News spreads at a rate α that solves α =
- * λ·E[e^(−α·d)] over the delays d of pushes, so quick pushes count for more than slow ones: where
- * one in four stays on its machine and the others wait for a link, less than the mean delay is
- * felt. What one delay for all would have to be is −ln(M)/(λ·M) with M = E[e^(−α·d)], which is kept
- * as a running mean, each push weighed by the α so far. A proposal of this project. Used by one
- * thread.
+ * Estimates the effective push delay: the constant delay that would give the same staleness. An
+ * update spreads at the rate α that solves α = λ·E[e^(−α·d)] over the push delays d, so fast pushes
+ * count more than slow ones. If one push in four stays on its machine and the others queue for a
+ * link, the effective delay is below the mean. It equals −ln(M)/(λ·M) with M = E[e^(−α·d)], which
+ * is kept as an exponential moving average, each push weighted with the current α. A proposal of
+ * this project. Used by one thread.
  */
 final class PushDelay {
   /** Weight of the newest push. */
@@ -15,7 +15,7 @@ final class PushDelay {
   private double share = 1;
 
   /**
-   * All pushes so far took the same.
+   * Initialises the estimate as if every push so far had taken {@code seconds}.
    *
    * @param rate λ in pushes per second
    */
@@ -23,12 +23,12 @@ final class PushDelay {
     share = StrictMath.exp(-StalenessLaw.spreadExponent(rate * seconds));
   }
 
-  /** A push took so long, from the capture of its versions until it is mixed. */
+  /** Adds the delay of one push, from the snapshot of its versions until it is mixed. */
   void add(double seconds, double rate) {
     share += SMOOTHING * (StrictMath.exp(-rate * share * seconds) - share);
   }
 
-  /** The delay that all pushes would have to have, for the same spread. */
+  /** Returns the constant delay that would give the same spreading rate. */
   double seconds(double rate) {
     return share >= 1 ? 0 : -StrictMath.log(share) / (rate * share);
   }

@@ -1,20 +1,22 @@
 package dev.starling.gossiprate;
 
 /**
- * What staleness uniform push gossip on the complete graph has in the steady state: closed forms
- * for the model of Mitra and Ulukus (arXiv 2404.19749), by our own derivation.
+ * Analytical predictions (the "law") of the steady-state staleness of uniform push gossip on the
+ * complete graph. The closed forms are our own derivation for the model of Mitra and Ulukus (arXiv
+ * 2404.19749).
  *
- * <p>Each of n learners makes updates at rate r (any stationary law) and pushes at the times of a
- * Poisson process of rate λ to a uniformly drawn other learner, with no delay. Followed backwards
- * in time, what holder j knows spreads like first-passage percolation: the set of k learners that j
+ * <p>Each of n learners makes updates at rate r (any stationary process) and pushes to a uniformly
+ * drawn peer at the times of a Poisson process of rate λ, with no delay. Traced backwards in time,
+ * the knowledge of a holder j spreads like first-passage percolation: the set of k learners that j
  * could have heard from grows at rate a_k = λ·k·(n−k)/(n−1), and origin i joins it at a uniformly
- * drawn place. With T the time until i joins, S is the number of i's updates during T, hence
+ * random position. With T the time until i joins, the staleness S is the number of i's updates
+ * during T, hence
  *
  * <pre>  E[S] = r·E[T] = r·H(n−1)/λ,     H(m) = 1 + 1/2 + … + 1/m</pre>
  *
- * <p>With unequal rates, r·H(n−1)/min λ bounds the staleness of an origin of rate r from above. At
- * n = 100, r = 1 and λ = ln 100 the mean staleness is 1.124. All rates are per second, or per any
- * one unit of time. Pure.
+ * <p>With unequal rates, r·H(n−1)/min λ is an upper bound on the staleness of an origin of rate r.
+ * At n = 100, r = 1 and λ = ln 100 the mean staleness is 1.124. Rates may use any one unit of time,
+ * usually seconds. All methods are pure.
  */
 public final class StalenessLaw {
   private static final double EULER_MASCHERONI = 0.5772156649015329;
@@ -26,8 +28,8 @@ public final class StalenessLaw {
   private StalenessLaw() {}
 
   /**
-   * H(m), the m-th harmonic number; 0 for m = 0. Above 64 by Euler's expansion, whose error is
-   * below 1e-13 there.
+   * Returns the m-th harmonic number H(m); 0 for m = 0. Above 64 it uses Euler's asymptotic
+   * expansion, with an error below 1e-13.
    */
   public static double harmonic(long m) {
     if (m < 0) {
@@ -48,19 +50,20 @@ public final class StalenessLaw {
     return sum;
   }
 
-  /** E[S] = r·H(n−1)/λ, in updates; infinite at λ = 0, and 0 for a learner alone. */
+  /** Returns E[S] = r·H(n−1)/λ, in updates; infinite at λ = 0, and 0 for a single learner. */
   public static double mean(double updateRate, int learners, double gossipRate) {
     return learners == 1 ? 0 : updateRate * harmonic(learners - 1) / gossipRate;
   }
 
   /**
-   * E[S] when a push takes a time d to arrive: r·(H(n−1) − γ·x/(1+x))/α with x = λ·d, γ Euler's
-   * constant, and α = λ·e^(−α·d) the growth rate of what a holder could have heard from, followed
-   * backwards over hops that take d each; but no less than r·(H(n−1)/λ + d), the last hop alone.
-   * Exact at d = 0 and for two learners, and to leading order elsewhere; the term with γ is fitted
-   * to simulations of n = 16 to 10,000 at x up to 1, which it meets within some 5 %.
+   * Returns E[S] when a push takes a time d to arrive: r·(H(n−1) − γ·x/(1+x))/α, but no less than
+   * r·(H(n−1)/λ + d), which delays only the last hop. Here x = λ·d, γ is Euler's constant, and α =
+   * λ·e^(−α·d) is the growth rate of the set that a holder could have heard from, traced backwards
+   * over hops of duration d. Exact at d = 0 and for two learners, and correct to leading order
+   * elsewhere. The term with γ is fitted to simulations of n = 16 to 10,000 at x up to 1, which it
+   * matches within about 5 %.
    *
-   * @param delaySeconds d, from the capture of a push's versions until it is mixed, 0 or more
+   * @param delaySeconds d, from the snapshot of a push's versions until it is mixed, 0 or more
    */
   public static double mean(
       double updateRate, int learners, double gossipRate, double delaySeconds) {
@@ -74,9 +77,9 @@ public final class StalenessLaw {
     return updateRate / gossipRate * Math.max(harmonic + load, spread);
   }
 
-  /** The x with x·e^x = λ·d, for {@code load} = λ·d of 0 or more: α·d of the growth rate α. */
+  /** Solves x·e^x = {@code load} for {@code load} = λ·d ≥ 0 (Lambert W). The root is α·d. */
   static double spreadExponent(double load) {
-    // Newton's iteration from above the root; convex, so it descends to it.
+    // Newton's method, started above the root.
     double x = StrictMath.log1p(load);
     for (int i = 0; i < NEWTON_STEPS; i++) {
       x -= (x - load * StrictMath.exp(-x)) / (1 + x);
@@ -85,8 +88,8 @@ public final class StalenessLaw {
   }
 
   /**
-   * E[S] = r·(n−1)/λ, in updates, where a push tells of its source alone: no relays, and λ must
-   * grow like n.
+   * Returns E[S] = r·(n−1)/λ, in updates, for pushes that carry only the sender's version. Without
+   * relaying, λ must grow like n.
    */
   public static double meanFirstHand(double updateRate, int learners, double gossipRate) {
     return learners == 1 ? 0 : updateRate * (learners - 1) / gossipRate;
@@ -102,7 +105,7 @@ public final class StalenessLaw {
     return updateRate / gossipRate;
   }
 
-  /** The λ at which E[S] is {@code staleness}; 0 for a learner alone. */
+  /** Returns the λ at which E[S] equals {@code staleness}; 0 for a single learner. */
   public static double requiredGossipRate(double updateRate, int learners, double staleness) {
     return learners == 1 ? 0 : updateRate * harmonic(learners - 1) / staleness;
   }
@@ -148,11 +151,11 @@ public final class StalenessLaw {
   }
 
   /**
-   * P(S = 0), P(S = 1), …, for Poisson updates. On its way back from k learners to k + 1 the time
-   * sees j updates of the origin with probability p·(1−p)^j, p = a_k/(a_k + r); S is the sum of m
-   * of these, m uniform. Costs O(n·{@code length}).
+   * Returns P(S = 0), P(S = 1), …, for Poisson updates. While the backward set grows from k to k +
+   * 1 learners, the origin makes j updates with probability p·(1−p)^j, where p = a_k/(a_k + r). S
+   * is the sum of the first m such counts, with m uniform. Costs O(n·{@code length}).
    *
-   * @param length how many probabilities
+   * @param length the number of probabilities to return
    */
   public static double[] distribution(
       double updateRate, int learners, double gossipRate, int length) {

@@ -3,28 +3,27 @@ package dev.starling.gossiprate;
 import dev.starling.version.Origins;
 
 /**
- * λ = r̂·H(n−1)/S*·e^I: as much gossip as keeps the mean staleness at the target S*, growing like
- * log n. The law of {@link StalenessLaw} is the feed-forward part. The trim I, in natural-log units
- * and within ±2, is the feedback for what the law does not know, such as lost pushes: with each
- * push mixed,
+ * A gossip-rate controller that holds the mean staleness at a target S*, with λ = r̂·H(n−1)/S*·e^I,
+ * which grows like log n. The prediction of {@link StalenessLaw} is the feed-forward part. The
+ * integral term I, in natural-log units and clamped to ±2, corrects for effects that the prediction
+ * ignores, such as lost pushes. Each mixed push updates it:
  *
- * <pre>  I ← (1−w)·I + w·I_p          averaged as the models are
- *   I ← I + g·(S/S* − 1)         S: updates of the source that were new, p the source</pre>
+ * <pre>  I ← (1−w)·I + w·I_p          averaged like the models
+ *   I ← I + g·(S/S* − 1)         S: number of new updates of the source p</pre>
  *
- * <p>Poisson pushes see time averages, so the mean of S is the mean staleness. The averaging
- * matters: a push freshens others, so a trim that each learner keeps to itself wanders off when n
- * is small. While the link cannot carry λ ({@link BackPressureLimiter}) S is told as NaN and the
- * trim only averaged, or it would wind up. When only m of n origins are tracked, a push says
- * something only if its source is one of them, so g is multiplied by n/m, up to {@value
- * #LARGEST_GAIN}: the trims of single learners scatter with the gain, and their λ with them, which
- * pushes S below its target by 3 % at 0.04 and 9 % at 0.1 (simulated, n = 1025, m = 64). With g =
- * 0.01, S* = 1 and a push that brings 3 updates, I rises by 0.02 and λ by 2 %. The closed loop is a
- * proposal of this project.
+ * <p>Poisson arrivals see time averages, so the mean of S is the mean staleness. The averaging
+ * matters: a learner's pushes reduce its peers' staleness, so private integral terms drift apart
+ * when n is small. Under back-pressure ({@link BackPressureLimiter}) S is reported as NaN and I is
+ * only averaged, to prevent integral windup. When only m of n origins are tracked, only pushes from
+ * those are informative, so g is multiplied by n/m, up to {@value #LARGEST_GAIN}. The cap is needed
+ * because the learners' I and λ scatter more at higher gains, which puts S below its target by 3 %
+ * at 0.04 and 9 % at 0.1 (simulated, n = 1025, m = 64). With g = 0.01, S* = 1 and a push that
+ * brings 3 updates, I rises by 0.02 and λ by 2 %. The closed loop is a proposal of this project.
  *
- * <p>An exchange tells two learners of each other where a push tells one, so it needs half of λ. On
- * other graphs than the complete one the law does not hold: there λ = r̂/S*·e^I with the feedback
- * always on, and what it holds at S* is the staleness between neighbours. A learner alone has λ =
- * 0. Used by one thread.
+ * <p>An exchange informs two learners where a push informs one, so it needs half the λ. The
+ * prediction holds only on the complete graph. On other graphs λ = r̂/S*·e^I, feedback is always
+ * on, and the controlled quantity is the staleness between neighbours. A learner without peers has
+ * λ = 0. Used by one thread.
  */
 public final class StalenessTargetCapacity implements CapacityController {
   /** Largest |I|: a factor of 7.4 either way. */

@@ -1,9 +1,9 @@
 /**
- * How often a learner gossips.
+ * Control of a learner's gossip rate.
  *
- * <p>A {@link dev.starling.gossiprate.CapacityController} asks for a rate from what the learner
- * itself sees; {@link dev.starling.gossiprate.StalenessTargetCapacity} follows the {@link
- * dev.starling.gossiprate.StalenessLaw}. {@link dev.starling.gossiprate.BackPressureLimiter} lowers
- * the rate to what the links carry.
+ * <p>A {@link dev.starling.gossiprate.CapacityController} requests a rate from local observations;
+ * {@link dev.starling.gossiprate.StalenessTargetCapacity} derives it from the analytical prediction
+ * in {@link dev.starling.gossiprate.StalenessLaw}. {@link
+ * dev.starling.gossiprate.BackPressureLimiter} lowers the rate to what the links sustain.
  */
 package dev.starling.gossiprate;

@@ -1,11 +1,12 @@
 package dev.starling.params;
 
 /**
- * The element-wise part of a step of Adam. Block by block through arrays, on which loops vectorize
- * where they would not on off-heap memory; no allocation per step. Used by one thread.
+ * The element-wise part of an Adam step. Copies blocks into heap arrays, because the JIT compiler
+ * vectorizes loops over arrays but not over off-heap memory. A step allocates nothing. Used by one
+ * thread.
  */
 public final class AdamKernel {
-  /** Parameters at a time: the four blocks stay in the first cache. */
+  /** Parameters per block, chosen so that all four blocks fit in the L1 cache. */
   private static final int BLOCK = 512;
 
   private final float meanDecay;
@@ -35,12 +36,12 @@ public final class AdamKernel {
   }
 
   /**
-   * For each parameter m ← β₁·m + (1−β₁)·g, v ← β₂·v + (1−β₂)·g², θ ← k·θ − s·m/(c·√v + ε).
+   * Applies m ← β₁·m + (1−β₁)·g, v ← β₂·v + (1−β₂)·g², θ ← k·θ − s·m/(c·√v + ε) element-wise.
    *
    * @param thetaVector θ
-   * @param gradientVector g, only read
-   * @param meanVector m
-   * @param squareVector v
+   * @param gradientVector g; not modified
+   * @param meanVector m, the first moment
+   * @param squareVector v, the second moment
    * @param keep k
    * @param size s
    * @param rootFactor c

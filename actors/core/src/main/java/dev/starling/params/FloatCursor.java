@@ -4,9 +4,9 @@ import org.bytedeco.javacpp.FloatPointer;
 import org.bytedeco.javacpp.Pointer;
 
 /**
- * A BLAS argument that can be re-aimed. A {@link FloatPointer} is normally made anew for each
- * address, which allocates; this one moves, and a call through it costs some 20 ns. It owns nothing
- * and frees nothing. Used by one thread at a time.
+ * A reusable pointer for BLAS arguments. A {@link FloatPointer} is normally allocated for each
+ * address; this one is repositioned, and a call through it costs about 20 ns. It owns and frees no
+ * memory. Used by one thread at a time.
  */
 final class FloatCursor extends FloatPointer {
   FloatCursor() {

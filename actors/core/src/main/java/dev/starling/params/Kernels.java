@@ -5,15 +5,15 @@ import org.bytedeco.openblas.global.openblas;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * The arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
+ * Vector and matrix arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
  *
- * <p>BLAS runs on the calling thread alone ({@code blas_set_num_threads(1)}): parallelism comes
- * from lanes, and a second BLAS thread per lane would only fight them for cores.
+ * <p>BLAS runs only on the calling thread ({@code blas_set_num_threads(1)}). Parallelism comes from
+ * lanes (worker threads), and extra BLAS threads would only compete with them for cores.
  */
 public final class Kernels {
   static {
-    // Unless told so, ND4J gives BLAS all cores as it starts, and a program around Starling may
-    // start it at any time: let it come first.
+    // By default ND4J gives BLAS all cores when it initialises, and an embedding program may
+    // trigger that at any time, so initialise it first.
     if (!"1".equals(System.getenv("OMP_NUM_THREADS"))) {
       Nd4j.getBackend();
     }
@@ -21,8 +21,8 @@ public final class Kernels {
   }
 
   /**
-   * Parameters mixed at a time: 16 KiB of each side. A multiple of what BLAS takes at once, so that
-   * the same parameters are left over as without blocks, and no bit depends on them.
+   * Parameters mixed per block: 16 KiB of each operand. A multiple of the BLAS kernel's stride, so
+   * that the remainder is the same as without blocking and results are bit-identical.
    */
   private static final int MIX_BLOCK = 4096;
 
@@ -32,14 +32,14 @@ public final class Kernels {
     openblas.blas_set_num_threads(1);
   }
 
-  /** Threads that a call of BLAS takes, as the loaded library says: 1 where all is well. */
+  /** Returns the thread count that the loaded BLAS library reports; expected to be 1. */
   public static int blasThreads() {
     return openblas.blas_get_num_threads();
   }
 
   /**
-   * Mixes a received slice into a model: θ[offset…] ← (1−w)·θ[offset…] + w·received. Block by
-   * block, so that what was scaled is still in the first cache as the received is added.
+   * Mixes a received slice into a model: θ[offset…] ← (1−w)·θ[offset…] + w·received. Works in
+   * blocks, so that the scaled values are still in the L1 cache for the addition.
    *
    * @param weight w in [0, 1]
    */
@@ -64,9 +64,9 @@ public final class Kernels {
   }
 
   /**
-   * Whether every value is finite and none is larger than {@code bound}, judged by the sum of the
-   * absolute values: one pass that vectorizes. A slice may thus be refused although each value is
-   * below the bound, when their sum is not; choose the bound with the slice's length in mind.
+   * Whether every value is finite and the L1 norm is at most {@code bound}, checked in one
+   * vectorized pass. A slice may fail although each value is below the bound, so choose the bound
+   * with the slice's length in mind.
    */
   public static boolean isSane(ParameterView values, float bound) {
     int length = values.length();
@@ -74,21 +74,21 @@ public final class Kernels {
         || openblas.cblas_sasum(length, values.cursor(), 1) <= bound;
   }
 
-  /** As {@link #isSane(ParameterView, float)}, for a whole vector. */
+  /** Applies {@link #isSane(ParameterView, float)} to a whole vector. */
   public static boolean isSane(ParameterVector values, float bound) {
     int length = values.length();
     return ShortVectors.areFarBelow(values.address(), length, bound)
         || openblas.cblas_sasum(length, values.cursorAt(0, length), 1) <= bound;
   }
 
-  /** x ← 0 from {@code offset} on, where scaling would leave NaN as it is. */
+  /** Zeroes {@code length} values at {@code offset}. Scaling by 0 would not clear a NaN. */
   public static void clear(ParameterVector x, int offset, int length) {
     for (int i = offset; i < offset + length; i++) {
       x.set(i, 0);
     }
   }
 
-  /** y ← y + a·x, for vectors of one length. */
+  /** y ← y + a·x, for vectors of equal length. */
   public static void axpy(float a, ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);
     int length = x.length();
@@ -107,13 +107,13 @@ public final class Kernels {
     return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
 
-  /** x·y[offset…], over {@code length} values of two vectors. */
+  /** x·y[offset…], over {@code length} values of two distinct vectors. */
   public static float dot(ParameterVector x, ParameterVector y, int offset, int length) {
     requireTwo(x, y);
     return openblas.cblas_sdot(length, x.cursorAt(0, length), 1, y.cursorAt(offset, length), 1);
   }
 
-  /** y[offset…] ← a·x, over {@code length} values of two vectors. */
+  /** y[offset…] ← a·x, over {@code length} values of two distinct vectors. */
   public static void multiple(
       float a, ParameterVector x, ParameterVector y, int offset, int length) {
     requireTwo(x, y);
@@ -156,7 +156,7 @@ public final class Kernels {
     gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, c);
   }
 
-  // A model with one output needs no product of matrices, whose set-up takes longer than its sums.
+  // A model with one output avoids GEMM, whose setup would take longer than the arithmetic.
 
   private static void multiplyByColumn(MatrixView a, MatrixView b, MatrixView c) {
     if (a.rows() == 1) {
@@ -226,7 +226,7 @@ public final class Kernels {
     requireTwo(x, y);
   }
 
-  /** A vector has one cursor, which cannot stand at two places. */
+  /** Rejects aliased arguments: a vector has one cursor, which cannot point to two addresses. */
   private static void requireTwo(ParameterVector x, ParameterVector y) {
     if (x == y) {
       throw new IllegalArgumentException("a vector cannot be combined with itself: pass two");

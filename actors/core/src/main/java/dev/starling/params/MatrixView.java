@@ -3,10 +3,9 @@ package dev.starling.params;
 import org.agrona.UnsafeApi;
 
 /**
- * A row-major matrix that lies in somebody's {@link ParameterVector}: the weights of a layer inside
- * θ, or the rows of a mini-batch. Like a {@link ParameterView} it owns nothing and is re-aimed with
- * {@code wrap} instead of made anew; it is valid until the vector is closed. Used by one thread at
- * a time.
+ * A row-major matrix view of part of a {@link ParameterVector}, such as a layer's weights in θ or
+ * the rows of a mini-batch. Like {@link ParameterView}, it is a flyweight: it owns no memory and is
+ * repositioned with {@code wrap}. Valid until the vector is closed. Used by one thread at a time.
  */
 public final class MatrixView {
   private final FloatCursor cursor = new FloatCursor();
@@ -14,7 +13,7 @@ public final class MatrixView {
   private int rows;
   private int columns;
 
-  /** Aims at {@code rows × columns} values of {@code vector} from {@code offset} on. */
+  /** Wraps {@code rows × columns} values of {@code vector}, starting at {@code offset}. */
   public MatrixView wrap(ParameterVector vector, int offset, int rows, int columns) {
     if (rows < 1 || columns < 1) {
       throw new IllegalArgumentException(
@@ -35,7 +34,7 @@ public final class MatrixView {
     return columns;
   }
 
-  /** The shape, such as {@code 784×100}. */
+  /** Returns the shape, such as {@code 784×100}. */
   @Override
   public String toString() {
     return rows + "×" + columns;
@@ -45,7 +44,7 @@ public final class MatrixView {
     return rows == otherRows && columns == otherColumns;
   }
 
-  /** The value at {@code index}, counted row by row. */
+  /** Returns the value at a row-major {@code index}. */
   float get(int index) {
     ParameterVector.requireRange(index, 1, rows * columns);
     return UnsafeApi.getFloat(address + (long) index * Float.BYTES);

@@ -5,8 +5,8 @@ import org.agrona.BitUtil;
 import org.agrona.UnsafeApi;
 
 /**
- * Memory outside the heap that begins with a line of the cache. It is given back when it is closed,
- * or else some time after nobody holds it any more. Used by one thread at a time.
+ * A cache-line-aligned block of off-heap memory. Freed on close, or else by a cleaner once it is
+ * unreachable. Used by one thread at a time.
  */
 final class NativeBlock implements AutoCloseable {
   private static final Cleaner CLEANER = Cleaner.create();
@@ -14,7 +14,7 @@ final class NativeBlock implements AutoCloseable {
   private final long address;
   private final Cleaner.Cleanable release;
 
-  /** Of any content; {@code bytes} may be 0. */
+  /** Allocates uninitialised memory; {@code bytes} may be 0. */
   NativeBlock(long bytes) {
     long allocated = UnsafeApi.allocateMemory(bytes + BitUtil.CACHE_LINE_LENGTH);
     address = BitUtil.align(allocated, (long) BitUtil.CACHE_LINE_LENGTH);

@@ -8,11 +8,12 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * Shows memory to ND4J, without a copy. ND4J need not start before the first use of this class:
- * that takes longer than all else in a short command, and the built-in models need only its BLAS.
+ * Exposes native memory as ND4J arrays without copying. A separate class, so that ND4J can be
+ * initialised lazily: its startup would dominate a short command, and the built-in models need only
+ * its BLAS.
  */
 final class Nd4jViews {
-  /** Keeps the memory for as long as somebody holds an array of it. */
+  /** Keeps the block reachable, and so allocated, while an array refers to it. */
   private static final class Holding extends FloatPointer {
     private final NativeBlock block;
 
@@ -27,7 +28,7 @@ final class Nd4jViews {
 
   private Nd4jViews() {}
 
-  /** An array of rank 1 of the first {@code length} floats, at least 1; it frees nothing. */
+  /** Wraps the first {@code length} floats (at least 1) as a rank-1 array that frees no memory. */
   static INDArray of(NativeBlock block, int length) {
     FloatPointer floats = new Holding(block, length);
     return Nd4j.create(

@@ -8,11 +8,11 @@ import org.agrona.UnsafeApi;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * A fixed number of float32 values outside the heap, in the machine's byte order.
+ * A fixed-length vector of float32 values in off-heap memory, in native byte order.
  *
- * <p>This object owns the memory until {@link #close()}, or until nobody holds it. After that every
- * access is refused with an {@link IllegalStateException}; a raw {@link #address()} taken before is
- * then dangling, which is why only the owner's thread may close. Used by one thread at a time.
+ * <p>The vector owns its memory until {@link #close()}, or until it becomes unreachable. After
+ * closing, every access throws {@link IllegalStateException}, and a raw {@link #address()} obtained
+ * earlier dangles; therefore only the owner's thread may close it. Used by one thread at a time.
  */
 public final class ParameterVector implements AutoCloseable {
   private static final AtomicLong LIVE_BYTES = new AtomicLong();
@@ -20,11 +20,13 @@ public final class ParameterVector implements AutoCloseable {
   private static final long FLOAT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(float[].class);
   private static final long INT_ARRAY_BASE = UnsafeApi.arrayBaseOffset(int[].class);
 
-  /** Values; the processor finds more by itself, once they are read in order. */
+  /**
+   * Number of values to prefetch; the hardware prefetcher handles the rest of a sequential read.
+   */
   private static final int MOST_PEEKED = 64;
 
   static {
-    // Loads BLAS with the first vector, and not in a learner's first step.
+    // Loads BLAS with the first vector rather than during a learner's first step.
     Kernels.useOneThread();
   }
 
@@ -32,7 +34,7 @@ public final class ParameterVector implements AutoCloseable {
   private final FloatCursor cursor = new FloatCursor();
   private final NativeBlock block;
 
-  /** Null until it is asked for. */
+  /** Created lazily. */
   private INDArray array;
 
   /** 0 once closed. */
@@ -40,14 +42,14 @@ public final class ParameterVector implements AutoCloseable {
 
   private ParameterVector(int length) {
     this.length = length;
-    // ND4J has no empty buffers; one float stands in for none.
+    // ND4J has no empty buffers, so allocate at least one float.
     block = new NativeBlock(Math.max(Float.BYTES, bytes()));
     address = block.address();
     LIVE_BYTES.addAndGet(bytes());
     fill(0);
   }
 
-  /** A vector of {@code length} zeros; {@code length} may be 0. */
+  /** Allocates a vector of {@code length} zeros; {@code length} may be 0. */
   public static ParameterVector allocate(int length) {
     if (length < 0) {
       throw new IllegalArgumentException("length must not be negative, was " + length);
@@ -55,28 +57,28 @@ public final class ParameterVector implements AutoCloseable {
     return new ParameterVector(length);
   }
 
-  /** Bytes of all vectors that are not closed yet: 0 when nothing leaks. */
+  /** Returns the total bytes of all vectors not yet closed, for leak detection. */
   public static long liveBytes() {
     return LIVE_BYTES.get();
   }
 
-  /** Number of float32 values. */
+  /** Returns the number of float32 values. */
   public int length() {
     return length;
   }
 
-  /** Size of the payload in bytes. */
+  /** Returns the size of the values in bytes. */
   public long bytes() {
     return (long) length * Float.BYTES;
   }
 
-  /** Where the first value lies; valid until {@link #close()}. */
+  /** Returns the native address of the first value; valid until {@link #close()}. */
   public long address() {
     requireOpen();
     return address;
   }
 
-  /** The same memory as ND4J sees it, for networks of its own; valid until {@link #close()}. */
+  /** Returns a zero-copy ND4J view, for models built on ND4J; valid until {@link #close()}. */
   public INDArray array() {
     requireOpen();
     if (array == null) {
@@ -94,8 +96,8 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Reads the first values into the cache; what it returns means nothing. For Starling itself: not
-   * promised to stay.
+   * Prefetches the first values into the CPU cache; the result is meaningless. Internal to
+   * Starling, and not covered by the compatibility promise.
    */
   public long prefetch() {
     requireOpen();
@@ -137,7 +139,7 @@ public final class ParameterVector implements AutoCloseable {
     copyFrom(0, values, 0, length);
   }
 
-  /** Copies {@code source}, which must lie elsewhere, to {@code offset} and what follows. */
+  /** Copies {@code source} to {@code offset}. The two ranges must not overlap. */
   public void copyFrom(int offset, ParameterView source) {
     requireOpen();
     requireRange(offset, source.length(), length);
@@ -146,8 +148,8 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Writes {@code count} values of {@code source}, from {@code sourceOffset} on, at {@code offset}:
-   * one bulk copy.
+   * Bulk-copies {@code count} values from {@code source} at {@code sourceOffset} into this vector
+   * at {@code offset}.
    */
   public void copyFrom(int offset, float[] source, int sourceOffset, int count) {
     requireOpen();
@@ -162,8 +164,8 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Reads {@code count} values at {@code offset} into {@code target}, from {@code targetOffset} on:
-   * one bulk copy. A loop over an array vectorizes where one over off-heap memory does not.
+   * Bulk-copies {@code count} values from this vector at {@code offset} into {@code target} at
+   * {@code targetOffset}. Loops over an array vectorize, whereas loops over off-heap memory do not.
    */
   public void copyTo(int offset, float[] target, int targetOffset, int count) {
     requireOpen();
@@ -177,14 +179,16 @@ public final class ParameterVector implements AutoCloseable {
         null, byteAddress(offset), target, arrayOffset(targetOffset), (long) count * Float.BYTES);
   }
 
-  /** Writes {@code words} bit for bit from the first value on: they stand for something else. */
+  /**
+   * Copies the raw bits of {@code words}, which need not be floats, to the start of this vector.
+   */
   public void copyBitsFrom(int[] words) {
     requireOpen();
     requireRange(0, words.length, length);
     UnsafeApi.copyMemory(words, INT_ARRAY_BASE, null, address, (long) words.length * Integer.BYTES);
   }
 
-  /** Reads them back. */
+  /** Copies the raw bits at the start of this vector into {@code words}. */
   public void copyBitsTo(int[] words) {
     requireOpen();
     requireRange(0, words.length, length);
@@ -192,8 +196,8 @@ public final class ParameterVector implements AutoCloseable {
   }
 
   /**
-   * Copies all values, bit for bit in the machine's byte order, to {@code target} from {@code
-   * targetOffset} on.
+   * Copies the raw bytes of all values, in native byte order, to {@code target} at {@code
+   * targetOffset}.
    */
   public void copyTo(byte[] target, int targetOffset) {
     requireOpen();
@@ -207,7 +211,7 @@ public final class ParameterVector implements AutoCloseable {
     return values;
   }
 
-  /** Gives the memory back. Only the owner's thread may; a second call does nothing. */
+  /** Frees the memory. Idempotent; only the owner's thread may call it. */
   @Override
   public void close() {
     if (!isClosed()) {
@@ -223,7 +227,7 @@ public final class ParameterVector implements AutoCloseable {
     return address == 0;
   }
 
-  /** A BLAS argument at {@code offset}, valid until the next call. */
+  /** Returns a BLAS pointer to {@code offset}, valid until the next call. */
   FloatCursor cursorAt(int offset, int count) {
     return cursor.at(addressOf(offset, count));
   }

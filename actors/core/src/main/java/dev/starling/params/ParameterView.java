@@ -4,9 +4,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * A borrowed slice of float32 values in memory that somebody else owns: the payload of a frame, or
- * a part of a vector. It is valid as long as its owner says (for a frame: inside the fragment
- * callback) and is re-aimed with {@code wrap} instead of made anew. Used by one thread at a time.
+ * A borrowed slice of float32 values, such as a frame's payload or part of a vector. The memory's
+ * owner determines how long the view is valid (for a frame, during the fragment callback). A
+ * flyweight, repositioned with {@code wrap}. Used by one thread at a time.
  */
 public final class ParameterView {
   private final FloatCursor cursor = new FloatCursor();
@@ -14,8 +14,8 @@ public final class ParameterView {
   private int length;
 
   /**
-   * Aims at {@code length} values that start {@code byteOffset} bytes into {@code buffer}, which
-   * must lie outside the heap.
+   * Wraps {@code length} values that start {@code byteOffset} bytes into {@code buffer}, which must
+   * be off-heap.
    */
   public ParameterView wrap(DirectBuffer buffer, int byteOffset, int length) {
     if (buffer.byteArray() != null) {
@@ -27,7 +27,7 @@ public final class ParameterView {
     return this;
   }
 
-  /** Aims at {@code length} values of {@code vector} from {@code offset} on. */
+  /** Wraps {@code length} values of {@code vector}, starting at {@code offset}. */
   public ParameterView wrap(ParameterVector vector, int offset, int length) {
     ParameterVector.requireRange(offset, length, vector.length());
     this.address = vector.address() + (long) offset * Float.BYTES;
@@ -35,12 +35,12 @@ public final class ParameterView {
     return this;
   }
 
-  /** Where the first value lies. */
+  /** Returns the native address of the first value. */
   public long address() {
     return address;
   }
 
-  /** Number of float32 values. */
+  /** Returns the number of float32 values. */
   public int length() {
     return length;
   }

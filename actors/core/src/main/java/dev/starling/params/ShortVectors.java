@@ -3,12 +3,13 @@ package dev.starling.params;
 import org.agrona.UnsafeApi;
 
 /**
- * Loops for vectors so short that a call of BLAS takes longer than its sums. Only what does not
- * depend on whether a product is rounded before it is added is here, so that the bits are those of
- * BLAS, but for values below 2⁻¹²⁵. Callers have checked the addresses. Stateless.
+ * Plain loops for vectors so short that the BLAS call overhead exceeds the arithmetic. Only
+ * operations whose result is the same with and without fused multiply-add belong here, so results
+ * are bit-identical to BLAS, except for values below 2⁻¹²⁵. Callers must check the addresses.
+ * Stateless.
  */
 final class ShortVectors {
-  /** Values of the longest. */
+  /** Maximum vector length. */
   static final int LONGEST = 64;
 
   private static final long SIGNS = 0x8000000080000000L;
@@ -16,9 +17,9 @@ final class ShortVectors {
   private ShortVectors() {}
 
   /**
-   * Whether the absolute values add up to at most {@code bound} for certain, since none is above a
-   * 128th of it; false says nothing. Two at a time: without their signs floats are in the order of
-   * their bits, with infinity and NaN above all others.
+   * Tests a sufficient condition for an L1 norm of at most {@code bound}: no absolute value exceeds
+   * {@code bound}/128. False is inconclusive. Compares two floats at a time as integers: without
+   * the sign, floats are ordered like their bits, with infinity and NaN highest.
    */
   static boolean areFarBelow(long x, int length, float bound) {
     if (length > LONGEST || !(bound >= 1)) {
@@ -45,7 +46,7 @@ final class ShortVectors {
     }
   }
 
-  /** y ← 0 + a·x; the sum leaves no negative zero. */
+  /** y ← 0 + a·x; adding 0 turns a negative zero into a positive one. */
   static void multiple(float a, long x, long y, int length) {
     for (int i = 0; i < length; i++) {
       long at = (long) i * Float.BYTES;

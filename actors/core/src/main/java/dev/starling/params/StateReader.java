@@ -1,8 +1,8 @@
 package dev.starling.params;
 
 /**
- * What was written with a {@link StateWriter}, read back in the same order. Each method throws an
- * {@link IllegalArgumentException} when there is nothing left to read.
+ * Reads the values written by a {@link StateWriter}, in the same order. Each method throws an
+ * {@link IllegalArgumentException} at the end of the data.
  */
 public interface StateReader {
   int getInt();
@@ -11,6 +11,6 @@ public interface StateReader {
 
   double getDouble();
 
-  /** Fills {@code vector}, which is as long as the one that was written. */
+  /** Fills {@code vector}, which must be as long as the one that was written. */
   void getParameters(ParameterVector vector);
 }

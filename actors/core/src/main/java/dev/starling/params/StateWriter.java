@@ -1,8 +1,8 @@
 package dev.starling.params;
 
 /**
- * Where a learner writes its state, value after value: a file, a buffer, a message. Byte order and
- * checksums are the implementation's.
+ * A sequential sink for a learner's state, such as a file, a buffer or a message. The
+ * implementation chooses the byte order and any checksums.
  */
 public interface StateWriter {
   void putInt(int value);
@@ -11,6 +11,6 @@ public interface StateWriter {
 
   void putDouble(double value);
 
-  /** All values of {@code vector}, bit for bit; its length is not written. */
+  /** Writes all values of {@code vector} bit for bit, without its length. */
   void putParameters(ParameterVector vector);
 }

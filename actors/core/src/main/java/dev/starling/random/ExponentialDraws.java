@@ -1,20 +1,20 @@
 package dev.starling.random;
 
 /**
- * The exponential values of a stream, each worked out one draw early: a clock's next deadline then
- * does not wait for a logarithm, which the processor takes beside other work. Used by one thread.
+ * Exponential variates of a random stream, each computed one draw ahead. The CPU overlaps the
+ * logarithm with other work, so a clock's next deadline does not wait for it. Used by one thread.
  */
 public final class ExponentialDraws {
   private long state;
   private double next;
 
-  /** Goes on from a {@link RandomStream#state()}. */
+  /** Continues from a {@link RandomStream#state()}. */
   public ExponentialDraws(long state) {
     this.state = state;
     next = RandomStream.exponentialAt(state);
   }
 
-  /** As {@link RandomStream#nextExponential()}. */
+  /** Returns the same value as {@link RandomStream#nextExponential()} would. */
   public double next() {
     double drawn = next;
     state = RandomStream.after(state);
@@ -22,7 +22,7 @@ public final class ExponentialDraws {
     return drawn;
   }
 
-  /** That of a stream which has given as many values. */
+  /** Returns the state of a {@link RandomStream} after the same number of draws. */
   public long state() {
     return state;
   }

@@ -1,24 +1,25 @@
 package dev.starling.random;
 
 /**
- * The exponential distribution with mean 1 by its inverse: x = −ln(1 − u) for a uniform u, bit for
- * bit what {@link StrictMath#log1p} says of −u. Every clock draws from it.
+ * The quantile function of the exponential distribution with mean 1, for inverse transform
+ * sampling: x = −ln(1 − u), bit-identical to negating {@link StrictMath#log1p} of −u. Every clock
+ * draws from it.
  *
- * <p>Java defines StrictMath by fdlibm (Sun Microsystems, 1993), so that the bits depend on how
- * that reduces its argument and on the coefficients of its polynomial, which are the same here. As
- * u is a multiple of 2⁻⁵³, 1 − u is exact: what fdlibm does about its rounding falls away, a
- * division with it, and so does the native call by which older JDKs reach it (17 ns for 47, with
- * the draw of u). With 1 − u = 2ᵏ·(1 + f), −0.293 ≤ f ≤ 0.415 and s = f/(2 + f),
+ * <p>Java defines StrictMath by fdlibm (Sun Microsystems, 1993), so this class uses fdlibm's
+ * argument reduction and polynomial coefficients. Because u is a multiple of 2⁻⁵³, 1 − u is exact,
+ * and fdlibm's rounding correction and its division can be omitted. This also avoids the native
+ * call that older JDKs make (17 ns instead of 47, including the draw of u). With 1 − u = 2ᵏ·(1 +
+ * f), −0.293 ≤ f ≤ 0.415 and s = f/(2 + f),
  *
  * <pre>  ln(1 + f) = f − (f²/2 − s·(f²/2 + R(s²)))</pre>
  *
- * <p>where R is a polynomial of degree 7 without a constant. Stateless.
+ * <p>where R is a polynomial of degree 7 with no constant term. Stateless.
  */
 final class ExponentialQuantile {
-  /** Below it x = u + u²/2 to the last bit. */
+  /** Below this threshold, x = u + u²/2 to the last bit. */
   private static final double SMALL = 0x1p-29;
 
-  /** The high word of √½ − 1 without its sign, by which fdlibm tells whether k is 0. */
+  /** The high word of |√½ − 1|, fdlibm's threshold for k = 0. */
   private static final int NEAR_ZERO = 0x3FD2BEC3;
 
   /** The high word of the fraction of √2. */
@@ -32,14 +33,14 @@ final class ExponentialQuantile {
   private static final long HALF = (long) (BIAS - 1) << FRACTION_SIZE;
 
   /**
-   * A number whose last bit stands for 1: adding k to its bits adds k. Older JDKs convert integers
-   * with an instruction that waits for whatever was in the register before.
+   * A magic number whose ulp is 1, so adding k to its bits adds k to its value. Avoids the integer
+   * conversion instruction of older JDKs, which has a false dependency on its destination register.
    */
   private static final double LARGE = 0x1.8p52;
 
   private static final long LARGE_BITS = Double.doubleToRawLongBits(LARGE);
 
-  /** ln 2 in two parts, of which the first times any k is exact. */
+  /** ln 2 split into two parts; the product of the high part and any k is exact. */
   private static final double LN2_HIGH = 0x1.62e42feep-1;
 
   private static final double LN2_LOW = 0x1.a39ef35793c76p-33;
@@ -55,8 +56,8 @@ final class ExponentialQuantile {
   private ExponentialQuantile() {}
 
   /**
-   * −ln(1 − u). Which formula holds is chosen by masks: u is random, and branches on it would be
-   * mispredicted for every other draw.
+   * Returns −ln(1 − u). Selects the formula with masks, because branches on a random u would be
+   * mispredicted half the time.
    *
    * @param u in [0, 1), a multiple of 2⁻⁵³
    */
@@ -68,7 +69,7 @@ final class ExponentialQuantile {
     long bits = Double.doubleToRawLongBits(1 - u);
     int high = (int) (bits >>> Integer.SIZE);
     int fraction = high & FRACTION;
-    // All ones where k is not 0, and where the fraction is below that of √2.
+    // Masks of all ones if k is not 0, and if the fraction is below that of √2.
     int isFar = (NEAR_ZERO - (int) (uBits >>> Integer.SIZE)) >> (Integer.SIZE - 1);
     int isBelow = (fraction - ROOT_OF_TWO) >> (Integer.SIZE - 1);
     int power = ((high >> EXPONENT_BITS) - BIAS + 1 + isBelow) & isFar;
@@ -93,7 +94,7 @@ final class ExponentialQuantile {
     return k * LN2_HIGH - ((halfSquare - (s * (halfSquare + r) + k * LN2_LOW)) - f);
   }
 
-  /** Next to a power of two, |f| < 2⁻²⁰. */
+  /** Computes the logarithm near a power of two, where |f| < 2⁻²⁰. */
   private static double logarithmOfPower(double f, double k) {
     double r = 0.5 * f * f * (1 - 2.0 / 3 * f);
     return f == 0 ? k * LN2_HIGH + k * LN2_LOW : k * LN2_HIGH - ((r - k * LN2_LOW) - f);

@@ -5,12 +5,12 @@ package dev.starling.random;
  *
  * <p>The generator is SplitMix64 (Steele, Lea and Flood, "Fast splittable pseudorandom number
  * generators", OOPSLA 2014): a 64-bit counter that advances by the golden ratio and is scrambled on
- * its way out. Its whole state is one {@code long}, so that a checkpoint can hold it. The
- * distributions are computed with {@link StrictMath}, or to its last bit, because {@link Math} may
- * differ by an ulp between JDKs, and a trace must not.
+ * output. Its whole state is one {@code long}, so a checkpoint can hold it. The distributions are
+ * computed with {@link StrictMath} or bit-identical code, because {@link Math} may differ by an ulp
+ * between JDKs, and a trace must not.
  *
- * <p>Streams are named: each use (data order, clocks, peers, …) of each learner draws from a stream
- * of its own, so that one more draw in one place shifts nothing elsewhere. Used by one thread.
+ * <p>Streams are named: each use (data order, clocks, peers, …) of each learner has its own stream,
+ * so an extra draw in one place shifts nothing elsewhere. Used by one thread.
  */
 public final class RandomStream {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -23,7 +23,7 @@ public final class RandomStream {
     this.state = state;
   }
 
-  /** A stream that {@code seed}, {@code name} and {@code id} (a learner, a run, or 0) fix. */
+  /** Creates the stream for {@code seed}, {@code name} and {@code id} (a learner, a run, or 0). */
   public static RandomStream named(long seed, String name, long id) {
     long state = scramble(seed + GOLDEN_GAMMA);
     for (int i = 0; i < name.length(); i++) {
@@ -32,23 +32,23 @@ public final class RandomStream {
     return new RandomStream(scramble(state ^ scramble(id + GOLDEN_GAMMA)));
   }
 
-  /** The stream that continues from a {@link #state()} saved earlier. */
+  /** Creates a stream that continues from a saved {@link #state()}. */
   public static RandomStream restored(long state) {
     return new RandomStream(state);
   }
 
-  /** All that there is to save. */
+  /** Returns the generator's complete state. */
   public long state() {
     return state;
   }
 
-  /** 64 uniform bits. */
+  /** Returns 64 uniform bits. */
   public long nextLong() {
     state += GOLDEN_GAMMA;
     return scramble(state);
   }
 
-  /** Uniform in [0, bound). */
+  /** Returns a uniform integer in [0, bound). */
   public int nextInt(int bound) {
     if (bound < 1) {
       throw new IllegalArgumentException("bound must be at least 1, was " + bound);
@@ -67,17 +67,17 @@ public final class RandomStream {
   }
 
   /**
-   * What {@link #nextInt} would say, in all but {@code bound} of 2³² cases; the stream stays where
-   * it is. For Starling itself: not promised to stay.
+   * Predicts {@link #nextInt} without advancing the stream; correct in all but {@code bound} of 2³²
+   * cases. Internal to Starling, and not covered by the compatibility promise.
    */
   public int likelyInt(int bound) {
     return (int) (((scramble(after(state)) >>> 32) * bound) >>> 32);
   }
 
   /**
-   * Uniform in [0, 1), a multiple of 2^-53. It is put together from its bits: older JDKs convert
-   * integers with an instruction that waits for whatever was in the register before, such as the
-   * logarithm of the last draw.
+   * Returns a uniform multiple of 2^-53 in [0, 1). The value is assembled from bits, because the
+   * integer conversion instruction of older JDKs has a false dependency on its destination
+   * register, which may hold the previous draw's logarithm.
    */
   public double nextDouble() {
     return unit(nextLong());
@@ -89,18 +89,20 @@ public final class RandomStream {
     return upper + Double.longBitsToDouble(-(bits & 1) & UNIT_BITS);
   }
 
-  /** Exponential with mean 1. */
+  /** Returns an exponential variate with mean 1. */
   public double nextExponential() {
     return ExponentialQuantile.of(nextDouble());
   }
 
-  /** Normal with mean 0 and variance 1 (Box and Muller; the second value is not kept). */
+  /** Returns a standard normal variate (Box–Muller; the second value is discarded). */
   public double nextGaussian() {
     double radius = StrictMath.sqrt(2 * nextExponential());
     return radius * StrictMath.cos(2 * Math.PI * nextDouble());
   }
 
-  /** Gamma with the given shape (above 0) and scale 1 (Marsaglia and Tsang, 2000). */
+  /**
+   * Returns a gamma variate with the given shape (above 0) and scale 1 (Marsaglia and Tsang, 2000).
+   */
   public double nextGamma(double shape) {
     if (!(shape > 0)) {
       throw new IllegalArgumentException("shape must be above 0, was " + shape);
@@ -124,7 +126,7 @@ public final class RandomStream {
     }
   }
 
-  /** Puts {@code values} into a uniformly random order (Fisher and Yates). */
+  /** Shuffles {@code values} uniformly, in place (Fisher–Yates). */
   public void shuffle(int[] values) {
     for (int i = values.length - 1; i > 0; i--) {
       int j = nextInt(i + 1);

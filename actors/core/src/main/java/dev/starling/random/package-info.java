@@ -1,5 +1,5 @@
 /**
- * Randomness as an argument: named, seeded streams that a checkpoint can hold. The lowest package;
- * it sees nothing else of Starling.
+ * Named, seeded random streams that are passed as arguments and can be checkpointed. This package
+ * depends on no other part of Starling.
  */
 package dev.starling.random;

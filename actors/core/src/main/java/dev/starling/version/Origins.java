@@ -7,24 +7,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The learners whose updates a version vector counts, each in a column of its own. All learners up
- * to a limit; above it a sample that the run's seed draws, the same for everybody, because a vector
- * over a million learners would be larger than the models. A sample is exact for the origins in it.
- * Immutable.
+ * The learners that a version vector tracks, one per column. Up to a size limit, all learners are
+ * tracked. Above it, all learners use the same sample, drawn from the run's seed, because a vector
+ * over a million learners would be larger than the models. Versions are exact for the sampled
+ * origins. Immutable.
  */
 public final class Origins {
   private static final int UNTRACKED = -1;
 
-  /** Asked for last: the learners of a run all ask for the same, and read it for each push. */
+  /**
+   * Caches the last result, so that a run's learners share one instance, which every push reads.
+   */
   private static volatile Origins latest = new Origins(1, 1, new int[0], 0);
 
   private final int learners;
   private final int count;
 
-  /** Rising; empty when all are tracked, each in the column of its own number. */
+  /** The tracked learners, ascending; empty if all are tracked, when column equals learner id. */
   private final int[] sample;
 
-  /** By learner, since it is asked for with each push; empty when all are tracked. */
+  /** The column of each learner, looked up on every push; empty if all are tracked. */
   private final int[] columns;
 
   private final long seed;
@@ -43,9 +45,9 @@ public final class Origins {
 
   /**
    * @param learners n, at least 1
-   * @param fullUpTo up to so many learners all are tracked, at least 1
-   * @param sampled m: how many are tracked when there are more, at least 1
-   * @param seed of the run
+   * @param fullUpTo the largest n for which all learners are tracked, at least 1
+   * @param sampled m: the number tracked when n is larger, at least 1
+   * @param seed the run's seed
    */
   public static Origins of(int learners, int fullUpTo, int sampled, long seed) {
     requirePositive("learners", learners);
@@ -63,12 +65,12 @@ public final class Origins {
     return fresh;
   }
 
-  /** n: learners of the run. */
+  /** Returns n, the number of learners in the run. */
   public int learners() {
     return learners;
   }
 
-  /** Number of columns. */
+  /** Returns the number of columns. */
   public int count() {
     return count;
   }
@@ -78,12 +80,12 @@ public final class Origins {
     return count == learners;
   }
 
-  /** The learner that {@code column} counts. */
+  /** Returns the learner that {@code column} tracks. */
   public int learnerAt(int column) {
     return isComplete() ? Objects.checkIndex(column, count) : sample[column];
   }
 
-  /** The column of {@code learner}, or −1 when it is not tracked. */
+  /** Returns the column of {@code learner}, or −1 if it is not tracked. */
   public int columnOf(int learner) {
     if (isComplete()) {
       return learner >= 0 && learner < learners ? learner : UNTRACKED;

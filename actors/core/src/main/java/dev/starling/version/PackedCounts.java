@@ -1,19 +1,20 @@
 package dev.starling.version;
 
 /**
- * Versions side by side in words of 64 bits, the first in the lowest: four of 16 bits, two of 32,
- * or one as it is. Below 64 bits a version is a count of incarnation 0 that leaves its top bit
- * clear, so that one subtraction compares all of a word, and none borrows from its neighbour.
+ * SWAR (SIMD within a register) operations on versions packed into 64-bit words, first field in the
+ * lowest bits: four fields of 16 bits, two of 32, or one full version. A field narrower than 64
+ * bits holds a count of incarnation 0 and keeps its top bit clear, so one subtraction compares all
+ * fields of a word without borrows between them.
  *
- * <p>A width is told by its logarithm: {@link #NARROWEST} is 4, and {@link #WHOLE} 6. What takes
- * whole arrays and a width is for packed ones alone. Stateless.
+ * <p>A width is given as its base-2 logarithm: {@link #NARROWEST} is 4, and {@link #WHOLE} is 6.
+ * Methods that process whole arrays support only widths below {@link #WHOLE}. Stateless.
  */
 final class PackedCounts {
   static final int NARROWEST = 4;
   static final int WHOLE = 6;
   private static final int MIDDLE = 5;
 
-  /** So many counts of 15 bits add up to less than 2³². */
+  /** The most columns for which a sum of 15-bit counts stays below 2³². */
   private static final int MOST_NARROWEST = 1 << 17;
 
   private static final int PER_CACHE_LINE = 8;
@@ -26,7 +27,9 @@ final class PackedCounts {
 
   private PackedCounts() {}
 
-  /** The least width that {@code version} fits, in a vector of so many columns. */
+  /**
+   * Returns the smallest width that fits {@code version} in a vector of {@code columns} columns.
+   */
   static int widthFor(long version, int columns) {
     if (version >>> (Short.SIZE - 1) == 0 && columns <= MOST_NARROWEST) {
       return NARROWEST;
@@ -34,7 +37,7 @@ final class PackedCounts {
     return version >>> (Integer.SIZE - 1) == 0 ? MIDDLE : WHOLE;
   }
 
-  /** Zeros. */
+  /** Allocates a zeroed array. */
   static long[] allocate(int columns, int width) {
     return new long[((columns - 1) >> (WHOLE - width)) + 1];
   }
@@ -43,7 +46,7 @@ final class PackedCounts {
     return (words[column >> (WHOLE - width)] >>> (column << width)) & mask(width);
   }
 
-  /** Reads the first words; the processor finds more by itself, once they are read in order. */
+  /** Prefetches the first words; the hardware prefetcher handles the rest of a sequential read. */
   static long prefetch(long[] words) {
     int last = Math.min(words.length, MOST_PEEKED) - 1;
     long sum = words[last];
@@ -53,7 +56,7 @@ final class PackedCounts {
     return sum;
   }
 
-  /** {@code version} must fit. */
+  /** Stores {@code version}, which must fit the width. */
   static void put(long[] words, int width, int column, long version) {
     int word = column >> (WHOLE - width);
     words[word] =
@@ -61,18 +64,18 @@ final class PackedCounts {
   }
 
   /**
-   * Raises each of {@code known} to its like in {@code received}.
+   * Sets {@code known} to the field-wise maximum of {@code known} and {@code received}.
    *
-   * @return by how much, over all
+   * @return the total increase
    */
   static long raise(long[] known, long[] received, int width) {
-    // Each width by itself, so that the compiler knows its masks.
+    // One call per width, so that the JIT compiler sees constant masks.
     return width == NARROWEST
         ? addHalves(raiseInPairs(known, received, NARROWEST))
         : raiseInPairs(known, received, MIDDLE);
   }
 
-  /** What {@link #raise} would return. */
+  /** Returns the result of {@link #raise} without modifying {@code known}. */
   static long lacks(long[] known, long[] received, int width) {
     long sums = 0;
     for (int i = 0; i < known.length; i++) {
@@ -82,9 +85,9 @@ final class PackedCounts {
   }
 
   /**
-   * Gives each of {@code known} that is 0 the value of its like in {@code received}.
+   * Copies from {@code received} each field that is 0 in {@code known}.
    *
-   * @return how many of those are not 0 any more
+   * @return the number of fields that became non-zero
    */
   static int fillIn(long[] known, long[] received, int width) {
     int filled = 0;
@@ -96,7 +99,7 @@ final class PackedCounts {
     return filled;
   }
 
-  /** How many are above 0 and below {@code least}, which may be any number. */
+  /** Counts the fields above 0 and below {@code least}, which may have any value. */
   static int countBelow(long[] words, int width, long least) {
     long within = Math.max(0, Math.min(least, 1L << top(width)));
     int below = 0;
@@ -116,23 +119,23 @@ final class PackedCounts {
     return sums;
   }
 
-  /** max(0, received − known) of each; a branch would be mispredicted for every other origin. */
+  /** Returns max(0, received − known) per field; a branch would be mispredicted half the time. */
   private static long advances(long known, long received, int width) {
     long ahead = (received | tops(width)) - known;
     return ahead & belowTops(ahead & tops(width), width);
   }
 
-  /** The top bit of each that is at least {@code least}. */
+  /** Returns a mask with the top bit set in each field that is at least {@code least}. */
   private static long reach(long word, long least, int width) {
     return ((word | tops(width)) - least * ones(width)) & tops(width);
   }
 
-  /** All other bits of those whose top bit is set. */
+  /** Returns a mask of the lower bits of each field whose top bit is set. */
   private static long belowTops(long tops, int width) {
     return tops - (tops >>> top(width));
   }
 
-  /** Sums of two neighbours, each in the room of both. */
+  /** Adds adjacent fields in pairs, into fields of twice the width. */
   private static long inPairs(long word, int width) {
     long lower = width == NARROWEST ? LOW_16 : LOW_32;
     return (word & lower) + ((word >>> (1 << width)) & lower);

@@ -1,11 +1,11 @@
 package dev.starling.version;
 
-/** What a received model contains, beside what its receiver's does; summed over the columns. */
+/** Compares a received model's versions with the receiver's, summed over all columns. */
 public interface ReceivedVersions {
 
-  /** Updates that it has and {@code own} lacks. */
+  /** Counts the updates that the received model has and {@code own} lacks. */
   long gainFor(VersionVector own);
 
-  /** Updates that {@code own} has and it lacks. */
+  /** Counts the updates that {@code own} has and the received model lacks. */
   long lossFor(VersionVector own);
 }

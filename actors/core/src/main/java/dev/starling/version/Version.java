@@ -1,13 +1,13 @@
 package dev.starling.version;
 
 /**
- * How far a model contains a learner's work, in one {@code long} that is compared as a whole: the
- * incarnation in the upper 23 bits (below the sign) and the count of updates in the lower 40. A
- * learner that comes back without its newest count takes a higher incarnation, so versions never
- * run backwards.
+ * A logical timestamp of one learner's updates, packed into a {@code long} that is compared as a
+ * whole: the incarnation in the upper 23 bits (below the sign) and the update count in the lower
+ * 40. A learner that restarts without its latest count takes a higher incarnation, so versions
+ * never decrease.
  */
 public final class Version {
-  /** Nothing of that learner was ever heard. */
+  /** The version of a learner that has never been heard from. */
   public static final long NONE = 0;
 
   private static final int COUNT_BITS = 40;
@@ -15,7 +15,7 @@ public final class Version {
 
   private Version() {}
 
-  /** The version of {@code count} updates in {@code incarnation}, which starts at 0. */
+  /** Returns the version of {@code count} updates in {@code incarnation}, which starts at 0. */
   public static long of(int incarnation, long count) {
     if (incarnation < 0 || incarnation >= 1 << 23) {
       throw new IllegalArgumentException("incarnation out of [0, 2^23): " + incarnation);
@@ -34,14 +34,14 @@ public final class Version {
     return (one ^ other) <= COUNT_MASK;
   }
 
-  /** Updates in this incarnation. */
+  /** Returns the number of updates within the version's incarnation. */
   public static long count(long version) {
     return version & COUNT_MASK;
   }
 
   /**
-   * Updates of {@code newer} that {@code known} lacks, 0 or more. Across incarnations all updates
-   * of the new one count.
+   * Returns how many updates of {@code newer} are missing from {@code known}, 0 or more. If the
+   * incarnations differ, all updates of the new one count.
    */
   public static long behind(long known, long newer) {
     if (newer <= known) {

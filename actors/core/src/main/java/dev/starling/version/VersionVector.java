@@ -8,18 +8,21 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * What a model contains: for each tracked origin the newest {@link Version} that was mixed into it,
- * and the owner's own version, tracked or not. Versions only ever rise, unless the model is
- * replaced by another.
+ * The version vector of a model: for each tracked origin, the newest {@link Version} mixed into the
+ * model, plus the owner's own version, whether tracked or not. Versions never decrease, unless the
+ * model is replaced.
  *
- * <p>Its columns begin packed, see {@link PackedCounts}, and are moved to a wider array when one
- * outgrows that, or to meet a wider vector. They are unpacked for good by every method that is
- * given versions as an array or lends them as one, and by an incarnation above 0: so they stay
- * packed in virtual time, for as long as pushes arrive at once and no learner has come back. Used
- * by one thread, also to read.
+ * <p>The columns start packed (see {@link PackedCounts}) and are widened when a count overflows its
+ * field, or to match a wider vector. They are unpacked permanently by any method that takes or
+ * lends versions as an array, and by an incarnation above 0. They therefore stay packed in virtual
+ * time, as long as pushes arrive instantly and no learner has restarted. Confined to one thread,
+ * even for reads.
  */
 public final class VersionVector {
-  /** One in so many of the others are many: of three machines, the learners of one. */
+  /**
+   * "Many" means one in this number of the other origins, such as the learners on one of three
+   * machines.
+   */
   private static final int MANY_OF = 3;
 
   private final Origins origins;
@@ -33,14 +36,14 @@ public final class VersionVector {
   private int width;
   private long own;
 
-  /** The own version of an earlier incarnation that θ contains. */
+  /** The owner's version from an earlier incarnation that θ contains. */
   private long formerOwn;
 
   private long ownLost;
 
   private boolean hasNegative;
 
-  /** Origins never heard of. */
+  /** Number of origins never heard from. */
   private int unheard;
 
   /** See {@link #isCatchingUp()}. */
@@ -49,7 +52,7 @@ public final class VersionVector {
   private long advances;
   private int newlyHeard;
 
-  /** A vector that knows of nothing but {@code own}, the version that {@code owner} starts with. */
+  /** Creates a vector that holds only {@code own}, the initial version of {@code owner}. */
   public VersionVector(Origins origins, int owner, long own) {
     this.origins = origins;
     this.owner = owner;
@@ -65,27 +68,29 @@ public final class VersionVector {
     return origins;
   }
 
-  /** The learner whose model this describes. */
+  /** Returns the learner whose model this vector describes. */
   public int owner() {
     return owner;
   }
 
-  /** Number of columns. */
+  /** Returns the number of columns. */
   public int count() {
     return count;
   }
 
-  /** Version of the origin in {@code column}; {@link Version#NONE} when never heard of. */
+  /**
+   * Returns the version in {@code column}; {@link Version#NONE} if its origin was never heard from.
+   */
   public long column(int column) {
     return PackedCounts.get(words, width, Objects.checkIndex(column, count));
   }
 
-  /** The owner's own version. */
+  /** Returns the owner's own version. */
   public long own() {
     return own;
   }
 
-  /** Version of {@code learner}; {@link Version#NONE} when never heard of or not tracked. */
+  /** Returns the version of {@code learner}; {@link Version#NONE} if unknown or not tracked. */
   public long of(int learner) {
     if (learner == owner) {
       return own;
@@ -94,18 +99,18 @@ public final class VersionVector {
     return column < 0 ? Version.NONE : column(column);
   }
 
-  /** The columns, unpacked: not to be written, and changed by the owner's next input. */
+  /** Unpacks and lends the columns. Callers must not write them; the owner's next input does. */
   public long[] lendColumns() {
     widen(PackedCounts.WHOLE);
     return words;
   }
 
-  /** Reads the first columns into the cache; what it returns means nothing. */
+  /** Prefetches the first columns; the result is meaningless. */
   public long prefetch() {
     return PackedCounts.prefetch(words);
   }
 
-  /** Whether it was given a column below 0, which no version is. */
+  /** Whether the vector was given a negative, and therefore invalid, version. */
   public boolean hasNegative() {
     return hasNegative;
   }
@@ -115,7 +120,10 @@ public final class VersionVector {
     copyColumns(0, target, 0, count);
   }
 
-  /** Copies {@code length} columns, from {@code first} on, to {@code target} from {@code at} on. */
+  /**
+   * Copies {@code length} columns, starting at {@code first}, to {@code target} at index {@code
+   * at}.
+   */
   public void copyColumns(int first, long[] target, int at, int length) {
     if (width == PackedCounts.WHOLE) {
       System.arraycopy(words, first, target, at, length);
@@ -126,19 +134,22 @@ public final class VersionVector {
     }
   }
 
-  /** Sum over the columns of the updates that {@code received} has and this vector lacks. */
+  /** Counts the updates that {@code received} has and this vector lacks, over all columns. */
   public long lacks(long[] received) {
     return behind(lendColumns(), received);
   }
 
-  /** The same of a vector such as {@link #raise(VersionVector)} takes. */
+  /**
+   * Counts the updates that {@code received} has and this vector lacks. The argument has the same
+   * requirements as in {@link #raise(VersionVector)}.
+   */
   public long lacks(VersionVector received) {
     return packAlike(received)
         ? PackedCounts.lacks(words, received.words, width)
         : lacks(received.words);
   }
 
-  /** Sum over the columns of the updates that this vector has and {@code received} lacks. */
+  /** Counts the updates that this vector has and {@code received} lacks, over all columns. */
   public long exceeds(long[] received) {
     return behind(received, lendColumns());
   }
@@ -150,14 +161,14 @@ public final class VersionVector {
     return "learner " + owner + " at " + own + ": " + Arrays.toString(columns);
   }
 
-  /** One more update of the owner. */
+  /** Increments the owner's version. */
   public void advanceOwn() {
     setOwn(own + 1);
   }
 
   /**
-   * N ← max(N, {@code received}); the owner's version stays. Says in {@link #advances()} and {@link
-   * #newlyHeard()} what that brought.
+   * Merges N ← max(N, {@code received}), leaving the owner's version unchanged. {@link #advances()}
+   * and {@link #newlyHeard()} then report the changes.
    */
   public void raise(long[] received) {
     widen(PackedCounts.WHOLE);
@@ -173,9 +184,10 @@ public final class VersionVector {
   }
 
   /**
-   * As {@link #raise(long[])}, and quicker while both are packed.
+   * Merges like {@link #raise(long[])}, but faster while both vectors are packed.
    *
-   * @param received of the same origins and the same thread; it may be packed less closely after
+   * @param received must have the same origins and belong to the same thread; may be widened by
+   *     this call
    */
   public void raise(VersionVector received) {
     if (!packAlike(received) || (ownColumn >= 0 && received.column(ownColumn) > own)) {
@@ -188,7 +200,9 @@ public final class VersionVector {
     isCatchingUp = false;
   }
 
-  /** N ← {@code received}, as the model is replaced; the owner's version stays. */
+  /**
+   * Sets N ← {@code received} when the model is replaced, leaving the owner's version unchanged.
+   */
   public void replace(long[] received) {
     widen(PackedCounts.WHOLE);
     isCatchingUp = false;
@@ -202,17 +216,17 @@ public final class VersionVector {
     recount();
   }
 
-  /** By how many updates the last {@link #raise} advanced the origins heard of before. */
+  /** Returns the number of updates that the last {@link #raise} added for already known origins. */
   public long advances() {
     return advances;
   }
 
-  /** Of how many origins the last {@link #raise} was the first to tell. */
+  /** Returns the number of origins first heard from in the last {@link #raise}. */
   public int newlyHeard() {
     return newlyHeard;
   }
 
-  /** How many of the origins in {@code live} were ever heard of, the owner included. */
+  /** Counts the origins in {@code live} that have been heard from, including the owner. */
   public int countHeard(IntPredicate live) {
     int heard = 1;
     for (int i = 0; i < count; i++) {
@@ -224,8 +238,8 @@ public final class VersionVector {
   }
 
   /**
-   * The median of the updates of the other origins, as far as they were ever heard of, each in its
-   * newest incarnation; 0 when none was.
+   * Returns the median update count of the other known origins, each in its newest incarnation; 0
+   * if none is known.
    */
   public long medianOfOthers() {
     long[] counts =
@@ -238,11 +252,11 @@ public final class VersionVector {
   }
 
   /**
-   * Whether a third of the other origins that the owner has heard of, or more, are over {@code
-   * lead} updates behind it, as far as it knows.
+   * Whether at least a third of the other known origins are more than {@code lead} updates behind
+   * the owner, according to this vector.
    *
-   * @param counts whether an origin does, by learner; those in a later incarnation never do, since
-   *     their counts began anew
+   * @param counts selects the origins to consider, by learner id; restarted origins are always
+   *     excluded, because their counts began again at 0
    */
   public boolean isAheadOfMany(long lead, IntPredicate counts) {
     long least = Version.count(own) - lead;
@@ -255,14 +269,16 @@ public final class VersionVector {
           && Version.incarnation(version) == 0
           && counts.test(origins.learnerAt(column))) {
         counted++;
-        // The sign: a branch would often be mispredicted.
+        // Adds the sign bit, because a branch would often be mispredicted.
         far += (int) ((Version.count(version) - least) >>> (Long.SIZE - 1));
       }
     }
     return far > 0 && MANY_OF * far >= counted;
   }
 
-  /** The same where every origin counts; {@code lead} is 0 or more. */
+  /**
+   * Applies {@link #isAheadOfMany(long, IntPredicate)} to all origins; {@code lead} is 0 or more.
+   */
   public boolean isAheadOfMany(long lead) {
     if (width == PackedCounts.WHOLE) {
       return isAheadOfMany(lead, learner -> true);
@@ -271,20 +287,22 @@ public final class VersionVector {
     return far > 0 && MANY_OF * far >= count - unheard - (ownColumn < 0 ? 0 : 1);
   }
 
-  /** The owner comes back with no model. */
+  /** Records that the owner has restarted without a model. */
   public void beginCatchingUp() {
     isCatchingUp = true;
   }
 
   /**
-   * Whether the owner has come back, and has mixed nothing since: what others did while it was not
-   * there says nothing of rates.
+   * Whether the owner has restarted and mixed nothing since. The peers' progress during its absence
+   * must not enter rate estimates.
    */
   public boolean isCatchingUp() {
     return isCatchingUp;
   }
 
-  /** Updates of an earlier incarnation that others have heard of and that θ has lost. */
+  /**
+   * Returns the number of updates of an earlier incarnation that peers have seen but θ has lost.
+   */
   public long ownLost() {
     return ownLost;
   }
@@ -299,7 +317,7 @@ public final class VersionVector {
     }
   }
 
-  /** Restores all but the own version, if that is of a higher incarnation than the saved one. */
+  /** Restores the saved vector, but keeps the owner's version if its incarnation is higher. */
   public void restore(StateReader in) {
     int tracked = in.getInt();
     if (tracked != count) {
@@ -339,7 +357,7 @@ public final class VersionVector {
     return sum;
   }
 
-  /** Up to the first column whose incarnations differ, which it returns. */
+  /** Merges up to the first column whose incarnations differ, and returns that column's index. */
   private int raiseWithinIncarnations(long[] received) {
     long sum = 0;
     int i = 0;
@@ -349,7 +367,7 @@ public final class VersionVector {
         break;
       }
       long ahead = received[i] - known;
-      // Without a branch, which would be mispredicted for every other origin.
+      // Branch-free, because a branch would be mispredicted half the time.
       long advance = ahead & ~(ahead >> (Long.SIZE - 1));
       words[i] = known + advance;
       sum += advance;
@@ -372,7 +390,7 @@ public final class VersionVector {
     unheard -= newlyHeard;
   }
 
-  /** Makes anew what is kept beside the columns. The owner is never news, so not unheard. */
+  /** Recomputes the fields derived from the columns. The owner never counts as unheard. */
   private void recount() {
     unheard = 0;
     hasNegative = false;
@@ -382,7 +400,7 @@ public final class VersionVector {
     }
   }
 
-  /** Returns whether the two are packed at all. */
+  /** Widens both vectors to a common width, and returns whether they are still packed. */
   private boolean packAlike(VersionVector other) {
     other.widen(width);
     widen(other.width);

@@ -23,11 +23,11 @@ import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
 
 /**
- * Learners that send after each update, and wait for nobody: what a {@link AsyncAlgorithm} says
- * goes out in messages, and comes in whole or not at all. A lost message is not sent again, for a
- * newer one follows. Who has made all its updates goes on sending as often as the others make
- * theirs, or the slowest would end alone. A learner that has lost its model asks any other for the
- * whole of it. Used by one thread.
+ * The protocol for asynchronous (wait-free) algorithms. After each update the learner sends the
+ * messages that its {@link AsyncAlgorithm} requests; a message is delivered completely or not at
+ * all. Lost messages are not retransmitted, because newer ones follow. A finished learner keeps
+ * sending at the network's update rate, so that stragglers do not finish in isolation. A learner
+ * that has lost its model fetches a complete one from a random peer. Used by one thread.
  */
 public final class AsyncProtocol implements UpdateDrivenProtocol {
   private static final double SHORTEST_REST_NS = 1e6;
@@ -47,7 +47,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   private boolean hasModel;
   private boolean isResting;
 
-  /** How often the learner has sent without an update. */
+  /** Number of times that the learner has sent without an update, after finishing. */
   private long rests;
 
   public AsyncProtocol(
@@ -112,7 +112,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     askForWhole(nowNs, effects);
   }
 
-  /** Ticks come only while a model is waited for, and after the last update. */
+  /** Ticks occur only while the learner awaits a model, and after its last update. */
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     if (hasModel && isResting) {
@@ -207,7 +207,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     return post;
   }
 
-  /** For a message of each kind and a whole model to everybody. */
+  /** Returns a limit with room for one message of each kind and one whole model per learner. */
   private int outboxLimit() {
     long most = (1L + algorithm.kinds()) * model.versions().origins().learners();
     return (int) Math.max(MessageOutbox.CAPACITY, Math.min(most, 1 << 20));
@@ -244,7 +244,8 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       post.sendNext(effects);
       return Mixed.NOTHING;
     }
-    // What was mixed as the update began is told of before a newer model takes its place.
+    // Merge the metadata of models mixed at the start of the update before a newer model replaces
+    // it.
     kept.settle(effects);
     algorithm.receive(model.theta(), peerMessage.source(), peerMessage.contents(), post);
     kept.onTaken(peerMessage, effects);
@@ -265,7 +266,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       }
       case MODEL_PARAMETERS -> {
         counters.framesMixed++;
-        // A sum may be larger than any model: there, what is new in it is looked at.
+        // A cumulative sum may exceed the bound for models, so its increment is checked instead.
         boolean isSane =
             algorithm.sumsOf(peerMessage.contents().kind()) == null
                 ? model.guard().isSane(frame.parameters())
@@ -278,7 +279,9 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     };
   }
 
-  /** Whether there is something in it to be taken; of a sum only that is left. */
+  /**
+   * Decompresses a message or reduces a cumulative sum to its increment; false if it is unusable.
+   */
   private boolean isOpened(IncomingMessage peerMessage) {
     if (algorithm.isPacked(peerMessage.contents().kind())) {
       return algorithm.unpack(peerMessage.source(), model.theta(), peerMessage.contents(), post)

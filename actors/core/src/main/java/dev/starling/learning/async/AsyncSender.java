@@ -14,12 +14,12 @@ import dev.starling.params.Kernels;
 import dev.starling.version.Version;
 
 /**
- * What a learner on its own clock sends, one message at a time, as a host takes them. What is in
- * one is written as it leaves, so that a slow link gets less of it, and never old models. Used by
- * one thread.
+ * The send queue of an asynchronous learner; the host takes one message at a time. A message's
+ * contents are written when it leaves, so a slow link carries fewer messages, but never old models.
+ * Used by one thread.
  */
 final class AsyncSender implements Outbox, AutoCloseable {
-  /** Stands for a message where a whole model is asked for. */
+  /** The sequence number reserved for a state transfer of the whole model. */
   static final long WHOLE_MODEL = 0;
 
   private final MixedModel model;
@@ -35,7 +35,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
   private boolean isBroken;
 
   /**
-   * @param contents what is sent is put there
+   * @param contents the buffer for outgoing messages
    */
   AsyncSender(
       MixedModel model,
@@ -59,35 +59,35 @@ final class AsyncSender implements Outbox, AutoCloseable {
     return isSending;
   }
 
-  /** The message that left last. */
+  /** Returns the message sent last. */
   PeerMessage leaving() {
     return peerMessage;
   }
 
-  /** Messages that wait for their turn. */
+  /** Returns the number of queued messages. */
   int waiting() {
     return outbox.size();
   }
 
-  /** Words of the vector in the message that left last; 0 unless the algorithm wrote it. */
+  /** Returns the last message's vector length in 32-bit words; 0 unless the algorithm wrote it. */
   int wordsLeaving() {
     return peerMessage.type() == PeerMessage.Type.SHARE ? contents.to() - contents.from() : 0;
   }
 
-  /** Whether something was not sent because it is not finite. */
+  /** Whether a message was withheld because its values diverged. */
   boolean isBroken() {
     return isBroken;
   }
 
-  /** Number of the message that left last; higher each time, over all incarnations. */
+  /** Returns the sequence number of the last message; it increases across incarnations. */
   long sequence() {
     return sequence;
   }
 
   /**
-   * Goes on above {@code saved}.
+   * Continues sequence numbers above {@code saved}.
    *
-   * @return whether this incarnation is above it already
+   * @return whether this incarnation is newer than the saved one
    */
   boolean restore(long saved) {
     boolean isNewLife = Version.incarnation(sequence) > Version.incarnation(saved);
@@ -107,17 +107,17 @@ final class AsyncSender implements Outbox, AutoCloseable {
     outbox.remove(PeerMessage.Type.SHARE);
   }
 
-  /** {@code giver} is asked for its whole model. */
+  /** Queues a request for the whole model of {@code giver}. */
   void ask(int giver) {
     outbox.addOnce(PeerMessage.Type.REQUEST, giver, WHOLE_MODEL, 0);
   }
 
-  /** {@code asker} gets the whole model. */
+  /** Queues the whole model for {@code asker}. */
   void give(int asker) {
     outbox.addOnce(PeerMessage.Type.MODEL, asker, WHOLE_MODEL, 0);
   }
 
-  /** Sends what waits, unless something is under way. */
+  /** Sends the next queued message, unless one is in flight. */
   void sendNext(LearnerEffects effects) {
     while (!isSending && !isBroken && !outbox.isEmpty()) {
       outbox.poll(peerMessage);
@@ -126,7 +126,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
       } else if (peerMessage.type() == PeerMessage.Type.SHARE) {
         write();
       } else {
-        // Whoever asks is judged by which of its lives it is in.
+        // The receiver needs the version to reject requests of an old incarnation.
         peerMessage.carryVersions(null, model.versions().own(), 0);
       }
       if (!isBroken) {
@@ -137,7 +137,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     }
   }
 
-  /** What was under way has been dealt with. */
+  /** Records the outcome of the message in flight. */
   void onSent(Offer outcome) {
     if (!isSending) {
       throw new IllegalStateException("no parcel is under way");
@@ -150,7 +150,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     }
   }
 
-  /** Forgets what waits; what is under way goes on. */
+  /** Drops the queued messages; the one in flight is unaffected. */
   void clear() {
     outbox.clear();
     isBroken = false;
@@ -174,7 +174,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     if (!isBroken) {
       algorithm.pack(peerMessage.target(), contents);
     }
-    // The remainder tells the kind, in every frame.
+    // Every frame encodes the message kind as its sequence count modulo the number of kinds.
     sequence += 1 + Math.floorMod(kind - 1 - Version.count(sequence), algorithm.kinds());
     long number = Double.doubleToRawLongBits(contents.number());
     peerMessage.aim(PeerMessage.Type.SHARE, peerMessage.target(), sequence, number);

@@ -9,11 +9,13 @@ import dev.starling.params.StateWriter;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * What came with models that an algorithm keeps for later, by source: the learner knows of it once
- * its own model contains them. Used by one thread.
+ * Holds, by source, the metadata of models that an algorithm buffers for later mixing. Their
+ * versions are merged only once the learner's model contains them. Used by one thread.
  */
 final class BufferedMetadata {
-  /** Of the source's trim of the gossip rate, which is 0 unless learners push. */
+  /**
+   * Mixing weight of the source's rate-controller integral term, which is 0 unless learners push.
+   */
   private static final double INTEGRAL_WEIGHT = 0.5;
 
   private final AsyncAlgorithm algorithm;
@@ -25,7 +27,7 @@ final class BufferedMetadata {
     this.model = model;
   }
 
-  /** {@code peerMessage} was taken, in place of what was kept of its source. */
+  /** Records that the algorithm accepted {@code peerMessage}, replacing its source's entry. */
   void onTaken(IncomingMessage peerMessage, LearnerEffects effects) {
     forgetDropped();
     if (algorithm.keepsForLater()) {
@@ -36,7 +38,9 @@ final class BufferedMetadata {
     }
   }
 
-  /** Learns of what the algorithm has mixed since, and forgets what it has dropped. */
+  /**
+   * Merges the metadata of models that the algorithm has mixed, and discards that of dropped ones.
+   */
   void settle(LearnerEffects effects) {
     forgetDropped();
     learnOfMixed(effects);

@@ -16,13 +16,13 @@ import dev.starling.params.StateWriter;
 import java.util.Arrays;
 
 /**
- * Push gossip in fewer bytes. Pushes are due by the gossip clock and its law, and travel as the
- * messages of a {@link AsyncProtocol}, since a packed model is of use only when it is whole. A few
- * may wait for the link: they are written as they leave, so waiting does not make them old. What
- * its link carries a restarted learner finds out anew. Used by one thread.
+ * Push gossip with compressed models. The gossip clock and its rate policy schedule the pushes.
+ * They travel as {@link AsyncProtocol} messages, because a compressed model is usable only when
+ * complete. A few pushes may queue for the link; they are written when they leave, so queueing does
+ * not make them stale. A restarted learner measures its link again. Used by one thread.
  */
 public final class CompressedPushProtocol implements GossipProtocol {
-  /** Further ticks count as busy. */
+  /** Maximum number of queued pushes; further ticks count as busy. */
   private static final int MOST_WAITING = 6;
 
   private final AsyncProtocol messages;
@@ -48,7 +48,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
     post = messages.post();
     kinds = algorithm.choices();
     budget = new LinkBudget(Arrays.stream(kinds).map(algorithm::endOf).toArray());
-    // A rate that is given does not fall with that of the updates.
+    // Slowing the updates does not lower a fixed gossip rate.
     slowsUpdates = algorithm.isAdaptive() && settings.capacity() instanceof CapacitySettings.Law;
   }
 
@@ -62,7 +62,10 @@ public final class CompressedPushProtocol implements GossipProtocol {
     return messages.isBroken();
   }
 
-  /** Where the budget makes room, the clock is not to be clamped to what larger pushes allowed. */
+  /**
+   * False when the link budget manages the load, so that back-pressure does not limit the clock to
+   * a rate measured with larger pushes.
+   */
   @Override
   public boolean isBusy() {
     return !slowsUpdates && isJammed();
@@ -81,7 +84,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
   @Override
   public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
     isAsking = false;
-    // The gossip clock goes on after the last update.
+    // The gossip clock keeps running after the last update.
     messages.onStart(false, nowNs, effects);
   }
 
@@ -107,7 +110,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
     }
     int waiting = post.waiting();
     post.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
-    // One to that peer may wait already.
+    // A push to that peer may already be queued.
     model.counters().pushesBusy += post.waiting() == waiting ? 1 : 0;
     post.sendNext(effects);
   }

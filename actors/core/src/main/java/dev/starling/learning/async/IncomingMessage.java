@@ -7,9 +7,9 @@ import dev.starling.version.VersionVector;
 import org.agrona.collections.IntHashSet;
 
 /**
- * One message on its way in: a number, versions, and a vector or a part of one, put together from
- * frames. Those of the vector may come in any order, and all may come twice. Used for message after
- * message; used by one thread.
+ * Reassembles one incoming message from its frames: a scalar, versions, and all or part of a
+ * vector. Vector frames may arrive in any order, and any frame may be duplicated. Instances are
+ * reused; used by one thread.
  */
 final class IncomingMessage implements AutoCloseable {
   private final Contents contents;
@@ -26,7 +26,7 @@ final class IncomingMessage implements AutoCloseable {
     contents = new Contents(parameters);
   }
 
-  /** Begins with any of its frames, which arrives at a learner that knows {@code known}. */
+  /** Starts a message from any of its frames; {@code known} is the receiver's version vector. */
   void open(FrameView frame, int kind, int from, int to, VersionVector known) {
     isOpen = true;
     contents.begin(kind, from, to);
@@ -58,7 +58,7 @@ final class IncomingMessage implements AutoCloseable {
     return sequence;
   }
 
-  /** When a frame of it came last, counted in frames. */
+  /** Returns the logical time of the last frame, counted in frames received. */
   long usedAt() {
     return usedAt;
   }
@@ -71,7 +71,7 @@ final class IncomingMessage implements AutoCloseable {
     return news;
   }
 
-  /** The news, which are the caller's from now on. */
+  /** Returns the metadata and transfers its ownership to the caller. */
   SourceMetadata handOverMetadata() {
     SourceMetadata given = news;
     news = new SourceMetadata();
@@ -88,9 +88,7 @@ final class IncomingMessage implements AutoCloseable {
     return true;
   }
 
-  /**
-   * @return whether the frame was the next one
-   */
+  /** Adds a version frame, and returns whether it was the next one expected. */
   boolean takeVersions(FrameView frame) {
     if (!news.expects(frame)) {
       return false;
@@ -99,9 +97,7 @@ final class IncomingMessage implements AutoCloseable {
     return true;
   }
 
-  /**
-   * @return whether they are new, and of this message
-   */
+  /** Adds a parameter frame, and returns whether it was new and within the message's range. */
   boolean takeParameters(FrameView frame) {
     boolean isWithin =
         frame.offset() >= contents.from() && frame.offset() + frame.length() <= contents.to();

@@ -7,10 +7,10 @@ import dev.starling.version.Version;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The messages under way to a learner that takes them whole, in a bounded table. Of one source and
- * kind an older message is refused once a newer is whole. When all slots are taken, the message
- * that was quiet for longest is given up, with what is still to come of it: or many that come at
- * once would take the slots from each other until none was whole. Used by one thread.
+ * A bounded reassembly table for a learner's incoming messages. Per source and kind, older messages
+ * are rejected once a newer one is complete. When the table is full, the least recently used
+ * message is evicted and its remaining frames are rejected; otherwise many concurrent messages
+ * would evict each other until none completed. Used by one thread.
  */
 final class IncomingMessages implements AutoCloseable {
   private static final long NONE = -1;
@@ -19,10 +19,10 @@ final class IncomingMessages implements AutoCloseable {
   private final MixedModel model;
   private final IncomingMessage[] slots;
 
-  /** By source and kind: the newest message that was whole or was given up for another. */
+  /** Sequence number of the newest completed or evicted message, by source and kind. */
   private final Long2LongHashMap newest = new Long2LongHashMap(NONE);
 
-  /** By source: the highest incarnation of which a message was whole. */
+  /** The highest incarnation with a completed message, by source. */
   private final Long2LongHashMap lives = new Long2LongHashMap(NONE);
 
   private long frames;
@@ -34,9 +34,9 @@ final class IncomingMessages implements AutoCloseable {
   }
 
   /**
-   * The message that {@code frame} is part of.
+   * Returns the message that {@code frame} belongs to.
    *
-   * @return null where it is older than one that was whole or given up, or that one
+   * @return null if that message, or a newer one, has already been completed or evicted
    */
   IncomingMessage of(FrameView frame) {
     long sequence = frame.pushSequence();
@@ -58,7 +58,7 @@ final class IncomingMessages implements AutoCloseable {
     return slot;
   }
 
-  /** {@code whole} is made use of, and what its source sent before is worth nothing now. */
+  /** Releases a consumed message, and abandons older ones of the same source and kind. */
   void finish(IncomingMessage whole) {
     long key = keyOf(whole.source(), whole.sequence());
     newest.put(key, whole.sequence());
@@ -90,7 +90,7 @@ final class IncomingMessages implements AutoCloseable {
     }
   }
 
-  /** One that is not in use, or that was quiet for longest. */
+  /** Returns a free slot, evicting the least recently used message if necessary. */
   private IncomingMessage free() {
     IncomingMessage quietest = null;
     for (int at = 0; at < slots.length; at++) {

@@ -1,5 +1,5 @@
 /**
- * Own clocks: a learner sends after each of its own updates and waits for nobody, as a {@link
- * dev.starling.algorithm.async.AsyncAlgorithm} says.
+ * Asynchronous (wait-free) algorithms: a learner sends after each of its own updates and waits for
+ * no peer, as a {@link dev.starling.algorithm.async.AsyncAlgorithm} specifies.
  */
 package dev.starling.learning.async;

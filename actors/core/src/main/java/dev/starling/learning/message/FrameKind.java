@@ -1,51 +1,50 @@
 package dev.starling.learning.message;
 
 /**
- * What a frame is. A push is frames of the first two kinds; the others belong to the difference
- * exchange, see {@code ExchangeProtocol}, as they are told here. Learners in rounds use five of
- * them with a label in place of the ticket: see {@code RoundsProtocol}. The order is not that of
- * the bytes on the wire.
+ * The type of a frame. A push consists of frames of the first two kinds. The kinds from REQUEST to
+ * GONE are described here as {@code ExchangeProtocol} uses them; {@code RoundsProtocol} reuses some
+ * of them, with a label in place of the ticket. The declaration order is not the wire encoding.
  */
 public enum FrameKind {
   /** Versions of a push. */
   PUSH_VERSIONS(Payload.VERSIONS),
   /** Parameters of a push. */
   PUSH_PARAMETERS(Payload.PARAMETERS),
-  /** May I exchange with you? Sequence: number of the exchange, counted by the asker. Value: 0. */
+  /** Requests an exchange. Sequence: the initiator's exchange number. Value: 0. */
   REQUEST(Payload.VALUE),
-  /** You may. Sequence: that of the request. Value: the ticket, counted by the granter. */
+  /** Accepts a request. Sequence: the request's. Value: the ticket, numbered by the responder. */
   GRANT(Payload.VALUE),
-  /** Not now: too many are under way. Sequence: that of the request. Value: 0. */
+  /** Refuses a request because all slots are in use. Sequence: the request's. Value: 0. */
   REFUSAL(Payload.VALUE),
-  /** What the model of the asker contains. Sequence: the ticket, as in all kinds that follow. */
+  /** The initiator's version vector. Sequence: the ticket, here and in all kinds up to GONE. */
   MODEL_VERSIONS(Payload.VERSIONS),
-  /** The model of the asker. */
+  /** The initiator's model. */
   MODEL_PARAMETERS(Payload.PARAMETERS),
-  /** No more of the model is taken. Value: how many parameters of it were. */
+  /** Announces that no more of the model is accepted. Value: the number of parameters accepted. */
   DIFFERENCE(Payload.VALUE),
-  /** What the model of the granter contained before any of that. */
+  /** The responder's version vector from before the exchange. */
   DIFFERENCE_VERSIONS(Payload.VERSIONS),
-  /** What the granter has added to its model, and the asker is to take from its own. */
+  /** The difference that the responder added to its model and the initiator must subtract. */
   DIFFERENCE_PARAMETERS(Payload.PARAMETERS),
-  /** What became of my model? Value: from which parameter on the difference is missing. */
+  /** Requests retransmission of the difference. Value: the index of the first missing parameter. */
   QUERY(Payload.VALUE),
-  /** The ticket is done with. Value: 0. */
+  /** Acknowledges the difference and releases the ticket. Value: 0. */
   RECEIPT(Payload.VALUE),
-  /** Nothing was taken under that ticket, and nothing will be. Value: 0. */
+  /** Reports that nothing was or will be applied under the ticket. Value: 0. */
   GONE(Payload.VALUE),
   /**
-   * What goes with a model on own clocks: see {@code AsyncProtocol}. Sequence: that of the message.
-   * Value: the bits of a float64, at least 0.
+   * The scalar that accompanies a model in {@code AsyncProtocol}. Sequence: the message's. Value:
+   * the bits of a non-negative float64.
    */
   NUMBER(Payload.VALUE),
-  /** Words that stand for a model: see {@link dev.starling.algorithm.compress.Compressor}. */
+  /** A compressed model; see {@link dev.starling.algorithm.compress.Compressor}. */
   PACKED_MODEL(Payload.PARAMETERS),
   /**
-   * What one stage of a model gives the next: see {@code MicroBatchScheduler}. Sequence: that of
-   * the pass, as in the kind that follows.
+   * The activations that a pipeline stage sends to the next; see {@code MicroBatchScheduler}.
+   * Sequence: the micro-batch number, here and in PASS_GRADIENT.
    */
   PASS(Payload.PARAMETERS),
-  /** What comes back: derivatives of the loss, and then the loss. */
+  /** The gradient of the loss with respect to those activations, followed by the loss. */
   PASS_GRADIENT(Payload.PARAMETERS);
 
   private final Payload payload;
@@ -58,11 +57,11 @@ public enum FrameKind {
     return payload;
   }
 
-  /** What follows the header. */
+  /** The type of data that follows the header. */
   public enum Payload {
     /** Versions of consecutive columns, one int64 each. */
     VERSIONS(Long.BYTES),
-    /** Consecutive parameters, one float32 each, or words of as many bytes. */
+    /** Consecutive parameters, one float32 each, or 32-bit words of a compressed model. */
     PARAMETERS(Float.BYTES),
     /** One int64. */
     VALUE(Long.BYTES);
@@ -73,7 +72,7 @@ public enum FrameKind {
       this.elementBytes = elementBytes;
     }
 
-    /** Bytes of one version, parameter or value. */
+    /** Returns the size in bytes of one version, parameter or value. */
     public int elementBytes() {
       return elementBytes;
     }

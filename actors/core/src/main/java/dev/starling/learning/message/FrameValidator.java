@@ -5,9 +5,9 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
 /**
- * Refuses frames that cannot be: with a source, offset, length, trim or version out of range, or
- * with an update of the receiver that it has not made; and those of a learner that lives elsewhere
- * by now. Stateless but for what it compares with.
+ * Validates incoming frames. Detects a source, offset, length, integral term or version that is out
+ * of range, a claim to an update that the receiver has not made, and a sender that a newer
+ * incarnation has superseded. Holds no state apart from its reference values.
  */
 public final class FrameValidator {
   private final VersionVector known;
@@ -35,7 +35,7 @@ public final class FrameValidator {
         };
   }
 
-  /** Whether versions claim an update of the receiver that it has not made. */
+  /** Whether the frame's versions claim an update that the receiver has not made. */
   public boolean claimsOurFuture(FrameView frame) {
     int index = known.ownColumn() - frame.offset();
     return known.ownColumn() >= 0
@@ -45,9 +45,9 @@ public final class FrameValidator {
   }
 
   /**
-   * Whether the source has come to live again since, as a higher incarnation: this is who it was,
-   * on a host that stood still or was cut off, and knows nothing of what the others did meanwhile.
-   * Of a source that is not tracked nobody can tell.
+   * Whether a higher incarnation of the source is known. Such a frame comes from a zombie on a host
+   * that was paused or partitioned, and that has missed its peers' progress since. Always false for
+   * an untracked source.
    */
   public boolean isOutlived(FrameView frame) {
     return Version.incarnation(frame.sourceVersion())

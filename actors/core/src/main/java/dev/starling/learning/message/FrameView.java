@@ -4,49 +4,51 @@ import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * One frame as it lies in the transport's memory: borrowed, and valid only inside the call that
- * hands it over. A push is one or more frames of versions, then one or more of parameters; each
- * carries the whole header, so that frames are understood without reassembly. {@link FrameKind}
- * tells what else there is.
+ * A zero-copy view of one frame in the transport's buffer, valid only during the call that delivers
+ * it. A push is one or more version frames followed by one or more parameter frames. Each carries
+ * the full header, so frames need no reassembly. {@link FrameKind} lists the other kinds.
  */
 public interface FrameView {
 
   /** Identifies the sending stream; sequences are unique within (session, source). */
   int session();
 
-  /** What it is; a frame of a push unless told otherwise. */
+  /** Returns the frame's kind; by default one of the two push kinds. */
   default FrameKind kind() {
     return carriesVersions() ? FrameKind.PUSH_VERSIONS : FrameKind.PUSH_PARAMETERS;
   }
 
-  /** Learner that sent it. */
+  /** Returns the id of the sending learner. */
   int source();
 
-  /** Learner that it is meant for. */
+  /** Returns the id of the receiving learner. */
   int target();
 
-  /** Number of the push, counted by its source, or what {@link FrameKind} says. */
+  /** Returns the source's sequence number of the push; see {@link FrameKind} for other kinds. */
   long pushSequence();
 
-  /** The source's own version as the push began: see {@link dev.starling.version.Version}. */
+  /** Returns the source's own {@link dev.starling.version.Version} at the start of the push. */
   long sourceVersion();
 
-  /** The source's capacity trim, averaged as θ is; 0 where there is none. */
+  /**
+   * Returns the integral term of the source's rate controller, averaged like θ; 0 if it has none.
+   */
   double capacityIntegral();
 
-  /** Whether this frame carries versions. */
   boolean carriesVersions();
 
-  /** Index of the first version column, or of the first parameter, in this frame. */
+  /** Returns the index of the first version column or parameter in this frame. */
   int offset();
 
-  /** Number of version columns, or of parameters, in this frame. */
+  /** Returns the number of version columns or parameters in this frame. */
   int length();
 
-  /** Version of column {@code offset() + index}; only where {@link #carriesVersions()}. */
+  /**
+   * Returns the version in column {@code offset() + index}. Requires {@link #carriesVersions()}.
+   */
   long version(int index);
 
-  /** Whether some version of this frame is below 0; only where {@link #carriesVersions()}. */
+  /** Whether any version in this frame is negative. Requires {@link #carriesVersions()}. */
   default boolean hasNegativeVersion() {
     long bits = 0;
     for (int i = 0; i < length(); i++) {
@@ -56,34 +58,34 @@ public interface FrameView {
   }
 
   /**
-   * The source's own vector, where this frame has all of it, the source is of the same thread, and
-   * it has no input until the last frame of this push has come. Null where versions have to be
-   * copied.
+   * Lends the source's own version vector, to avoid a copy. This is possible only if the frame
+   * covers the whole vector, the source runs on the same thread, and the source handles no input
+   * before the push's last frame arrives. Returns null if the versions must be copied.
    */
   default VersionVector lentVersions() {
     return null;
   }
 
   /**
-   * All parameters of the push, where the frame that brings them would follow this one at once. A
-   * learner that counts the push as mixed has taken them, and is not to be given that frame. Null
-   * where they have to be waited for.
+   * Lends all parameters of the push, if their frame would immediately follow this one. A learner
+   * that then counts the push as mixed has consumed them, and must not be given that frame. Returns
+   * null if the learner must wait for the parameter frames.
    */
   default ParameterView lentParameters() {
     return null;
   }
 
-  /** Copies all versions of this frame to {@code target} from {@code at} on; only where it has. */
+  /** Copies this frame's versions to {@code target} at index {@code at}. Version frames only. */
   default void copyVersions(long[] target, int at) {
     for (int i = 0; i < length(); i++) {
       target[at + i] = version(i);
     }
   }
 
-  /** The parameters; only in a frame of parameters. */
+  /** Returns the parameters. Parameter frames only. */
   ParameterView parameters();
 
-  /** The value; only in a frame of one value, which those of a push are not. */
+  /** Returns the value of a single-value frame. A push has no such frames. */
   default long value() {
     throw new IllegalStateException("a frame of a push carries no value");
   }

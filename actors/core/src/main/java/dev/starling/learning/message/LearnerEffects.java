@@ -1,24 +1,24 @@
 package dev.starling.learning.message;
 
 /**
- * What a learner asks of its host. The learner decides, the host acts: it sends, wakes the learner,
- * and writes down what was measured. Called on the host's thread, inside an input of the learner;
- * primitives only, since at a million inputs a second there is no room for an object each.
+ * The side effects that a learner requests from its host: sending, timers and measurements. Called
+ * on the host's thread, during one of the learner's inputs. Calls allocate nothing, because an
+ * object per call is too costly at a million inputs per second.
  */
 public interface LearnerEffects {
 
   /**
-   * Send the whole model to {@code peer}. The host captures the version vector now, sends it first,
-   * and then θ as it is while each frame leaves. It answers with {@code Learner.onPushSent} exactly
-   * once, after this input has returned or inside a later one; until then the learner asks for no
-   * other push.
+   * Sends the whole model to {@code peer}. The host snapshots the version vector now and sends it
+   * first; each parameter frame then reads θ as it is when that frame leaves. The host must call
+   * {@code Learner.onPushSent} exactly once, after this input has returned or inside a later one.
+   * Until then the learner requests no other push.
    */
   void push(int peer);
 
   /**
-   * Send {@code peerMessage}, which is one of any protocol but push gossip. The host answers with
-   * {@code Learner.onPushSent} exactly once, as for a push; until then it may read the message, and
-   * the learner asks for no other. A host that carries pushes only has no such learners.
+   * Sends {@code peerMessage}, for any protocol other than push gossip. As with a push, the host
+   * must call {@code Learner.onPushSent} exactly once; until then it may read the message, and the
+   * learner sends no other. A host that supports only pushes must not run such protocols.
    */
   default void send(PeerMessage peerMessage) {
     throw new UnsupportedOperationException(
@@ -26,22 +26,22 @@ public interface LearnerEffects {
   }
 
   /**
-   * Wake the learner with the input of {@code kind} at {@code deadlineNs}, or at once when that has
-   * passed. A kind has one deadline; a new one replaces it.
+   * Schedules the learner's input of {@code kind} for {@code deadlineNs}, or immediately if that
+   * time has passed. Each kind has one deadline; a new one replaces the old.
    */
   void wakeAt(Wake kind, long deadlineNs);
 
-  /** Write down one measured value. */
+  /** Records one measurement. */
   void record(Measure measure, double value);
 
-  /** The learner has found itself diverged and is quarantined; {@code reason} is one line. */
+  /** Reports that the learner has diverged and is quarantined; {@code reason} is a single line. */
   void quarantined(String reason);
 
-  /** What is measured inside the learner. */
+  /** The quantities measured inside the learner. */
   enum Measure {
-    /** By how many nanoseconds an update ended after its scheduled end (paced clock only). */
+    /** Nanoseconds by which an update missed its scheduled end (paced clock only). */
     UPDATE_LATENESS_NS,
-    /** N_p[p] − N_self[p] as the first frame of a push from p came, in updates. */
+    /** N_p[p] − N_self[p] when the first frame of a push from p arrived, in updates. */
     STALENESS_SAMPLE,
     /** Mean loss of one mini-batch, before its step. */
     BATCH_LOSS

@@ -1,9 +1,9 @@
 package dev.starling.learning.message;
 
 /**
- * Messages of a learner that wait to be sent, first in, first out: a host sends one at a time. A
- * ring that grows up to a limit; beyond it a message is dropped and counted, which is as good as a
- * loss on the way. Used by one thread.
+ * A learner's FIFO send queue; the host sends one message at a time. The ring buffer grows up to a
+ * limit, beyond which messages are dropped and counted, which is equivalent to loss in the network.
+ * Used by one thread.
  */
 public final class MessageOutbox {
   public static final int CAPACITY = 32;
@@ -22,7 +22,7 @@ public final class MessageOutbox {
   }
 
   /**
-   * @param limit messages that may wait at a time, at least {@value #CAPACITY}
+   * @param limit maximum number of queued messages, at least {@value #CAPACITY}
    */
   public MessageOutbox(ExchangeCounters counters, int limit) {
     this.counters = counters;
@@ -53,7 +53,7 @@ public final class MessageOutbox {
     size++;
   }
 
-  /** As {@link #add}, unless one of that type, target and sequence waits already. */
+  /** Calls {@link #add}, unless a message with the same type, target and sequence is queued. */
   public void addOnce(PeerMessage.Type type, int target, long sequence, long value) {
     for (int i = 0; i < size; i++) {
       int at = (first + i) % types.length;
@@ -64,7 +64,7 @@ public final class MessageOutbox {
     add(type, target, sequence, value);
   }
 
-  /** Moves the first one into {@code peerMessage}. */
+  /** Dequeues the oldest message into {@code peerMessage}. */
   public void poll(PeerMessage peerMessage) {
     peerMessage.aim(types[first], targets[first], sequences[first], values[first]);
     first = (first + 1) % types.length;
@@ -75,7 +75,7 @@ public final class MessageOutbox {
     size = 0;
   }
 
-  /** Drops all of {@code type}; the others stay in order. */
+  /** Drops all messages of {@code type}, keeping the others in order. */
   public void remove(PeerMessage.Type type) {
     int kept = 0;
     for (int i = 0; i < size; i++) {
@@ -91,7 +91,7 @@ public final class MessageOutbox {
     size = kept;
   }
 
-  /** Doubles the ring, which is full; its first element comes to stand at 0. */
+  /** Doubles the full ring, up to the limit, and moves its first element to index 0. */
   private void grow() {
     int old = types.length;
     int length = (int) Math.min(limit, 2L * old);

@@ -1,16 +1,14 @@
 package dev.starling.learning.message;
 
-/** What became of one push that a learner asked its host for. */
+/** The outcome of a learner's send request. */
 public enum Offer {
-  /** Every frame was handed to the transport; whether it arrives is gossip's own risk. */
+  /** Every frame was handed to the transport. Delivery is not guaranteed. */
   SENT,
-  /** The peer's home is unknown, or the transport was down from the start: nothing was sent. */
+  /** Nothing was sent: the peer's location is unknown, or the transport was already down. */
   NOT_CONNECTED,
-  /** The transport failed with some frames sent; the receiver will see a partial push. */
+  /** The transport failed after some frames were sent; the receiver will see a partial push. */
   ABANDONED,
-  // Recordings hold them by number: new ones come last.
-  /**
-   * The peer's lane took nothing for a moment: nothing was sent, and the next push goes elsewhere.
-   */
+  // Recordings store the ordinal, so add new constants at the end.
+  /** Nothing was sent: the peer's lane was briefly full. The next push goes elsewhere. */
   PEER_FULL
 }

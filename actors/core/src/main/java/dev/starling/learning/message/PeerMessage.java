@@ -3,20 +3,21 @@ package dev.starling.learning.message;
 import dev.starling.params.ParameterVector;
 
 /**
- * What a learner sends another at once, as its host is to send it: frames of one header, {@link
- * #target()}, {@link #sequence()}, {@link #sourceVersion()} and {@link #capacityIntegral()}.
- * Learners that exchange or mix in rounds make messages of these; a push, which lends θ itself, is
- * one that the host puts together. In order:
+ * One outgoing message, which the host sends as frames with a common header: {@link #target()},
+ * {@link #sequence()}, {@link #sourceVersion()} and {@link #capacityIntegral()}. Most protocols
+ * build their own messages; for a push, which lends θ itself, the host builds it. The frames are,
+ * in order:
  *
  * <ol>
  *   <li>unless {@link #headKind()} is null, one frame of that kind with {@link #value()};
- *   <li>where {@link #versions()} is not null, all of it in frames of {@link #versionsKind()};
- *   <li>the parameters from {@link #firstParameter()} to before {@link #endParameter()} of {@link
- *       #parameters()}, in frames of {@link #parametersKind()}, each as they are when it leaves.
+ *   <li>unless {@link #versions()} is null, all versions, in frames of {@link #versionsKind()};
+ *   <li>the range of {@link #parameters()} from {@link #firstParameter()} (inclusive) to {@link
+ *       #endParameter()} (exclusive), in frames of {@link #parametersKind()}, each read when it is
+ *       sent.
  * </ol>
  *
- * <p>The learner owns it and uses one object for message after message: it may be read from {@link
- * LearnerEffects#send} until {@code Learner.onPushSent} answers for it. Used by one thread.
+ * <p>The learner owns the object and reuses it for every message. The host may read it from {@link
+ * LearnerEffects#send} until it calls {@code Learner.onPushSent}. Used by one thread.
  */
 public final class PeerMessage {
   private Type type;
@@ -35,7 +36,7 @@ public final class PeerMessage {
 
   public PeerMessage() {}
 
-  /** A message of {@code type} that carries nothing but {@code value}. */
+  /** Resets this object to a message of the given type that carries only a value. */
   public PeerMessage aim(Type newType, int newTarget, long newSequence, long newValue) {
     type = newType;
     target = newTarget;
@@ -53,14 +54,14 @@ public final class PeerMessage {
     return this;
   }
 
-  /** Adds versions, or null for none, with what its header says of their source. */
+  /** Attaches a version vector (null for none) and the header fields that describe the source. */
   public void carryVersions(long[] newVersions, long newSourceVersion, double newIntegral) {
     versions = newVersions;
     sourceVersion = newSourceVersion;
     capacityIntegral = newIntegral;
   }
 
-  /** Adds the parameters {@code from} to before {@code to} of {@code all}. */
+  /** Attaches the range of {@code all} from {@code from} (inclusive) to {@code to} (exclusive). */
   public void carryParameters(ParameterVector all, int from, int to) {
     parameters = all;
     firstParameter = from;
@@ -75,37 +76,37 @@ public final class PeerMessage {
     return type;
   }
 
-  /** The learner that it is for. */
+  /** Returns the id of the receiving learner. */
   public int target() {
     return target;
   }
 
-  /** What every frame of it has as its push sequence, 0 or more. */
+  /** Returns the non-negative sequence number in every frame's header. */
   public long sequence() {
     return sequence;
   }
 
-  /** Kind of its first frame, or null where it has none with a value. */
+  /** Returns the kind of the leading value frame, or null if there is none. */
   public FrameKind headKind() {
     return type.head;
   }
 
-  /** What the first frame carries. */
+  /** Returns the payload of the leading value frame. */
   public long value() {
     return value;
   }
 
-  /** The source's own version, as every frame is to say. */
+  /** Returns the source's own version, for every frame's header. */
   public long sourceVersion() {
     return sourceVersion;
   }
 
-  /** The source's capacity trim, as every frame is to say. */
+  /** Returns the integral term of the source's rate controller, for every frame's header. */
   public double capacityIntegral() {
     return capacityIntegral;
   }
 
-  /** Versions by column, as long as the vector; null for none. Not to be changed. */
+  /** Returns the whole version vector by column, or null for none. Callers must not modify it. */
   public long[] versions() {
     return versions;
   }
@@ -114,22 +115,22 @@ public final class PeerMessage {
     return type.carriesModel() ? FrameKind.MODEL_VERSIONS : FrameKind.DIFFERENCE_VERSIONS;
   }
 
-  /** Whether the parameters are known to be fit to be sent, and do not change until they are. */
+  /** Whether the parameters are already validated, and will not change until they are sent. */
   public boolean isChecked() {
     return isChecked;
   }
 
-  /** In place of parameters it carries words that stand for them. */
+  /** Marks the payload as a compressed model rather than raw parameters. */
   public void markPacked() {
     isPacked = true;
   }
 
-  /** The parameters have been looked at as a whole. */
+  /** Marks the parameters as validated; see {@link #isChecked()}. */
   public void vouch() {
     isChecked = true;
   }
 
-  /** Where the parameters lie; null where it carries none. */
+  /** Returns the vector that holds the parameters, or null if the message has none. */
   public ParameterVector parameters() {
     return parameters;
   }
@@ -160,7 +161,7 @@ public final class PeerMessage {
     return type + " " + sequence + " to learner " + target;
   }
 
-  /** One for each thing that there is to say; {@link FrameKind} tells what. */
+  /** The message types; {@link FrameKind} describes their frames. */
   public enum Type {
     REQUEST(FrameKind.REQUEST),
     GRANT(FrameKind.GRANT),
@@ -170,11 +171,11 @@ public final class PeerMessage {
     QUERY(FrameKind.QUERY),
     RECEIPT(FrameKind.RECEIPT),
     GONE(FrameKind.GONE),
-    /** What a learner on its own clock shares. */
+    /** The data that an asynchronous algorithm sends to a peer. */
     SHARE(FrameKind.NUMBER),
-    /** What one stage of a model gives the next. */
+    /** The activations that a pipeline stage sends to the next. */
     PASS(null),
-    /** What it hears back. */
+    /** The gradient that a pipeline stage returns to the previous one. */
     PASS_GRADIENT(null);
 
     private final FrameKind head;
@@ -188,7 +189,7 @@ public final class PeerMessage {
     }
   }
 
-  /** It stands for a push: links count it, and it may be dropped where the peer takes nothing. */
+  /** Marks the message as a push: links count it, and it may be dropped if the peer is full. */
   public void markPush() {
     isPush = true;
   }

@@ -7,14 +7,14 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
 /**
- * What a model on its way in says of its source: the versions, which come in frames and in order,
- * and the header. Reused; used by one thread.
+ * The metadata of an incoming model: its header fields and its version vector, whose frames arrive
+ * in order. Instances are reused; used by one thread.
  */
 public final class SourceMetadata implements ReceivedVersions {
   private int source;
   private long[] versions;
 
-  /** In place of {@link #versions}; null where those were copied. */
+  /** The source's own vector, borrowed in place of {@link #versions}; null if those were copied. */
   private VersionVector lent;
 
   private long sourceVersion;
@@ -24,7 +24,7 @@ public final class SourceMetadata implements ReceivedVersions {
   private double trim;
   private int next;
 
-  /** Begins with a first frame, which arrives at a learner that knows {@code known}. */
+  /** Starts from a message's first frame; {@code known} is the receiver's version vector. */
   public void begin(FrameView frame, VersionVector known) {
     if (versions == null || versions.length != known.count()) {
       versions = new long[known.count()];
@@ -39,12 +39,12 @@ public final class SourceMetadata implements ReceivedVersions {
     next = 0;
   }
 
-  /** Whether a frame of versions is the one that follows. */
+  /** Whether {@code frame} is the next version frame expected. */
   public boolean expects(FrameView frame) {
     return frame.offset() == next && !isComplete();
   }
 
-  /** Takes over the versions of {@code frame}. */
+  /** Copies or borrows the versions of {@code frame}. */
   public void take(FrameView frame) {
     lent = frame.lentVersions();
     if (lent == null) {
@@ -53,7 +53,9 @@ public final class SourceMetadata implements ReceivedVersions {
     next += frame.length();
   }
 
-  /** Forgets all versions but the source's own, in {@code column} or in none if below 0. */
+  /**
+   * Clears all versions except the source's own, in {@code column}; clears all if it is negative.
+   */
   public void keepOnly(int column) {
     lent = null;
     for (int i = 0; i < versions.length; i++) {
@@ -69,7 +71,10 @@ public final class SourceMetadata implements ReceivedVersions {
     return source;
   }
 
-  /** Versions by column; whole once {@link #isComplete()}. Lent ones are unpacked for good. */
+  /**
+   * Returns the versions by column, all valid once {@link #isComplete()}. Permanently unpacks a
+   * borrowed vector.
+   */
   public long[] versions() {
     return lent == null ? versions : lent.lendColumns();
   }
@@ -84,7 +89,7 @@ public final class SourceMetadata implements ReceivedVersions {
     return lent == null ? own.exceeds(versions) : lent.lacks(own);
   }
 
-  /** Raises {@code known} to its versions, once {@link #isComplete()}. */
+  /** Merges these versions into {@code known}. Requires {@link #isComplete()}. */
   public void raise(VersionVector known) {
     if (lent == null) {
       known.raise(versions);
@@ -93,12 +98,12 @@ public final class SourceMetadata implements ReceivedVersions {
     }
   }
 
-  /** The source's own version as it began to send. */
+  /** Returns the source's own version when it began to send. */
   public long sourceVersion() {
     return sourceVersion;
   }
 
-  /** Updates of the source that the receiver lacked as the first frame came in. */
+  /** Returns how many of the source's updates the receiver lacked when the first frame arrived. */
   public long staleness() {
     return staleness;
   }
@@ -108,17 +113,17 @@ public final class SourceMetadata implements ReceivedVersions {
     return wasHeardBefore;
   }
 
-  /** Whether the receiver was there while the source made what is new to it. */
+  /** Whether the receiver was running while the source made the updates that are new to it. */
   public boolean isWithoutGap() {
     return isWithoutGap;
   }
 
-  /** The source's capacity trim. */
+  /** Returns the integral term of the source's rate controller. */
   public double trim() {
     return trim;
   }
 
-  /** Writes all of it, once {@link #isComplete()}. */
+  /** Saves all fields. Requires {@link #isComplete()}. */
   public void save(StateWriter out) {
     out.putInt(source);
     out.putLong(sourceVersion);

@@ -1,6 +1,6 @@
 package dev.starling.learning.message;
 
-/** The two clocks of a learner: they run on their own and know nothing of each other. */
+/** The two independent timers of a learner. */
 public enum Wake {
   /** The next mini-batch is due. */
   STEP,

@@ -1,8 +1,8 @@
 /**
- * What a learner sends and receives, and how it asks its host for it: a {@link
- * dev.starling.learning.message.PeerMessage} goes out through {@link
- * dev.starling.learning.message.LearnerEffects}, and comes in as frames, each a {@link
- * dev.starling.learning.message.FrameView} of its {@link dev.starling.learning.message.FrameKind}.
- * {@link dev.starling.learning.message.LearnerCounters} count what became of them.
+ * The messages between learners, and a learner's interface to its host. A {@link
+ * dev.starling.learning.message.PeerMessage} is sent through {@link
+ * dev.starling.learning.message.LearnerEffects} and arrives as frames, each a {@link
+ * dev.starling.learning.message.FrameView} with a {@link dev.starling.learning.message.FrameKind}.
+ * {@link dev.starling.learning.message.LearnerCounters} counts the outcomes.
  */
 package dev.starling.learning.message;

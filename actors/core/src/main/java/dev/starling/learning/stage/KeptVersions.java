@@ -7,14 +7,14 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Earlier parameters of a stage, each for as long as a pass needs them. Their memory is used again;
- * there are never more than passes under way. Used by one thread.
+ * Weight stashing: keeps earlier versions of a stage's parameters while a micro-batch needs them.
+ * Buffers are reused, and never outnumber the micro-batches in flight. Used by one thread.
  */
 final class KeptVersions implements AutoCloseable {
   private final List<ParameterVector> all = new ArrayList<>();
   private final Deque<ParameterVector> free = new ArrayDeque<>();
 
-  /** Keeps {@code theta} for those of {@code passes} that went forward with it. */
+  /** Stashes a copy of {@code theta} for the micro-batches whose forward pass used it. */
   void keep(ParameterVector theta, MicroBatch[] passes) {
     ParameterVector kept = null;
     for (MicroBatch pass : passes) {
@@ -27,7 +27,7 @@ final class KeptVersions implements AutoCloseable {
     }
   }
 
-  /** The pass needs its version no more. */
+  /** Releases the version of {@code done}, and recycles it if no other micro-batch uses it. */
   void release(MicroBatch done, MicroBatch[] passes) {
     ParameterVector version = done.version;
     done.version = null;
@@ -42,7 +42,7 @@ final class KeptVersions implements AutoCloseable {
     free.push(version);
   }
 
-  /** Versions that a pass needs now. */
+  /** Returns the number of stashed versions in use. */
   int count() {
     return all.size() - free.size();
   }

@@ -2,39 +2,35 @@ package dev.starling.learning.stage;
 
 import dev.starling.params.ParameterVector;
 
-/** One mini-batch on its way through a stage; used for pass after pass. Used by one thread. */
+/** The buffers and state of one micro-batch in a pipeline stage. Reused; used by one thread. */
 final class MicroBatch implements AutoCloseable {
-  /**
-   * What comes in, with the targets behind it; later the derivatives that go back, and the loss.
-   */
+  /** The input activations followed by the targets; later the input gradient and the loss. */
   final ParameterVector inputs;
 
-  /**
-   * What goes out, with the targets behind it; later the derivatives that come back, and the loss.
-   */
+  /** The output activations followed by the targets; later the output gradient and the loss. */
   final ParameterVector outputs;
 
   State state = State.FREE;
   long number;
 
-  /** Of what is arriving, how much is there. */
+  /** Number of values received so far of the incoming message. */
   int received;
 
-  /** Whether what is to leave waits for it. */
+  /** Whether the outgoing message is queued or being sent. */
   boolean isLeaving;
 
-  /** Whether it did not reach the next stage. */
+  /** Whether the send to the next stage failed. */
   boolean isLost;
 
-  /** The parameters of its pass forward; null while they are still the stage's own. */
+  /** The stashed parameters of the forward pass; null while the stage's own are unchanged. */
   ParameterVector version;
 
-  /** Updates of the stage before its pass forward. */
+  /** The stage's update count at the forward pass. */
   long updatesBefore;
 
   long sinceNs;
 
-  /** When a part of it came last, or else {@link #sinceNs}. */
+  /** Arrival time of the latest frame, or {@link #sinceNs} if none has arrived. */
   long heardNs;
 
   MicroBatch(int inputs, int outputs) {
@@ -56,18 +52,18 @@ final class MicroBatch implements AutoCloseable {
     outputs.close();
   }
 
-  /** Where it is. */
+  /** The progress of a micro-batch through the stage. */
   enum State {
     FREE,
-    /** Its inputs are on their way in. */
+    /** The inputs are being received. */
     ARRIVING,
-    /** All inputs are there. */
+    /** All inputs have arrived. */
     READY,
-    /** It has gone forward, and its gradient is awaited. */
+    /** The forward pass is done, and the gradient is awaited. */
     AHEAD,
-    /** Its gradient is there. */
+    /** The gradient has arrived. */
     RETURNED,
-    /** It has gone back, and what the stage before needs of it is leaving. */
+    /** The backward pass is done, and the input gradient is being sent to the previous stage. */
     BACK
   }
 }

@@ -7,28 +7,29 @@ import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
 /**
- * The passes of one stage, as a state machine. Forward passes go on while gradients come back, so
- * that no stage waits for a whole pass; each gradient is taken at the parameters with which its
- * pass went forward, and is applied to those of now:
+ * Schedules the micro-batches of one stage in asynchronous pipeline parallelism, as a state
+ * machine. Forward passes continue while gradients come back, so no stage waits for a full round
+ * trip. Each gradient is computed at the parameters of its forward pass (weight stashing) and
+ * applied to the current ones:
  *
- * <pre>  g = ∇loss(θ_v; pass)      θ ← θ − γ·g      v: updates before the pass went forward</pre>
+ * <pre>  g = ∇loss(θ_v; pass)      θ ← θ − γ·g      v: updates before the forward pass</pre>
  *
- * <p>What a pass leaves behind is its inputs and v alone; on the way back the pass forward is made
- * again, which gives the same bits. Beyond stage s of S (from 0 on) at most S − s passes are under
- * way, which keeps all stages busy. So θ_v is at most S − 1 − s updates old in an even pipeline,
- * and the next stage always has room for what is sent. A pass that does not come back, because some
- * stage was lost, is forgotten after a while; its samples come again in the next epoch.
+ * <p>Only a micro-batch's inputs and v are stored; the backward pass recomputes the activations,
+ * bit for bit. At most S − s micro-batches are in flight beyond stage s of S (counted from 0),
+ * which keeps all stages busy. So θ_v is at most S − 1 − s updates old in a balanced pipeline, and
+ * the next stage always has room for what is sent. A micro-batch that does not return, because a
+ * stage failed, is dropped after a timeout; its samples come again in the next training epoch.
  *
- * <p>Source: Ravnest (arXiv 2401.01728), zero-bubble asynchronous model parallelism. Memory: a
- * version for each pass under way at most, beside θ and its gradient. Used by one thread.
+ * <p>Source: Ravnest (arXiv 2401.01728), zero-bubble asynchronous model parallelism. Memory: θ, its
+ * gradient, and at most one stashed version per micro-batch in flight. Used by one thread.
  */
 public final class MicroBatchScheduler implements AutoCloseable {
-  /** As the first pass comes back nobody knows yet how long one takes. */
+  /** The timeout until the first round trip has been measured. */
   private static final long FIRST_TIMEOUT_NS = 4_000_000_000L;
 
   private static final long LEAST_TIMEOUT_NS = 1_000_000_000;
 
-  /** Patience in the longest time that a pass took of late. */
+  /** The timeout as a multiple of the longest recent round trip. */
   private static final int TIMEOUT_FACTOR = 4;
 
   private final StagePlace place;
@@ -47,16 +48,16 @@ public final class MicroBatchScheduler implements AutoCloseable {
   private long delays;
   private long lost;
 
-  /** Whether a pass was given up since the patience last grew. */
+  /** Whether a micro-batch has timed out since a late gradient last raised the timeout. */
   private boolean hasGivenUp;
 
   private MicroBatch leaving;
 
   /**
-   * @param network becomes this object's
-   * @param samples asked by the first stage alone
-   * @param rows samples of every mini-batch of the cluster
-   * @param firstNumber of its passes, above those of every earlier life
+   * @param network owned by this object from now on
+   * @param samples used only by the first stage
+   * @param rows number of samples in each micro-batch of the replica
+   * @param firstNumber the first micro-batch number; must exceed those of all earlier incarnations
    */
   public MicroBatchScheduler(
       StagePlace place, StageNetwork network, StageSamples samples, int rows, long firstNumber) {
@@ -66,7 +67,8 @@ public final class MicroBatchScheduler implements AutoCloseable {
     this.rows = rows;
     next = firstNumber;
     gradient = ParameterVector.allocate(network.parameters());
-    // The stage before has one pass more ahead of it than this one; and one may still be leaving.
+    // The previous stage has one more micro-batch in flight than this one, and another may still
+    // be being sent.
     passes = new MicroBatch[place.mostAhead() + 2];
     for (int i = 0; i < passes.length; i++) {
       passes[i] =
@@ -79,35 +81,35 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return place;
   }
 
-  /** Length of the stage's part of θ. */
+  /** Returns the length of the stage's part of θ. */
   public int parameters() {
     return network.parameters();
   }
 
-  /** The gradient of the last pass that went back. */
+  /** Returns the gradient of the last backward pass. */
   public ParameterVector gradient() {
     return gradient;
   }
 
-  /** Numbers in the longest message that comes or goes. */
+  /** Returns the number of floats in the longest message sent or received. */
   public int longestMessage() {
     return Math.max(passes[0].inputs.length(), passes[0].outputs.length());
   }
 
-  /** Whether a pass can go back. */
+  /** Whether a backward pass can run. */
   public boolean canGoBack() {
     return isAlone()
         || first(place.isLast() ? MicroBatch.State.READY : MicroBatch.State.RETURNED) != null;
   }
 
-  /** Whether a pass can go forward, and the next stage has room for it. */
+  /** Whether a forward pass can run and the next stage has room for its output. */
   public boolean canGoForward() {
     return !place.isLast()
         && ahead() < place.mostAhead()
         && first(place.isFirst() ? MicroBatch.State.FREE : MicroBatch.State.READY) != null;
   }
 
-  /** Lets the next pass go forward. */
+  /** Runs the next forward pass. */
   public void goForward(ParameterVector theta, long nowNs) {
     MicroBatch pass = first(place.isFirst() ? MicroBatch.State.FREE : MicroBatch.State.READY);
     if (place.isFirst()) {
@@ -122,9 +124,9 @@ public final class MicroBatchScheduler implements AutoCloseable {
   }
 
   /**
-   * Lets the next pass go back, which gives {@link #gradient()}; θ is about to change then.
+   * Runs the next backward pass, which fills {@link #gradient()} for the step on θ that follows.
    *
-   * @return the mean loss of its mini-batch
+   * @return the mean loss of the micro-batch
    */
   public double goBack(ParameterVector theta) {
     if (place.isLast()) {
@@ -147,27 +149,28 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return loss;
   }
 
-  /** θ is about to change: passes that are not back yet keep it as it is. */
+  /** Stashes θ for the micro-batches in flight. Must be called before θ changes. */
   public void beforeChange(ParameterVector theta) {
     versions.keep(theta, passes);
   }
 
-  /** A gradient has been applied. */
+  /** Records that a gradient was applied. */
   public void onUpdated() {
     updates++;
   }
 
   /**
-   * A part of a pass has come from the stage before, or of a gradient from the one behind.
+   * Accepts a frame of activations from the previous stage, or of a gradient from the next.
    *
-   * @return whether all of it is there
+   * @return whether the frame completed its message
    */
   public boolean receive(FrameView frame, long nowNs) {
     boolean isForward = frame.kind() == FrameKind.PASS;
     MicroBatch pass = isForward ? arriving(frame, nowNs) : awaiting(frame);
     if (pass == null) {
       if (!isForward && hasGivenUp) {
-        // It was not lost but slow, and so will the next be.
+        // The micro-batch was slow rather than lost, and later ones will be too: double the
+        // timeout.
         slowestNs = 2 * timeoutNs() / TIMEOUT_FACTOR;
         hasGivenUp = false;
       }
@@ -181,7 +184,7 @@ public final class MicroBatchScheduler implements AutoCloseable {
     target.copyFrom(frame.offset(), frame.parameters());
     pass.received += frame.length();
     if (pass.received < whole) {
-      // One that is still coming is not lost, however slow its link.
+      // Any progress restarts the timeout, however slow the link.
       pass.heardNs = nowNs;
       return false;
     }
@@ -192,7 +195,7 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return true;
   }
 
-  /** Aims {@code peerMessage} at what is to leave next; false when there is nothing. */
+  /** Fills {@code peerMessage} with the next message to send; returns false if there is none. */
   public boolean fill(PeerMessage peerMessage) {
     leaving = null;
     for (MicroBatch pass : passes) {
@@ -217,7 +220,7 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return true;
   }
 
-  /** What left last is gone, or {@code isLost}. */
+  /** Records that the last message was sent, or failed if {@code isLost}. */
   public void onSent(boolean isLost) {
     leaving.isLeaving = false;
     leaving.isLost = isLost;
@@ -226,7 +229,7 @@ public final class MicroBatchScheduler implements AutoCloseable {
     }
   }
 
-  /** Forgets passes that will not come back, or of which the rest will not come. */
+  /** Drops micro-batches whose gradient or remaining inputs have timed out. */
   public void expire(long nowNs) {
     for (MicroBatch pass : passes) {
       boolean isAwaited =
@@ -242,18 +245,18 @@ public final class MicroBatchScheduler implements AutoCloseable {
   }
 
   /**
-   * θ has been replaced: passes under way are forgotten, since what they hold may have diverged.
+   * Drops all micro-batches in flight after θ was replaced, since their values may have diverged.
    */
   public void onReplaced() {
     for (MicroBatch pass : passes) {
       versions.release(pass, passes);
-      // Of the one that the host is sending, the memory is free once that is gone.
+      // The buffer that the host is sending stays reserved until the send ends.
       pass.isLeaving &= pass == leaving;
       pass.state = MicroBatch.State.FREE;
     }
   }
 
-  /** When {@link #expire} should be called next, if nothing comes until then. */
+  /** Returns when to call {@link #expire} next, if nothing arrives before then. */
   public long nextExpiryNs(long nowNs) {
     return nowNs + LEAST_TIMEOUT_NS;
   }
@@ -264,22 +267,24 @@ public final class MicroBatchScheduler implements AutoCloseable {
         : Math.max(LEAST_TIMEOUT_NS, TIMEOUT_FACTOR * slowestNs);
   }
 
-  /** By how many updates θ had moved on when a gradient came, in the mean; 0 for the last stage. */
+  /**
+   * Returns the mean gradient staleness, in updates since the forward pass; 0 for the last stage.
+   */
   public double meanDelay() {
     return returned == 0 ? 0 : (double) delays / returned;
   }
 
-  /** Passes that never came back. */
+  /** Returns the number of micro-batches that timed out. */
   public long lost() {
     return lost;
   }
 
-  /** Versions of θ that are there now, that of now included. */
+  /** Returns the number of versions of θ in use, including the current one. */
   int versions() {
     return versions.count() + 1;
   }
 
-  /** Passes beyond this stage. */
+  /** Returns the number of micro-batches between their forward and backward passes. */
   int ahead() {
     int count = 0;
     for (MicroBatch pass : passes) {
@@ -317,7 +322,7 @@ public final class MicroBatchScheduler implements AutoCloseable {
     }
   }
 
-  /** The pass of lowest number in a state; null when there is none. */
+  /** Returns the lowest-numbered micro-batch in {@code state}, or null if there is none. */
   private MicroBatch first(MicroBatch.State state) {
     MicroBatch first = null;
     for (MicroBatch pass : passes) {

@@ -1,16 +1,16 @@
 package dev.starling.learning.stage;
 
 /**
- * Cuts a network between its layers into consecutive stages, so that the stage which takes most
- * memory takes as little as can be. A stage holds its parameters, their gradient, and a version for
- * each pass that may be under way beyond it, so of equal parts the first takes most.
+ * Partitions a network's layers into consecutive pipeline stages, minimising the memory of the
+ * largest stage. A stage holds its parameters, their gradient, and a stashed version for each
+ * micro-batch that may be in flight beyond it, so with equal parts the first stage needs the most.
  */
 public final class StageCut {
   private StageCut() {}
 
   /**
-   * @param layers parameters of each layer, in order
-   * @return for each stage its first layer, and then the number of layers
+   * @param layers the parameter count of each layer, in order
+   * @return the index of each stage's first layer, followed by the number of layers
    * @throws IllegalArgumentException when there are more stages than layers
    */
   public static int[] of(long[] layers, int stages) {
@@ -19,7 +19,8 @@ public final class StageCut {
           "a model of %d %s cannot be cut into %d stages: each needs a layer of its own"
               .formatted(layers.length, layers.length == 1 ? "layer" : "layers", stages));
     }
-    // By stage and by the layer before which it ends: the best cut of all that comes before.
+    // Dynamic programming: best[stage][end] is the best cut of the layers before end into stages 0
+    // to stage.
     Load[][] best = new Load[stages][layers.length + 1];
     int[][] first = new int[stages][layers.length + 1];
     for (int stage = 0; stage < stages; stage++) {
@@ -44,13 +45,13 @@ public final class StageCut {
     return cut;
   }
 
-  /** Vectors as long as its parameters that a stage holds while it trains. */
+  /** Returns the number of parameter-sized vectors that a stage holds during training. */
   static int vectors(int stage, int stages) {
     int kept = stages - 1 - stage;
     return 2 + kept;
   }
 
-  /** What stages take: the most first, and of those with the same most the evener. */
+  /** The cost of a cut: ordered by the largest stage, with ties going to the more even cut. */
   private record Load(double most, double squares) {
     static final Load NONE = new Load(0, 0);
 

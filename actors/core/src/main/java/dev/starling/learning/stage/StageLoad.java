@@ -1,17 +1,20 @@
 package dev.starling.learning.stage;
 
 /**
- * What a stage asks of its machine.
+ * The resource requirements of a pipeline stage.
  *
- * @param memoryBytes of its parameters, their gradient and the versions that it keeps
- * @param operations on floats for one pass, forward and back
- * @param sentBytes to the stages beside it for one pass
+ * @param memoryBytes memory for the parameters, their gradient and the stashed versions
+ * @param operations floating-point operations per micro-batch, forward and backward
+ * @param sentBytes bytes sent to the adjacent stages per micro-batch
  */
 public record StageLoad(long memoryBytes, double operations, double sentBytes) {
-  /** Of the stage at {@code place}, with mini-batches of {@code rows} samples. */
+  /**
+   * Estimates the load of the stage at {@code place}, for micro-batches of {@code rows} samples.
+   */
   public static StageLoad of(StagePlace place, StageNetwork network, int rows) {
     long parameters = network.parameters();
-    // Forward, by the weights and by the inputs; all but the last stage go forward once more.
+    // Forward pass, weight gradient and input gradient; all but the last stage also recompute the
+    // forward pass.
     int products = place.isLast() ? 3 : 4;
     int width = (place.isFirst() ? 0 : network.inputs()) + (place.isLast() ? 0 : network.outputs());
     return new StageLoad(

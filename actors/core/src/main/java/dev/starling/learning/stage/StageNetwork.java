@@ -3,35 +3,35 @@ package dev.starling.learning.stage;
 import dev.starling.params.ParameterVector;
 
 /**
- * The layers of one stage. It holds no parameters: they come with each call, in the version that is
- * meant. Used by one thread at a time.
+ * The layers of one pipeline stage. Holds no parameters: each call passes the version to use. Used
+ * by one thread at a time.
  */
 public interface StageNetwork extends AutoCloseable {
-  /** Length of the stage's part of θ. */
+  /** Returns the length of the stage's part of θ. */
   int parameters();
 
-  /** Numbers that come in for each sample. */
+  /** Returns the number of input features per sample. */
   int inputs();
 
-  /** Numbers that go out for each sample. */
+  /** Returns the number of output features per sample. */
   int outputs();
 
   /**
-   * One pass forward.
+   * Runs a forward pass.
    *
-   * @param inputs {@code rows × inputs()} numbers; what follows is left alone
-   * @param outputs receives {@code rows × outputs()} numbers
+   * @param inputs {@code rows × inputs()} values; anything after them is left unchanged
+   * @param outputs receives {@code rows × outputs()} values
    */
   void forward(ParameterVector theta, ParameterVector inputs, int rows, ParameterVector outputs);
 
   /**
-   * The same pass forward again, and back.
+   * Recomputes the forward pass and runs the backward pass.
    *
-   * @param theta as it was in {@link #forward}
-   * @param inputs the same; derivatives of the loss by them take their place, but for the first
-   *     stage
-   * @param outputs derivatives of the loss by what went out
-   * @param gradient is overwritten as a whole
+   * @param theta the parameters that {@link #forward} used
+   * @param inputs the inputs that {@link #forward} used; overwritten with the loss's gradient with
+   *     respect to them, except in the first stage
+   * @param outputs the gradient of the loss with respect to the outputs
+   * @param gradient overwritten completely
    */
   void backward(
       ParameterVector theta,
@@ -41,10 +41,10 @@ public interface StageNetwork extends AutoCloseable {
       ParameterVector gradient);
 
   /**
-   * The last stage's pass, forward and back at once.
+   * Runs the last stage's forward and backward pass together.
    *
-   * @param inputs {@code rows × inputs()} numbers, which their derivatives replace, and then the
-   *     target of each row
+   * @param inputs {@code rows × inputs()} values, which are overwritten with their gradient,
+   *     followed by the target of each row
    * @return the mean loss
    */
   double lossAndBackward(

@@ -3,19 +3,19 @@ package dev.starling.learning.stage;
 import java.util.BitSet;
 
 /**
- * Which part of which copy of the model a learner holds. Learners are numbered cluster by cluster:
- * of 3 stages, learner 4 has stage 1 of cluster 1.
+ * A learner's position in pipeline parallelism: which stage of which model replica it holds.
+ * Learners are numbered replica by replica: with 3 stages, learner 4 holds stage 1 of replica 1.
  *
- * @param learner who it is
- * @param stages S, that one copy is cut into
+ * @param learner the learner's id
+ * @param stages S, the number of stages per replica
  */
 public record StagePlace(int learner, int stages) {
-  /** Which part it is, from 0 on. */
+  /** Returns the stage index, counted from 0. */
   public int stage() {
     return learner % stages;
   }
 
-  /** The learner that holds the first part of the same copy. */
+  /** Returns the learner that holds the first stage of the same replica. */
   public int firstOfCluster() {
     return learner - stage();
   }
@@ -29,16 +29,14 @@ public record StagePlace(int learner, int stages) {
   }
 
   /**
-   * How many passes may be under way beyond this stage: as many as keep all stages busy, and no
-   * more, or parameters would grow old for nothing. S − s for the stage s, counted from 0.
+   * Returns the maximum number of micro-batches in flight beyond this stage: S − s for stage s,
+   * counted from 0. That keeps all stages busy; more would only add staleness.
    */
   int mostAhead() {
     return stages - stage();
   }
 
-  /**
-   * The learners of {@code learners} that hold the same part of their copies, this one included.
-   */
+  /** Returns the learners that hold the same stage in any replica, including this one. */
   public BitSet likeStages(int learners) {
     BitSet alike = new BitSet(learners);
     for (int other = stage(); other < learners; other += stages) {

@@ -16,14 +16,14 @@ import dev.starling.params.StateWriter;
 import dev.starling.version.VersionVector;
 
 /**
- * How a learner speaks that holds one stage of a model: passes go to the stages beside it, and all
- * else is as the run's algorithm has it, between like stages of different clusters. So push gossip
- * brings copies of the model together part by part, and an exact mean is as many means as there are
- * stages, all at the same time.
+ * The protocol of a learner that holds one pipeline stage. Activations and gradients go to the
+ * adjacent stages; everything else follows the run's algorithm, between the same stage of different
+ * replicas. Push gossip thus averages the replicas stage by stage, and an exact mean is one
+ * concurrent mean per stage.
  *
- * <p>Each turn does one thing, so that other learners of the thread are not kept waiting: a pass
- * back, which is a mini-batch of the learner, or else a pass forward. Who has made all its updates
- * lets passes through without steps, for as long as others need them. Used by one thread.
+ * <p>Each input runs one pass, so as not to delay the thread's other learners: a backward pass,
+ * which counts as the learner's mini-batch, or else a forward pass. A finished learner keeps
+ * serving passes, without optimizer steps, as long as other stages need it. Used by one thread.
  */
 public final class StageProtocol implements GossipProtocol {
   private final GossipProtocol between;
@@ -35,8 +35,8 @@ public final class StageProtocol implements GossipProtocol {
   private boolean isIdle;
 
   /**
-   * @param between speaks to like stages; becomes this object's
-   * @param passes become this object's
+   * @param between the protocol between replicas of this stage; owned by this object from now on
+   * @param passes owned by this object from now on
    */
   public StageProtocol(GossipProtocol between, MicroBatchScheduler passes, MixedModel model) {
     this.between = between;
@@ -70,8 +70,8 @@ public final class StageProtocol implements GossipProtocol {
   public void onStepped(long nowNs, LearnerEffects effects) {
     passes.onUpdated();
     post.to(effects).sendNext(model.versions().own());
-    // Passes go forward during a round. Else the learner says when it goes on: it may be too far
-    // ahead.
+    // Forward passes continue during a round. In other modes the learner schedules the next step,
+    // since it may be too far ahead.
     if (between.isByUpdates()) {
       effects.wakeAt(Wake.STEP, nowNs);
     }
@@ -139,7 +139,7 @@ public final class StageProtocol implements GossipProtocol {
     return between.isBroken();
   }
 
-  /** A push goes out at once or not at all; it would be old if it waited for passes. */
+  /** A push is sent at once or skipped; it would go stale if it queued behind micro-batches. */
   @Override
   public boolean isBusy() {
     return between.isBusy() || post.isSending();

@@ -2,7 +2,7 @@ package dev.starling.learning.stage;
 
 import dev.starling.params.ParameterVector;
 
-/** Where the first stage of a cluster gets its mini-batches from. */
+/** The source of mini-batches for the first stage of a replica. */
 @FunctionalInterface
 public interface StageSamples {
   /**

@@ -5,8 +5,8 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 
 /**
- * Sends what a stage has for its neighbours and what it has for like stages, one thing at a time,
- * as hosts take them. To those who speak to like stages it looks like the host. Used by one thread.
+ * Multiplexes a stage's pipeline messages and its gossip with other replicas onto the host, which
+ * takes one message at a time. Acts as the host for the gossip protocol. Used by one thread.
  */
 final class StageSender implements LearnerEffects {
   private final MicroBatchScheduler passes;
@@ -20,7 +20,7 @@ final class StageSender implements LearnerEffects {
     this.passes = passes;
   }
 
-  /** The host of the input under way. */
+  /** Sets the host for the current input. */
   StageSender to(LearnerEffects effects) {
     host = effects;
     return this;
@@ -30,13 +30,13 @@ final class StageSender implements LearnerEffects {
     return isSending;
   }
 
-  /** What was sent last has been dealt with; returns whether it was a pass. */
+  /** Ends the send in flight, and returns whether it was a pipeline message. */
   boolean end() {
     isSending = false;
     return isOfPasses;
   }
 
-  /** Sends what waits, unless something is under way. */
+  /** Sends the next waiting message, unless one is in flight. */
   void sendNext(long ownVersion) {
     if (!isSending && waiting != null) {
       PeerMessage next = waiting;
