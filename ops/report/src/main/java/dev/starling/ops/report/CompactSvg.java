@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the SVG that VectorGraphics2D writes fit to stand inside a page: without its prolog, with
- * ids of its own, two decimals instead of thirteen, and runs of touching line segments as one line.
- * A curve takes a fifth of the bytes so. Relies on that library's form, one element per line; what
- * it does not know it leaves as it is. Used by one thread.
+ * Minifies the SVG output of VectorGraphics2D for inlining in HTML: drops the prolog, makes ids
+ * unique, rounds thirteen decimals to two, and merges connected line segments into polylines. This
+ * shrinks a curve to a fifth of its size. Relies on that library's format of one element per line,
+ * and passes unrecognized lines through. Not thread-safe.
  */
 final class CompactSvg {
   private static final Pattern LONG_DECIMAL = Pattern.compile("-?\\d+\\.\\d+(?:E-?\\d+)?");
@@ -29,7 +29,7 @@ final class CompactSvg {
   private String end = "";
 
   /**
-   * @param prefix what the ids of this picture start with, so that they differ from those of others
+   * @param prefix prefix for this plot's ids, which keeps them unique within a page
    */
   CompactSvg(String prefix) {
     this.prefix = prefix;

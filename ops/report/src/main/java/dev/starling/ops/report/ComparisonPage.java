@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finished runs side by side on one page: their curves over each other against updates, seconds and
- * bytes, and every figure of their summaries in one table. One file with its style and pictures
- * inside, no script, no address outside; all text is escaped. Stateless.
+ * HTML page that compares finished runs: overlaid curves against updates, seconds and bytes, and a
+ * table of all summary metrics. The file is self-contained, with inline styles and plots and no
+ * scripts or external links. All text is escaped. Stateless.
  */
 public final class ComparisonPage {
   private static final int WIDE_WIDTH = 960;
@@ -25,12 +25,12 @@ public final class ComparisonPage {
   private ComparisonPage() {}
 
   /**
-   * The page as text.
+   * Renders the page.
    *
-   * @param summaries of the runs
-   * @param series their rows in the same order, each under the name of its run
-   * @param first the axis of the large picture
-   * @param command what makes this page again; null when there is none
+   * @param summaries the runs' summaries
+   * @param series the runs' named metrics series, in the same order
+   * @param first the x axis of the large plot
+   * @param command the command that regenerates the page; null if there is none
    */
   public static String render(
       List<RunSummary> summaries, List<MetricsSeries> series, XAxis first, String command) {
@@ -66,7 +66,7 @@ public final class ComparisonPage {
     return page.close("main").close("body").close("html").line().toString();
   }
 
-  /** A row for each figure that any run has; a run without it shows a dash. */
+  /** Adds a row for each metric that any run has, with a dash for runs that lack it. */
   private static void table(Markup page, List<RunSummary> summaries, List<MetricsSeries> series) {
     page.open("div", "class", "wide").open("table").open("thead").open("tr").element("th", "");
     series.forEach(run -> page.element("th", run.name()));

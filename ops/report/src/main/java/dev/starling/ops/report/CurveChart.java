@@ -20,10 +20,10 @@ import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * Curves over the rows of runs, in the one look that all plots share: axes with units, a faint
- * grid, the legend below and off the curves, no frame. A row without the number leaves its point
- * out. More rows than {@value #POINTS_MAX} are thinned evenly, first and last kept. Used by one
- * thread.
+ * Builder of line charts over metrics rows, in the style common to all plots: axes with units, a
+ * faint grid, a legend below the plot area, and no frame. Rows that lack a value are skipped. More
+ * than {@value #POINTS_MAX} rows are downsampled evenly, keeping the first and the last. Not
+ * thread-safe.
  */
 final class CurveChart {
   static final Font TEXT = new Font(Font.SANS_SERIF, Font.PLAIN, 14);
@@ -32,17 +32,17 @@ final class CurveChart {
   private static final int MAX_DECADES = 5;
   private static final int POINTS_MAX = 600;
 
-  /** How a line is drawn; colour alone carries no meaning. */
+  /** Line style, so that lines are never distinguished by colour alone. */
   enum Pen {
-    /** What the plot is about. */
+    /** The main curve. */
     BOLD(2.6f, 0, 0),
-    /** The same, where there are more of these than colours that are told apart at a glance. */
+    /** A main curve, when there are more of them than easily distinguishable colours. */
     BROKEN(2.6f, 11, 6),
-    /** Its company. */
+    /** A secondary curve. */
     THIN(1.4f, 0, 0),
-    /** What is not measured over time: a bound, a law, a target. */
+    /** A reference line: a baseline, prediction or target. */
     DASHED(1.8f, 8, 5),
-    /** A second of these. */
+    /** A second reference line. */
     DOTTED(2.0f, 2, 4);
 
     private final float width;
@@ -55,7 +55,7 @@ final class CurveChart {
       this.off = off;
     }
 
-    /** Of the {@code index}-th run in a picture of several. */
+    /** Returns the style of the {@code index}-th run in a comparison. */
     static Pen ofRun(int index) {
       return index % Palette.RUNS.size() < Palette.RUNS.size() / 2 ? BOLD : BROKEN;
     }
@@ -95,11 +95,12 @@ final class CurveChart {
     applyLook(styler);
     styler.setDefaultSeriesRenderStyle(XYSeriesRenderStyle.Line);
     styler.setXAxisMin(0.0);
-    // A hair beyond the last point: XChart puts its ticks on evenly spaced values, however odd.
+    // Extend slightly past the last point: XChart spaces its ticks evenly, even at non-round
+    // values.
     styler.setXAxisMax(xMax > 0 ? 1.002 * xMax : 1);
   }
 
-  /** The look that curves and the heat map share. */
+  /** Applies the style shared by line charts and heat maps. */
   static void applyLook(AxesChartStyler styler) {
     styler.setLocale(Locale.ROOT);
     styler.setBaseFont(TEXT);
@@ -131,14 +132,14 @@ final class CurveChart {
     styler.setAntiAlias(true);
   }
 
-  /** The area between the smallest and the largest of each row, named in the legend. */
+  /** Shades the min-max range of each row, and adds a legend entry. */
   CurveChart band(
       String name, List<MetricsRow> rows, Function<MetricsRow, Spread> spread, Color color) {
     legend.area(name, Palette.faint(color));
     return shade(rows, spread, color);
   }
 
-  /** The area between the smallest and the largest of each row. */
+  /** Shades the min-max range of each row, without a legend entry. */
   CurveChart shade(List<MetricsRow> rows, Function<MetricsRow, Spread> spread, Color color) {
     List<MetricsRow> points = points(rows, row -> spread.apply(row) == null ? null : 0.0);
     if (points.size() < 2) {
@@ -162,16 +163,16 @@ final class CurveChart {
     return this;
   }
 
-  /** Words of their own in the legend. */
+  /** Adds a text-only legend entry. */
   CurveChart remark(String words) {
     legend.note(words);
     return this;
   }
 
   /**
-   * One number of each row.
+   * Adds a curve with one value per row.
    *
-   * @param name in the legend; empty for a line that a remark explains
+   * @param name the legend label; empty for a curve that a {@link #remark} explains
    */
   CurveChart line(
       String name,
@@ -192,7 +193,7 @@ final class CurveChart {
     return this;
   }
 
-  /** A number that does not change, over the whole width; nothing when it is null. */
+  /** Adds a horizontal reference line, unless {@code value} is null. */
   CurveChart level(String name, Double value, Color color, Pen pen) {
     if (value != null) {
       note(value);
@@ -201,7 +202,7 @@ final class CurveChart {
     return this;
   }
 
-  /** Moments, as lines over the whole height; once the vertical axis has its scale. */
+  /** Adds vertical marker lines at {@code xs}. Call after the y range is set. */
   CurveChart marks(String name, List<Double> xs) {
     double top = chart.getStyler().getYAxisMax();
     for (double x : xs) {
@@ -216,24 +217,24 @@ final class CurveChart {
     return this;
   }
 
-  /** Fixes the scale of the vertical axis. */
+  /** Sets the y range. */
   CurveChart range(double min, double max) {
     chart.getStyler().setYAxisMin(min);
     chart.getStyler().setYAxisMax(max);
     return this;
   }
 
-  /** Starts the vertical axis at 0, with some air at the top. */
+  /** Starts the y axis at 0, with some headroom. */
   CurveChart fromZero() {
     return range(0, yMax > 0 ? 1.08 * yMax : 1);
   }
 
-  /** The same, but no higher than {@code most}: what is above it is out of the picture. */
+  /** Starts the y axis at 0 and caps it at {@code most}, clipping higher values. */
   CurveChart fromZero(double most) {
     return range(0, Math.min(most, yMax > 0 ? 1.08 * yMax : 1));
   }
 
-  /** Starts the vertical axis a little below the lowest number. */
+  /** Fits the y range to the data, with a small margin. */
   CurveChart fitted() {
     double span = yMax > yMin ? yMax - yMin : Math.max(Math.abs(yMax), 1);
     return range(
@@ -241,8 +242,8 @@ final class CurveChart {
   }
 
   /**
-   * A vertical axis in whole powers of ten, {@value #MAX_DECADES} at most: what lies below them is
-   * out of the picture. All values must be above 0.
+   * Makes the y axis logarithmic over at most {@value #MAX_DECADES} whole decades, clipping lower
+   * values. All values must be above 0.
    */
   CurveChart logarithmic() {
     chart.getStyler().setYAxisLogarithmic(true);
@@ -252,7 +253,7 @@ final class CurveChart {
     return range(StrictMath.pow(10, low), StrictMath.pow(10, Math.max(high, low + 1)));
   }
 
-  /** True when no line has a point; a level alone says nothing. */
+  /** Returns true if no curve has a point; reference lines do not count. */
   boolean isEmpty() {
     return curves == 0;
   }
@@ -285,14 +286,15 @@ final class CurveChart {
     series.setLineStyle(pen.stroke());
     series.setMarker(xs.length == 1 ? SeriesMarkers.CIRCLE : SeriesMarkers.NONE);
     series.setMarkerColor(color);
-    // XChart strokes each segment by itself, which breaks dashes; a smooth curve is one path.
+    // XChart strokes each segment separately, which breaks dash patterns; a smooth curve is one
+    // path.
     series.setSmooth(pen.isDashed());
     if (!name.isEmpty()) {
       legend.line(name, color, pen.stroke());
     }
   }
 
-  /** XChart wants a name of its own for each; what people read is in the legend. */
+  /** Adds a series under a generated unique name, as XChart requires; the legend has the labels. */
   private XYSeries addSeries(double[] xs, double[] ys) {
     return chart.addSeries("series " + chart.getSeriesMap().size(), xs, ys);
   }

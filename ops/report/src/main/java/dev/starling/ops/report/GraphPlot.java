@@ -6,12 +6,12 @@ import java.awt.Color;
 import java.awt.Graphics2D;
 
 /**
- * A graph as a picture: learners on a circle, and a line for each edge, the thicker the more of a
- * model is taken, with an arrow to who reads unless both do. Of a graph that changes each of the
- * first rounds has a circle. Stateless.
+ * Draws a topology, with learners on a circle or grid and edge widths that grow with the mixing
+ * weight. A one-way edge has an arrow towards the receiver. A time-varying topology gets one panel
+ * for each of its first rounds. Stateless.
  */
 public final class GraphPlot {
-  /** More learners make a picture in which nothing can be told. */
+  /** The plot is unreadable with more learners. */
   public static final int MOST_LEARNERS = 256;
 
   private static final int MOST_ROUNDS = 12;
@@ -21,9 +21,9 @@ public final class GraphPlot {
   private GraphPlot() {}
 
   /**
-   * @param name what the graph is called
-   * @param columns of the learners' places, row by row; 0 for a circle
-   * @throws IllegalArgumentException when there are too many learners to draw
+   * @param name the topology's name
+   * @param columns the number of columns of a row-major grid layout; 0 for a circle
+   * @throws IllegalArgumentException if there are too many learners to draw
    */
   public static Plot of(Topology topology, String name, int columns) {
     int size = topology.size();
@@ -53,7 +53,7 @@ public final class GraphPlot {
     return period == 0 ? "ever new ones" : Integer.toString(period);
   }
 
-  /** Squares in rows, as large as fit. */
+  /** Lays out the rounds as a grid of the largest square panels that fit. */
   private static void paint(
       MixingRounds rounds, int shown, int columns, Graphics2D graphics, int width, int height) {
     int free = height - TITLE_HEIGHT;

@@ -24,16 +24,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The page that a run leaves for people: one file with its style and pictures inside, no script, no
- * address outside, the same on a screen, on paper and without a network. All text is escaped. Used
- * by one thread.
+ * The HTML report of a run. The file is self-contained, with inline styles and plots and no scripts
+ * or external links, so it looks the same on screen, in print and offline. All text is escaped. Not
+ * thread-safe.
  */
 public final class HtmlReport {
   private static final int SPLIT_ROWS_MAX = 64;
   private static final int SPLIT_CLASSES_MAX = 20;
   private static final int NAME_COLUMNS_MAX = 20;
 
-  /** Room for a picture: the width of the page, or half of it. */
+  /** Plot size: full or half page width. */
   private enum Size {
     WIDE(960, 480),
     HALF(560, 380);
@@ -57,9 +57,9 @@ public final class HtmlReport {
   }
 
   /**
-   * The page as text.
+   * Renders the report.
    *
-   * @param plots of {@link Plots#all}; those that are missing are left out
+   * @param plots the result of {@link Plots#all}; missing plots are omitted
    */
   public static String render(ReportInput input, List<Plot> plots) {
     return new HtmlReport(input, plots).render();
@@ -226,7 +226,7 @@ public final class HtmlReport {
     }
   }
 
-  /** Where a run's curves end. */
+  /** Summarizes a run's last evaluation. */
   private static Line ending(MetricsSeries run) {
     MetricsRow last =
         run.rows().stream()

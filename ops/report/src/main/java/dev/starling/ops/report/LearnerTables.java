@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The tables of a page that have a row for each learner, link or class. Stateless. */
+/** The report's tables with one row per learner, link or class. Stateless. */
 final class LearnerTables {
   private static final int ROWS_MAX = 256;
   private static final int LINK_ROWS_MAX = 10;
@@ -19,7 +19,7 @@ final class LearnerTables {
 
   private LearnerTables() {}
 
-  /** Samples by learner and class, the darker the more. */
+  /** Adds the sample counts by learner and class, shaded by count. */
   static void split(Markup page, SplitTable split) {
     page.open("table", "class", "split").open("thead").open("tr").element("th", "learner");
     split.classes().forEach(name -> name(page, name, "label"));
@@ -36,7 +36,10 @@ final class LearnerTables {
     page.closeTable();
   }
 
-  /** A heading from the data; one that is cut can be read whole where the pointer rests. */
+  /**
+   * Adds a header cell for a name from the data; a truncated name gets a tooltip with the full
+   * text.
+   */
   static void name(Markup page, String name, String style) {
     String plain = TextCell.plain(name);
     String cut = TextCell.cut(name, NAME_COLUMNS_MAX);
@@ -57,7 +60,7 @@ final class LearnerTables {
         "background:" + color + (share > 0.5 ? ";color:#fff" : ""));
   }
 
-  /** Scores by learner, the worst one marked. */
+  /** Adds the scores by learner, highlighting the worst. */
   static void learners(Markup page, List<LearnerRow> rows) {
     if (rows.size() > ROWS_MAX) {
       page.element(
@@ -94,7 +97,7 @@ final class LearnerTables {
     page.close("tr").line();
   }
 
-  /** The links across which staleness is largest. */
+  /** Adds the links with the highest staleness. */
   static void links(Markup page, LinkTable links) {
     List<LinkTable.Link> stalest = links.stalest(LINK_ROWS_MAX);
     page.element(
@@ -127,7 +130,7 @@ final class LearnerTables {
     page.closeTable();
   }
 
-  /** The classes in their order; of very many, those that are told worst. */
+  /** Adds recall and precision by class; if there are too many, only for those of lowest recall. */
   static void classes(Markup page, List<ClassScore> classes) {
     List<ClassScore> shown = classes;
     if (classes.size() > ROWS_MAX) {
@@ -153,7 +156,7 @@ final class LearnerTables {
     page.closeTable();
   }
 
-  /** How learners that were lost or have moved came to live again. */
+  /** Adds the recoveries of learners that were lost or migrated. */
   static void returns(Markup page, List<ReturnedLearner> all) {
     page.element(
             "p",
@@ -192,7 +195,7 @@ final class LearnerTables {
     page.closeTable();
   }
 
-  /** The id of the learner with the worst score on the test part, -1 when none has one. */
+  /** Returns the id of the learner with the worst test score; -1 if no learner has one. */
   private static int worst(List<LearnerRow> rows) {
     return rows.stream()
         .filter(row -> row.testAccuracy() != null)

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The legend below a plot: centred rows of a swatch and a name, on one base line, broken where the
- * width ends. (XChart's own puts all in one row, however long.) Used by one thread.
+ * The legend below a plot: centred rows of swatches and labels on a common baseline, wrapped at the
+ * plot's width. XChart's own legend does not wrap. Not thread-safe.
  */
 final class Legend {
   private static final int MARGIN = 16;
@@ -24,7 +24,7 @@ final class Legend {
   private static final FontRenderContext MEASURE =
       new FontRenderContext(new AffineTransform(), true, true);
 
-  /** One swatch and name; an area has no stroke, a note no colour either. */
+  /** A swatch and its label. An area has a null stroke; a note also has a null colour. */
   private record Entry(TextLayout name, Color color, BasicStroke stroke) {
     double textOffset() {
       return color == null ? 0 : SWATCH_WIDTH + SWATCH_GAP;
@@ -45,17 +45,17 @@ final class Legend {
     entries.add(new Entry(layout(name), color, null));
   }
 
-  /** Words alone, such as the unit of the others. */
+  /** Adds text without a swatch, such as the unit of the other entries. */
   void note(String words) {
     entries.add(new Entry(layout(words), null, null));
   }
 
-  /** Height of all its rows at this width. */
+  /** Returns the legend's height when wrapped at {@code width}. */
   int height(int width) {
     return rows(width).size() * ROW_HEIGHT + MARGIN / 2;
   }
 
-  /** Paints it below {@code top}. */
+  /** Paints the legend below {@code top}. */
   void paint(Graphics2D graphics, int width, int top) {
     graphics.setColor(Color.WHITE);
     graphics.fill(new Rectangle2D.Double(0, top, width, height(width)));

@@ -13,8 +13,8 @@ import org.knowm.xchart.HeatMapChartBuilder;
 import org.knowm.xchart.style.HeatMapStyler;
 
 /**
- * Mean staleness of each holder about each origin as a heat map, for up to {@value #LEARNERS_MAX}
- * learners: a column per holder, a row per origin, the darker the staler. Stateless.
+ * Heat map of mean staleness, with a column per holder and a row per origin, for up to {@value
+ * #LEARNERS_MAX} learners. Darker means staler. Stateless.
  */
 final class LinkMap {
   private static final int LEARNERS_MAX = 64;
@@ -33,7 +33,7 @@ final class LinkMap {
     if (worst.isEmpty() || worst.get(0).staleness() == 0) {
       return Optional.empty();
     }
-    // A link in the mean is half as dark as can be, unless some are far worse.
+    // The mean maps to the middle of the colour scale, unless some links are far worse.
     double largest = Math.max(worst.get(0).staleness(), 2 * mean(detail.links()));
     List<Integer> learners = IntStream.range(0, detail.links().learners()).boxed().toList();
     HeatMapChart chart =
@@ -87,7 +87,7 @@ final class LinkMap {
     styler.setYAxisTickMarkSpacingHint(24);
   }
 
-  /** A learner lacks nothing of itself: the diagonal stays empty, as does what is not known. */
+  /** Returns the cells, omitting unknown values and the diagonal, where staleness is always 0. */
   private static List<Number[]> cells(LinkTable links) {
     List<Number[]> cells = new ArrayList<>();
     for (LinkTable.Link link : links.rows()) {

@@ -1,8 +1,8 @@
 package dev.starling.ops.report;
 
 /**
- * HTML under construction. Whatever comes from outside goes through {@link #text} or an attribute,
- * which escape it. Used by one thread.
+ * HTML builder. External strings must go through {@link #text} or an attribute value, both of which
+ * escape them. Not thread-safe.
  */
 public final class Markup {
   private final StringBuilder out = new StringBuilder(1 << 16);
@@ -10,7 +10,7 @@ public final class Markup {
   /**
    * Opens an element.
    *
-   * @param attributes names and values in turn; the values are escaped
+   * @param attributes alternating names and values; the values are escaped
    */
   public Markup open(String tag, String... attributes) {
     out.append('<').append(tag);
@@ -37,12 +37,12 @@ public final class Markup {
     return this;
   }
 
-  /** An element with nothing but text in it, and its attributes. */
+  /** Adds an element that contains only text. */
   public Markup element(String tag, String text, String... attributes) {
     return open(tag, attributes).text(text).close(tag);
   }
 
-  /** Begins a table, as far as its rows. */
+  /** Opens a table, writes its header row, and opens its body. */
   public Markup openTable(String style, String... titles) {
     open("table", "class", style).open("thead").open("tr");
     for (String title : titles) {
@@ -51,7 +51,7 @@ public final class Markup {
     return close("tr").close("thead").open("tbody").line();
   }
 
-  /** A row whose first cell is its name. */
+  /** Adds a table row with {@code name} as its header cell. */
   public Markup row(String name, String... cells) {
     open("tr").element("th", name);
     for (String cell : cells) {
@@ -64,20 +64,20 @@ public final class Markup {
     return close("tbody").close("table").line();
   }
 
-  /** A picture of that size, with its caption below. */
+  /** Adds a plot of the given size, with its caption below. */
   public Markup figure(Plot plot, int width, int height) {
     open("figure").open("div", "role", "img", "aria-label", plot.caption());
     raw(plot.toSvg(width, height)).close("div");
     return element("figcaption", plot.caption()).close("figure").line();
   }
 
-  /** Markup of our own making, as it is: a picture, the style sheet. */
+  /** Appends trusted markup, such as a plot or the style sheet, without escaping. */
   public Markup raw(String markup) {
     out.append(markup);
     return this;
   }
 
-  /** Text that no reader of HTML takes for markup, in an element or in a quoted attribute. */
+  /** Escapes text for use in element content or a quoted attribute. */
   static String escaped(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** How every page begins: its title, and the one style sheet inside it. Stateless. */
+/** The HTML head common to all pages: the title and the inline style sheet. Stateless. */
 public final class PageHead {
   private PageHead() {}
 
-  /** From the document type to the open {@code main} element. */
+  /** Writes everything from the doctype to the opening {@code main} tag. */
   public static void open(Markup page, String title) {
     page.raw("<!DOCTYPE html>\n").open("html", "lang", "en").open("head").line();
     page.raw("<meta charset=\"utf-8\">\n");

@@ -4,9 +4,8 @@ import java.awt.Color;
 import java.util.List;
 
 /**
- * The colours of all plots: Okabe and Ito's set, which people with any of the common colour vision
- * deficiencies tell apart ("Color Universal Design", 2008), plus greys. Meaning is never carried by
- * colour alone: lines differ in dash or weight too.
+ * The colours of all plots: greys and the colour-blind-safe Okabe-Ito palette ("Color Universal
+ * Design", 2008). Colour never carries meaning alone: lines also differ in dash or weight.
  */
 public final class Palette {
   public static final Color INK = new Color(0x22, 0x2B, 0x34);
@@ -22,8 +21,8 @@ public final class Palette {
   private static final Color BROWN = new Color(0x7A, 0x48, 0x0C);
 
   /**
-   * Colours of runs that are compared, in their order; then from the start again. The second half
-   * is told from the first by its dashes too: see {@link CurveChart.Pen#ofRun}.
+   * Colour cycle for compared runs. The second half is also dashed: see {@link
+   * CurveChart.Pen#ofRun}.
    */
   public static final List<Color> RUNS =
       List.of(BLUE, ORANGE, PURPLE, GREEN, VERMILLION, SKY, INK, BROWN);
@@ -33,7 +32,7 @@ public final class Palette {
 
   private Palette() {}
 
-  /** From paper to dark blue, for a share of the largest, 0 to 1. */
+  /** Maps a fraction from 0 to 1 to a colour from near-white to dark blue. */
   static Color heat(double share) {
     return new Color(
         mix(NONE.getRed(), MOST.getRed(), share),
@@ -41,7 +40,7 @@ public final class Palette {
         mix(NONE.getBlue(), MOST.getBlue(), share));
   }
 
-  /** As a style sheet writes it. */
+  /** Returns the colour in CSS hex notation. */
   static String hex(Color color) {
     return "#%06x".formatted(color.getRGB() & 0xFFFFFF);
   }
@@ -50,7 +49,7 @@ public final class Palette {
     return (int) Math.round(none + share * (most - none));
   }
 
-  /** The colour of a band between two lines of this colour, on white. */
+  /** Returns a translucent version of the colour, for bands on a white background. */
   static Color faint(Color color) {
     return new Color(color.getRed(), color.getGreen(), color.getBlue(), 44);
   }

@@ -14,21 +14,21 @@ import java.util.Objects;
 import javax.imageio.ImageIO;
 
 /**
- * A finished picture, with the name of its file and the sentence below it. Text is drawn as
- * outlines, so that it looks the same where it is shown. Used by one thread.
+ * A renderable plot with a file name and a caption. Text is drawn as outlines, so that it does not
+ * depend on the viewer's fonts. Not thread-safe.
  */
 public final class Plot {
-  /** Width of a picture that stands alone, in pixels of a screen. */
+  /** Default width of a standalone plot, in CSS pixels. */
   static final int WIDTH = 900;
 
-  /** Its height. */
+  /** Default height of a standalone plot, in CSS pixels. */
   static final int HEIGHT = 500;
 
-  /** So that a PNG is sharp on a screen of high density, and in print. */
+  /** Keeps a PNG sharp on high-density screens and in print. */
   private static final int PNG_PIXELS_PER_UNIT = 2;
 
   static {
-    // Plots are drawn on servers, and AWT looks for a display before its first picture.
+    // Plots are drawn on servers, and AWT would otherwise look for a display on first use.
     System.setProperty("java.awt.headless", "true");
   }
 
@@ -38,7 +38,7 @@ public final class Plot {
   private final int height;
   private final Painter painter;
 
-  /** Draws the picture at any size; text keeps its own. */
+  /** Draws the plot at any size, without scaling the text. */
   @FunctionalInterface
   public interface Painter {
     void paint(Graphics2D graphics, int width, int height);
@@ -48,7 +48,7 @@ public final class Plot {
     this(name, caption, WIDTH, HEIGHT, painter);
   }
 
-  /** Of another size where it stands alone, in pixels of a screen. */
+  /** Creates a plot with a custom standalone size, in CSS pixels. */
   public Plot(String name, String caption, int width, int height, Painter painter) {
     this.width = width;
     this.height = height;
@@ -57,17 +57,17 @@ public final class Plot {
     this.painter = Objects.requireNonNull(painter, "painter");
   }
 
-  /** Name of its file without the ending: small letters and hyphens. */
+  /** Returns the file name without extension: lower-case letters and hyphens. */
   public String name() {
     return name;
   }
 
-  /** What there is to see, in a sentence or two. */
+  /** Returns a description of one or two sentences. */
   public String caption() {
     return caption;
   }
 
-  /** The picture as PNG, two pixels for each unit of the SVG. */
+  /** Renders the plot as PNG, at two pixels per SVG unit. */
   public byte[] toPng() {
     BufferedImage image =
         new BufferedImage(
@@ -87,12 +87,14 @@ public final class Plot {
     return bytes.toByteArray();
   }
 
-  /** The picture as an SVG document, which may stand alone or inside a page. */
+  /** Renders the plot as SVG, usable standalone or inline in HTML. */
   public String toSvg() {
     return toSvg(width, height);
   }
 
-  /** The picture at another size: smaller ones have the same text and fewer ticks. */
+  /**
+   * Renders the plot as SVG at another size; a smaller plot has the same font size and fewer ticks.
+   */
   String toSvg(int across, int down) {
     VectorGraphics2D graphics = new VectorGraphics2D();
     painter.paint(graphics, across, down);

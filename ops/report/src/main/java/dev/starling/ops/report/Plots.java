@@ -22,20 +22,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The pictures of a run. Each is empty when the run has nothing to show in it. Curves keep their
- * spread over learners. Drawing needs no display, but a Java with fonts (on a bare Linux: {@code
- * fontconfig} and any font). Stateless.
+ * Builds the plots of a run. Each method returns empty if the run has no data for its plot. Curves
+ * show the spread over learners. Rendering needs no display, but does need fonts (on a minimal
+ * Linux: {@code fontconfig} and any font). Stateless.
  */
 public final class Plots {
-  /** More of them over each other hide what is below. */
+  /** More overlapping bands would hide each other. */
   private static final int BANDS_MAX = 4;
 
-  /** So many targets high is the picture of a run that has to settle. */
+  /** Cap on the staleness axis of a run with settling phases, in multiples of the target. */
   private static final double SETTLING_TARGETS = 6;
 
   private Plots() {}
 
-  /** All pictures that there are, in the order of a report; accuracy and loss on every axis. */
+  /** Returns all available plots in report order, with accuracy and loss against every x axis. */
   public static List<Plot> all(ReportInput input) {
     List<Optional<Plot>> plots = new ArrayList<>();
     for (XAxis axis : XAxis.values()) {
@@ -55,7 +55,7 @@ public final class Plots {
     return plots.stream().flatMap(Optional::stream).toList();
   }
 
-  /** Validation accuracy over learners between the two bounds. */
+  /** Plots the learners' validation accuracy with the centralised and local-only baselines. */
   public static Optional<Plot> accuracy(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
     BaselineSummary bounds = input.summary().bounds();
@@ -89,7 +89,7 @@ public final class Plots {
             : "The same against " + axis.words() + ".");
   }
 
-  /** Validation loss over learners. */
+  /** Plots the learners' validation loss. */
   public static Optional<Plot> loss(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
     CurveChart chart =
@@ -109,7 +109,7 @@ public final class Plots {
         "Validation loss against " + axis.words() + ": the band spans all learners.");
   }
 
-  /** Validation accuracy, or loss for regression, of this run and the others. */
+  /** Plots validation accuracy, or loss for regression, of this run and the comparison runs. */
   public static Optional<Plot> comparison(ReportInput input, XAxis axis) {
     if (input.others().isEmpty()) {
       return Optional.empty();
@@ -120,9 +120,9 @@ public final class Plots {
   }
 
   /**
-   * Validation accuracy or loss of several runs over each other.
+   * Overlays the validation accuracy or loss of several runs.
    *
-   * @param accuracy whether the runs have one; else their loss is drawn
+   * @param accuracy true to plot accuracy, false to plot loss
    */
   public static Optional<Plot> comparison(List<MetricsSeries> runs, boolean accuracy, XAxis axis) {
     List<MetricsRow> all = runs.stream().flatMap(run -> run.rows().stream()).toList();
@@ -142,7 +142,7 @@ public final class Plots {
             + (shaded ? ", all learners (band)." : "."));
   }
 
-  /** Measured staleness beside the law. */
+  /** Plots measured staleness with its analytical prediction. */
   public static Optional<Plot> staleness(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
     MeasuredStaleness summary = input.summary().staleness();
@@ -159,7 +159,7 @@ public final class Plots {
     if (settling == null || axis != XAxis.SECONDS) {
       chart.fromZero();
     } else {
-      // Who has just come lacks all updates of the others: a peak that hides all else.
+      // A learner that has just joined lacks all updates, and that peak would dwarf the rest.
       chart
           .fromZero(SETTLING_TARGETS * target)
           .marks("change", settling.changes().stream().map(Settling.Change::atSeconds).toList());
@@ -172,7 +172,7 @@ public final class Plots {
             + " the rates achieved.");
   }
 
-  /** Gossip rate achieved beside the rate that the law asks for. */
+  /** Plots the achieved gossip rate with the rate that the staleness target requires. */
   public static Optional<Plot> gossipRate(ReportInput input, XAxis axis) {
     List<MetricsRow> rows = input.metrics().rows();
     CurveChart chart =
@@ -192,7 +192,7 @@ public final class Plots {
             + " staleness target.");
   }
 
-  /** Distance of the models to their mean, on a logarithmic axis; rows at 0 are left out. */
+  /** Plots the consensus distance on a logarithmic axis, omitting rows where it is 0. */
   public static Optional<Plot> consensus(ReportInput input, XAxis axis) {
     List<MetricsRow> rows =
         input.metrics().rows().stream()
@@ -217,7 +217,7 @@ public final class Plots {
             + " from agreeing.");
   }
 
-  /** Learners by classes, the darker the more samples. */
+  /** Plots the sample counts by learner and class as a heat map. */
   public static Optional<Plot> split(ReportInput input) {
     return Optional.ofNullable(input.split()).flatMap(SplitMap::plot);
   }
@@ -247,7 +247,7 @@ public final class Plots {
     return chart.isEmpty() ? Optional.empty() : Optional.of(chart.plot(name, caption));
   }
 
-  /** How the name of a file ends. */
+  /** Returns the file name suffix for an x axis. */
   static String name(XAxis axis) {
     return axis.name().toLowerCase(Locale.ROOT);
   }
@@ -264,7 +264,7 @@ public final class Plots {
     return row -> row.staleness() == null ? null : part.apply(row.staleness());
   }
 
-  /** The mean since the last row, where it is known: less noisy than that of one instant. */
+  /** Prefers the mean since the previous row, which is less noisy than the instantaneous mean. */
   private static Double steadiest(Staleness staleness) {
     return staleness.recent() == null ? staleness.mean() : staleness.recent();
   }
@@ -273,7 +273,7 @@ public final class Plots {
     return row -> row.gossip() == null ? null : part.apply(row.gossip());
   }
 
-  /** The last known value as a legend adds it to a name. */
+  /** Formats the last known value as a suffix for a legend label. */
   private static String last(List<MetricsRow> rows, Function<MetricsRow, Double> part) {
     return value(
         rows.stream()

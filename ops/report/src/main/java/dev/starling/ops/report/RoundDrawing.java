@@ -12,18 +12,18 @@ import java.awt.geom.Point2D;
 import java.util.Arrays;
 
 /**
- * Who reads whom in one round, drawn into a square. Used by one thread.
+ * Draws one round's mixing graph into a square panel. Not thread-safe.
  *
- * @param columns of the learners' places, row by row; 0 for a circle
- * @param x left side of the square
- * @param y its upper side
+ * @param columns the number of columns of a row-major grid layout; 0 for a circle
+ * @param x the panel's left edge
+ * @param y the panel's top edge
  */
 record RoundDrawing(MixingRounds rounds, int round, int columns, double x, double y, double side) {
   private static final double MARGIN = 22;
   private static final double DOT = 7;
   private static final double ARROW = 8;
 
-  /** Around a circle, learners closer than this have no numbers. */
+  /** Learners spaced more closely than this are not labelled. */
   private static final double ROOM_FOR_NUMBER = 15;
 
   void paint(Graphics2D graphics, boolean isNumbered) {
@@ -41,7 +41,7 @@ record RoundDrawing(MixingRounds rounds, int round, int columns, double x, doubl
       paintLearner(graphics, learner);
     }
     if (isNumbered) {
-      // The corners of the square are free.
+      // The label goes in a corner of the panel, which is empty.
       text(graphics, "round " + (round + 1), x + 1.5 * MARGIN, y + MARGIN / 2);
     }
   }
@@ -50,7 +50,7 @@ record RoundDrawing(MixingRounds rounds, int round, int columns, double x, doubl
     return columns == 0 ? onCircle(learner, side / 2 - MARGIN) : onGrid(learner);
   }
 
-  /** From the top, clockwise. */
+  /** Places learners clockwise from the top. */
   private Point2D onCircle(int learner, double radius) {
     double angle = 2 * Math.PI * learner / rounds.size();
     double shown = rounds.size() == 1 ? 0 : radius;
@@ -101,7 +101,7 @@ record RoundDrawing(MixingRounds rounds, int round, int columns, double x, doubl
     }
   }
 
-  /** Text around its middle. */
+  /** Draws text centred at the given point. */
   static void text(Graphics2D graphics, String text, double x, double y) {
     TextLayout layout =
         new TextLayout(text, CurveChart.TEXT.deriveFont(12f), graphics.getFontRenderContext());

@@ -1,15 +1,15 @@
 package dev.starling.ops.report;
 
 /**
- * How the numbers of an axis are said: divided by a power of 1,000.
+ * The display unit of an axis: values are divided by a power of 1,000.
  *
- * @param unit as an axis title says it; empty for plain numbers
- * @param divisor what one unit is
+ * @param unit the unit in the axis title; empty for plain numbers
+ * @param divisor the size of one unit
  */
 record Scale(String unit, double divisor) {
   static final Scale PLAIN = new Scale("", 1);
 
-  /** The largest decimal unit of which there is at least one. */
+  /** Returns the largest decimal byte unit that does not exceed {@code bytes}. */
   static Scale ofBytes(double bytes) {
     String[] units = {"bytes", "kB", "MB", "GB", "TB"};
     int power = 0;

@@ -15,15 +15,15 @@ import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * Shares of all pairs by staleness, and by the age of what they know, as bars in the look of the
- * curves. The last bar takes all above. Stateless.
+ * Histograms of staleness and of the age of information over all origin-holder pairs, styled like
+ * the line charts. The last bin includes all larger values. Stateless.
  */
 final class ShareChart {
   private static final double AIR = 1.08;
 
   private ShareChart() {}
 
-  /** How many updates holders lack, beside the law where there is one. */
+  /** Plots the staleness distribution, with the analytical one if available. */
   static Optional<Plot> updates(StalenessDetail detail) {
     if (detail == null || detail.shares().length < 2) {
       return Optional.empty();
@@ -47,7 +47,7 @@ final class ShareChart {
                 + " the burn-in. The last bar takes all above."));
   }
 
-  /** How old the newest update is that holders know. */
+  /** Plots the distribution of the age of the latest update that a holder has from an origin. */
   static Optional<Plot> ages(StalenessDetail detail, InformationAge age) {
     if (detail == null || age == null || detail.ages().length == 0) {
       return Optional.empty();
@@ -94,7 +94,7 @@ final class ShareChart {
     return chart;
   }
 
-  /** One outline around all bars: each bar a step. */
+  /** Draws all bars as one stepped polygon. */
   private static void bars(XYChart chart, double[] shares, double start, double width) {
     int count = shares.length;
     double[] xs = new double[4 * count];

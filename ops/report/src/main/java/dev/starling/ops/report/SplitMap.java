@@ -14,8 +14,8 @@ import org.knowm.xchart.HeatMapChartBuilder;
 import org.knowm.xchart.style.HeatMapStyler;
 
 /**
- * The split as a heat map: a column per learner, a row per class, the darker the more samples. Past
- * {@value #LEARNERS_MAX} learners the first of them stand for all. Stateless.
+ * Heat map of the data partitioning, with a column per learner and a row per class. Darker means
+ * more samples. Only the first {@value #LEARNERS_MAX} learners are shown. Stateless.
  */
 final class SplitMap {
   private static final int LEARNERS_MAX = 32;
@@ -75,7 +75,10 @@ final class SplitMap {
     styler.setXAxisTickMarkSpacingHint(20);
   }
 
-  /** XChart's own way between two colours changes the hue; between neighbours of many it cannot. */
+  /**
+   * Returns many close shades, because XChart's interpolation between distant colours shifts the
+   * hue.
+   */
   private static Color[] shades() {
     return IntStream.range(0, SHADES)
         .mapToObj(i -> Palette.heat(i / (SHADES - 1.0)))

@@ -9,36 +9,39 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 
 /**
- * Did it work? The worst learner is held against both bounds on the test part: it should come close
- * to centralised SGD, and be better than the median learner that trains alone. A run with a {@link
- * dev.starling.summary.Problem}, or in which models diverged, has failed whatever the others made
- * of it. Immutable.
+ * The report's overall assessment of a run. Compares the worst learner with both baselines on the
+ * test set: it should come close to centralised SGD and beat the median of the local-only baseline.
+ * A run with a {@link dev.starling.summary.Problem} or a diverged model fails regardless of its
+ * scores. Immutable.
  *
- * @param outcome in one word
- * @param headline in a few words
- * @param detail with the numbers
+ * @param outcome the category
+ * @param headline a short statement of the outcome
+ * @param detail an explanation with the numbers
  */
 record Verdict(Outcome outcome, String headline, String detail) {
-  /** How far below centralised SGD the worst learner may end, as a share of the samples. */
+  /** Maximum absolute accuracy gap between the worst learner and centralised SGD. */
   static final double ACCURACY_MARGIN = 0.02;
 
-  /** How far above centralised SGD's the worst learner's loss may end, as a share of it. */
+  /** Maximum relative excess of the worst learner's loss over that of centralised SGD. */
   static final double LOSS_MARGIN = 0.05;
 
   private static final String NO_BOUNDS =
       "It was not compared with one model on all data (--no-bounds, or skipped).";
 
-  /** What the comparison says. */
+  /** The result of the comparison with the baselines. */
   enum Outcome {
-    /** Close to centralised SGD, and gossip did it. */
+    /** Close to centralised SGD, and better than local-only training. */
     WORKED,
-    /** Close to centralised SGD, but so is who trains alone. */
+    /** Close to centralised SGD, but so is local-only training. */
     NOT_NEEDED,
-    /** Better than alone, yet not close to centralised SGD. */
+    /** Better than local-only training, but not close to centralised SGD. */
     HELPED,
-    /** Not better than alone. */
+    /**
+     * Neither close to centralised SGD nor better than local-only training; or the run diverged or
+     * has a problem.
+     */
     FAILED,
-    /** There is nothing to compare with. */
+    /** No baselines or no scores are available. */
     UNKNOWN
   }
 

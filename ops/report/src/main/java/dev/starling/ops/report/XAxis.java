@@ -2,13 +2,13 @@ package dev.starling.ops.report;
 
 import dev.starling.metrics.MetricsRow;
 
-/** What a curve is drawn against. */
+/** The quantity on a curve's x axis. */
 public enum XAxis {
-  /** Run time in the host's seconds. */
+  /** Run time in seconds, real or virtual. */
   SECONDS("seconds"),
   /** Updates per learner, mean over learners. */
   UPDATES("updates per learner"),
-  /** Bytes moved by all pushes since the start; a row without gossip stands at 0. */
+  /** Cumulative bytes sent by all pushes; 0 for a row without gossip metrics. */
   BYTES("bytes moved");
 
   private final String words;
@@ -17,7 +17,7 @@ public enum XAxis {
     this.words = words;
   }
 
-  /** As a sentence says it: "against …". */
+  /** Returns the phrase that follows "against" in a caption. */
   public String words() {
     return words;
   }

@@ -1,14 +1,13 @@
 /**
- * The plots and the HTML report of a finished run, from either host.
+ * The plots and the HTML report of a finished run, in real or virtual time.
  *
- * <p>While a run goes on, {@link dev.starling.metrics.MetricsCsv} appends {@link
- * dev.starling.metrics.MetricsRow}s. When it is over, {@link
- * dev.starling.ops.report.RunReport#write} takes a {@link dev.starling.ops.results.ReportInput} and
- * writes the rest.
+ * <p>During a run, {@link dev.starling.metrics.MetricsCsv} appends {@link
+ * dev.starling.metrics.MetricsRow}s. Afterwards, {@link dev.starling.ops.report.RunReport#write}
+ * renders the plots and the report from a {@link dev.starling.ops.results.ReportInput}.
  *
- * <p>Two rules hold throughout. What is not known is absent: null here, no key in the JSON, an
- * empty cell in the CSV, a dash or no row in the page; 0 means measured as 0. And every number over
- * learners keeps its {@link dev.starling.summary.Spread}. Accuracy and loss in the summary are of
- * the test part, in the rows of the validation part.
+ * <p>Two rules hold throughout. First, an unknown value is absent: null in Java, no key in JSON, an
+ * empty cell in CSV, and a dash or no row in HTML; 0 always means a measured 0. Second, every
+ * aggregate over learners keeps its {@link dev.starling.summary.Spread}. Accuracy and loss are
+ * measured on the test set in the summary, and on the validation set in the rows.
  */
 package dev.starling.ops.report;

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.SystemEpochClock;
 
 /**
- * The page of a node that stays: its cluster, and the run that is under way there. A node that
- * starts anew keeps its page. Used by the node's thread; what the cluster says comes by another.
+ * The live page of a long-running node, which shows its cluster and the current run. The page
+ * survives restarts of the node. Called by the node's thread; status updates arrive on the polling
+ * thread.
  */
 public final class ClusterPage implements AutoCloseable {
   private static final String NO_RUN = "no run is under way";
@@ -30,7 +31,7 @@ public final class ClusterPage implements AutoCloseable {
   private ClusterPoll poll;
   private ReloadingIdentity identity;
 
-  /** Of the poll's thread, which is another one after the node has started anew. */
+  /** Accessed by the polling thread, which is replaced when the node restarts. */
   private String runId = "";
 
   private double shownSeconds;
@@ -43,15 +44,15 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   /**
-   * Opens it.
+   * Starts serving the page.
    *
-   * @param cluster its name
+   * @param cluster the cluster's name
    */
   public static ClusterPage open(InetSocketAddress address, String cluster) {
     return new ClusterPage(cluster, address);
   }
 
-  /** What to open in a browser. */
+  /** Returns the URL to open in a browser. */
   public String url() {
     return server.url();
   }
@@ -74,10 +75,10 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   /**
-   * Shows what a node tells from now on.
+   * Starts polling a node, in place of any previous one.
    *
-   * @param status may fail or wait some seconds
-   * @param stop ends the run of this name early, with a result
+   * @param status fetches the status; may throw or block for some seconds
+   * @param stop stops the run with the given id early, keeping its result
    */
   public void follow(Supplier<ClusterStatus> status, Consumer<String> stop) {
     if (poll != null) {
@@ -98,7 +99,7 @@ public final class ClusterPage implements AutoCloseable {
         board.know(facts(status.learners(), "run " + runId));
       }
     }
-    // A node that has started anew has another way to stop the same run.
+    // Rebind on every poll: a restarted node has a new stop callback for the same run.
     String shown = runId;
     endRun.set(() -> stop.accept(shown));
     board.enter(

@@ -7,8 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks a cluster once a second how it stands, on a thread of its own. What it cannot answer is
- * asked again.
+ * Polls a cluster's status once a second on a dedicated thread, and keeps polling after failures.
  */
 public final class ClusterPoll implements AutoCloseable {
   private final Supplier<ClusterStatus> cluster;
@@ -24,10 +23,11 @@ public final class ClusterPoll implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts polling.
    *
-   * @param listener hears each answer, on the thread that asks
-   * @param onSilence called there when no answer comes: what was heard before holds no more
+   * @param listener receives each status, on the polling thread
+   * @param onSilence called on the polling thread when a poll fails, so that the last status is
+   *     outdated
    */
   public static ClusterPoll start(
       Supplier<ClusterStatus> cluster, Consumer<ClusterStatus> listener, Runnable onSilence) {
@@ -47,7 +47,7 @@ public final class ClusterPoll implements AutoCloseable {
             listener.accept(status);
           }
         } catch (RuntimeException silent) {
-          // The run's own thread hears of a cluster that is lost, and tells people.
+          // Not logged: the run's own thread detects a lost cluster and tells the user.
           if (!isClosed()) {
             onSilence.run();
           }

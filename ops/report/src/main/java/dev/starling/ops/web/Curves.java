@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The rows of a run as a page draws them: at most {@value #MAX_POINTS}, evenly spread, and always
- * the newest. When there are too many, every other one is dropped, and of those to come as well.
- * Used by one thread at a time.
+ * Downsampled metrics history for the live page: at most {@value #MAX_POINTS} evenly spaced rows,
+ * plus the newest. When the buffer is full, every other row is dropped and the sampling stride
+ * doubles. Used by one thread at a time.
  */
 final class Curves {
   static final int MAX_POINTS = 400;
@@ -45,7 +45,7 @@ final class Curves {
     stride = 1;
   }
 
-  /** Null before the first. */
+  /** Returns the newest row; null before the first. */
   MetricsRow newest() {
     return newest;
   }
@@ -63,7 +63,7 @@ final class Curves {
     return all;
   }
 
-  /** Arrays of the same length; what was not known at some point is null there. */
+  /** Writes one array per metric, all of equal length, with null for unknown values. */
   void writeTo(ObjectNode json) {
     List<MetricsRow> points = points();
     put(json, "seconds", points, MetricsRow::seconds);
@@ -99,7 +99,7 @@ final class Curves {
     ArrayNode values = json.putArray(key);
     for (MetricsRow row : points) {
       Number value = figure.apply(row);
-      // As many digits as a screen shows, and half the bytes.
+      // Float precision suffices for display and halves the payload.
       values.add(value == null ? null : (Float) value.floatValue());
     }
   }

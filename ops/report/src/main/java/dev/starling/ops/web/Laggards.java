@@ -9,11 +9,11 @@ import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
 
 /**
- * Tells which learners are behind the others, and why. Somebody is always last: they are named only
- * where something is behind it. Stateless.
+ * Writes the stragglers and their causes as JSON. Some learner is always last, so one is named only
+ * if there is a cause other than chance. Stateless.
  */
 final class Laggards {
-  /** More squares than that are no map any more. */
+  /** The per-learner staleness map is unreadable with more cells. */
   private static final int MAX_LEARNERS = 5_000;
 
   private Laggards() {}
@@ -36,7 +36,7 @@ final class Laggards {
     }
   }
 
-  /** The slowest and the stalest learner of some, where something is behind it. */
+  /** Adds the slowest and the stalest learner of a group, each only if it has a diagnosed cause. */
   static void add(ArrayNode behind, LearnerDiagnosis slowest, LearnerDiagnosis stalest) {
     add(behind, "slowest", slowest);
     add(behind, "stalest", stalest);

@@ -8,7 +8,7 @@ import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.ops.nodes.StatusText;
 
-/** The nodes of a cluster, as a page shows them. Stateless. */
+/** Writes a cluster's nodes as JSON for the live page. Stateless. */
 final class NodesJson {
   private NodesJson() {}
 

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A run as Prometheus reads it: names with their units, counters that end in {@code _total}. Where
- * learners differ, the label {@code of} tells whose figure it is. What is not known is left out.
- * Used by one thread.
+ * Exports a run in the Prometheus text format, with units in the metric names and counters ending
+ * in {@code _total}. For metrics that vary across learners, the label {@code of} is min, median or
+ * max. Unknown values are omitted. Not thread-safe.
  */
 final class PrometheusText {
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
@@ -106,15 +106,15 @@ final class PrometheusText {
     GaugeSnapshot.Builder up =
         GaugeSnapshot.builder().name("starling_node_up").help("1 while the node answers.");
     Map<Labels, Integer> known = new LinkedHashMap<>();
-    // A node that has started anew is there twice until its run has given up the old one.
+    // A restarted node is listed twice until the run has dropped its old incarnation.
     cluster.nodes().forEach(node -> known.merge(labels(node), node.answers() ? 1 : 0, Math::max));
-    // An alarm needs a series that goes on.
+    // Keep exporting lost nodes as 0: an alert needs a series that continues.
     cluster.lost().forEach(node -> known.putIfAbsent(labels(node), 0));
     known.forEach((labels, value) -> up.dataPoint(point(value, labels)));
     metrics.add(up.build());
   }
 
-  /** Two nodes may have one name. */
+  /** Includes the address, because node names need not be unique. */
   private static Labels labels(NodeStatus node) {
     return Labels.of("node", node.name(), "address", node.address());
   }

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of a run, for those who watch it. It takes everything up at once and writes nothing
- * until it is asked, so that a run that nobody watches pays nothing. Used by any thread.
+ * The state of a run as the live page shows it. Updates are only stored, and serialized on demand,
+ * so that an unwatched run has almost no overhead. Thread-safe.
  */
 public final class RunBoard {
-  /** Older events are only in the terminal and the summary. */
+  /** Older events appear only in the terminal and the summary. */
   static final int MAX_EVENTS = 50;
 
   private static final String STOP = "Stop and keep the results";
@@ -48,23 +48,23 @@ public final class RunBoard {
   private record Event(double seconds, String text) {}
 
   /**
-   * @param facts what is known before it starts
+   * @param facts the run's description as known before the start
    */
   public RunBoard(RunFacts facts) {
     this.facts = facts;
   }
 
-  /** More is known of the run than before. */
+  /** Replaces the run's description. */
   public synchronized void know(RunFacts next) {
     facts = next;
     changes++;
   }
 
   /**
-   * What goes on from now on.
+   * Sets the current phase.
    *
-   * @param next such as "training"
-   * @param stoppable whether learners train, who can be stopped with a result
+   * @param next the phase, such as "training"
+   * @param stoppable whether learners are training, and so can be stopped with a result
    */
   public synchronized void enter(String next, boolean stoppable) {
     enter(next, stoppable ? STOP : "");
@@ -72,10 +72,10 @@ public final class RunBoard {
   }
 
   /**
-   * What goes on from now on while nobody trains.
+   * Sets a phase in which no learner trains.
    *
-   * @param next such as "comparing"
-   * @param stop what it is called to end it early; empty where that cannot be done
+   * @param next the phase, such as "comparing"
+   * @param stop the label of the button that cancels the phase; empty if it cannot be cancelled
    */
   synchronized void enter(String next, String stop) {
     phase = next;
@@ -85,13 +85,13 @@ public final class RunBoard {
     changes++;
   }
 
-  /** So much is done of what goes on, where the rows do not tell it. */
+  /** Sets the completed fraction of a phase whose progress the rows do not show. */
   synchronized void advance(double share) {
     shareDone = share;
     changes++;
   }
 
-  /** Whether what goes on can be ended now, with a result. */
+  /** Returns whether the current phase can be stopped with a result. */
   public synchronized boolean canStop() {
     return !stopText.isEmpty();
   }
@@ -108,7 +108,7 @@ public final class RunBoard {
             next.worst(), next.slowest(), next.stalest(), next.staleness().exact().byHolder());
   }
 
-  /** Who is behind the others now, in virtual time. */
+  /** Sets the current stragglers of a virtual-time run. */
   synchronized void add(LastLearners next) {
     last = next;
   }
@@ -122,19 +122,22 @@ public final class RunBoard {
     changes++;
   }
 
-  /** How the nodes stand. */
+  /** Sets the cluster's status. */
   public synchronized void add(ClusterStatus status) {
     cluster = status;
     isClusterSilent = false;
     changes++;
   }
 
-  /** Nobody tells how the nodes stand now: people still see how they stood last, alarms do not. */
+  /**
+   * Marks the cluster's status as outdated: the page still shows it, but Prometheus no longer gets
+   * it.
+   */
   synchronized void onSilence() {
     isClusterSilent = true;
   }
 
-  /** Another run begins on the same cluster. */
+  /** Resets the state for a new run on the same cluster. */
   public synchronized void clear() {
     curves.clear();
     events.clear();
@@ -143,7 +146,7 @@ public final class RunBoard {
     changes++;
   }
 
-  /** The run is over, and this directory has what came of it. */
+  /** Loads a finished run's summary and downloadable files from its directory. */
   public synchronized void finish(RunDirectory directory) {
     files.clear();
     files.addAll(WatchedFile.in(directory));
@@ -157,7 +160,7 @@ public final class RunBoard {
     return List.copyOf(files);
   }
 
-  /** Counts what was told, so that nothing is written twice. */
+  /** Returns a modification count, so that unchanged state is not serialized again. */
   synchronized long changes() {
     return changes;
   }
@@ -176,12 +179,12 @@ public final class RunBoard {
     certificateExpiry = expiry;
   }
 
-  /** The classes of each learner's data, which do not change; large. */
+  /** Returns each learner's class counts as JSON, which is large but constant. */
   synchronized String split() {
     return facts.split();
   }
 
-  /** All but the split, in one line. */
+  /** Returns all state except the partitioning, as one line of JSON. */
   synchronized String json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     facts.writeTo(json);

@@ -14,18 +14,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a run is, as a page tells it.
+ * The static description of a run on the live page.
  *
- * @param name of the run
- * @param learners n
- * @param about words such as its data, its model and its algorithm
- * @param updates after which it ends; 0 for no such limit
- * @param seconds after which it ends; 0 for no such limit
- * @param table who has how many samples of what; null when not known
+ * @param name the run's name
+ * @param learners the number of learners
+ * @param about short labels, such as the data, model and algorithm
+ * @param updates the update limit; 0 for none
+ * @param seconds the time limit; 0 for none
+ * @param table the sample counts by learner and class; null if unknown
  */
 public record RunFacts(
     String name, int learners, List<String> about, long updates, double seconds, SplitTable table) {
-  /** More rows than that are no picture any more. */
+  /** The partition map is unreadable with more rows. */
   private static final int MAX_LEARNERS_SPLIT = 2_000;
 
   private static final double UNUSUAL_SHARE = 0.2;
@@ -34,7 +34,7 @@ public record RunFacts(
     about = List.copyOf(about);
   }
 
-  /** Of a run that is about to start. */
+  /** Describes a run that is about to start. */
   public static RunFacts of(RunDescription run, SplitTable table) {
     return new RunFacts(
         run.id(),
@@ -50,7 +50,7 @@ public record RunFacts(
         table);
   }
 
-  /** Of a run that is over. */
+  /** Describes a finished run. */
   public static RunFacts of(String name, RunIdentity run) {
     return new RunFacts(
         name,
@@ -69,14 +69,14 @@ public record RunFacts(
     about.forEach(words::add);
   }
 
-  /** How much of the run is done, from 0 to 1, by the limit that is nearest. */
+  /** Returns the completed fraction, from 0 to 1, of whichever limit is nearest. */
   double shareDone(MetricsRow row) {
     double byUpdates = updates > 0 ? (double) row.updates().min() / updates : 0;
     double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
     return Math.min(1, Math.max(byUpdates, bySeconds));
   }
 
-  /** What a learner has to learn from, in words; empty where that is not known. */
+  /** Describes a learner's training data; empty if unknown. */
   String dataOf(int learner) {
     if (table == null || learner >= table.learners()) {
       return "";
@@ -88,9 +88,9 @@ public record RunFacts(
   }
 
   /**
-   * Whether a learner has fewer than half of the samples that are usual, or another mixture of
-   * classes than all learners together: a fifth of its samples would have to be of other ones, and
-   * more of them where it has few.
+   * Returns whether a learner has quantity skew (fewer than half the mean number of samples) or
+   * label skew: a total variation distance from the pooled class distribution above 0.2 plus an
+   * allowance for sampling noise, which is larger for fewer samples.
    */
   boolean hasUnusualData(int learner) {
     double all = IntStream.range(0, table.learners()).mapToLong(table::total).sum();
@@ -102,12 +102,12 @@ public record RunFacts(
           IntStream.range(0, table.learners()).mapToLong(i -> table.samples(i, ofClass)).sum();
       difference += Math.abs(table.samples(learner, k) / own - together / all) / 2;
     }
-    // Of few samples equally divided ones differ by about that much too.
+    // Approximate distance that even an IID partition of this size has by chance.
     double byChance = Math.sqrt(table.classes().size() / own) / 2;
     return own < all / table.learners() / 2 || difference > UNUSUAL_SHARE + byChance;
   }
 
-  /** Class names, and for each learner its samples of each. */
+  /** Returns the class names and each learner's sample count per class, as JSON. */
   String split() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode classes = json.putArray("classes");

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The page of a run that this process makes, or none where nobody has asked for one. Used by one
- * thread.
+ * The live page of a run that this process executes; serves nothing unless the user asked for a
+ * page. Not thread-safe.
  */
 public final class RunPage implements RunDisplay {
   private final RunDescription run;

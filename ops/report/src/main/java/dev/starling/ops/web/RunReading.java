@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How a run stands at one moment.
+ * A snapshot of a run's state.
  *
- * @param isTraining whether its clocks run
- * @param row the newest; empty before the first
- * @param progress more about it; empty of a run in virtual time
- * @param cluster its nodes; empty where nobody tells how they stand
+ * @param isTraining whether the learners are training
+ * @param row the newest metrics row; empty before the first
+ * @param progress details that accompany the row; empty for a virtual-time run
+ * @param cluster the nodes' status; empty if unavailable or outdated
  * @param certificateExpiry when this node's certificate chain expires; empty without TLS
  */
 record RunReading(

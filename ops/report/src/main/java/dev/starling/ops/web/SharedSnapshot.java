@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The state of a run as bytes, made at most once a second however many ask for it. Used by any
- * thread.
+ * Cache of the run's state as a server-sent event, rebuilt at most about once a second regardless
+ * of the number of viewers. Thread-safe.
  */
 final class SharedSnapshot {
   private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -22,7 +22,10 @@ final class SharedSnapshot {
     this.clock = clock;
   }
 
-  /** The same array as long as nothing has changed; not to be written to. */
+  /**
+   * Returns the event, as the same array instance until the state changes. Callers must not modify
+   * it.
+   */
   synchronized byte[] get() {
     long nowNs = clock.nanoTime();
     long told = board.changes();

@@ -5,9 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
-/** The browsers that show a page. Used by any thread. */
+/** Tracks the browsers connected to a live page. Thread-safe. */
 final class Viewers {
-  /** One that takes nothing for so long sleeps, or its machine does. */
+  /** A viewer whose write blocks for this long is presumed suspended, or its machine is. */
   static final int TIMEOUT_SECONDS = 10;
 
   private final NanoClock clock;
@@ -17,36 +17,36 @@ final class Viewers {
     this.clock = clock;
   }
 
-  /** One more, until it is closed. */
+  /** Registers a viewer until it is closed. */
   Viewer add() {
     Viewer viewer = new Viewer();
     all.add(viewer);
     return viewer;
   }
 
-  /** With those that sleep: each holds a thread. */
+  /** Returns the number of viewers, including suspended ones, since each holds a thread. */
   int count() {
     return all.size();
   }
 
-  /** Whether one of them takes what it is sent. */
+  /** Returns whether any viewer is still consuming events. */
   boolean isAnyAwake() {
     long nowNs = clock.nanoTime();
     return all.stream().anyMatch(viewer -> viewer.isAwake(nowNs));
   }
 
-  /** One browser. Its thread tells when it sends. */
+  /** One connected browser. Its serving thread marks the start and end of each write. */
   final class Viewer implements AutoCloseable {
     private volatile boolean isSending;
     private volatile long sinceNs;
 
-    /** Something is about to be sent, which waits when the browser does not take it. */
+    /** Marks the start of a write, which blocks if the browser does not read. */
     void beginToSend() {
       sinceNs = clock.nanoTime();
       isSending = true;
     }
 
-    /** The browser has taken it. */
+    /** Marks the end of the write. */
     void endSending() {
       isSending = false;
     }

@@ -22,13 +22,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Serves the page of one run. The page itself and the figures for Prometheus are for everybody who
- * reaches the port; what the page shows, the way to stop the run, and its files are for those who
- * have the token in the printed address. Each browser has a thread that sends it the state once a
- * second. Used by any thread.
+ * HTTP server for the live page of one run. The static page and the Prometheus metrics are open to
+ * anyone who can reach the port. The run's data, its files and the stop endpoint require the token
+ * in the printed URL. Each browser has a thread that pushes the state once a second as server-sent
+ * events. Thread-safe.
  */
 public final class WatchServer implements AutoCloseable {
-  /** Browsers at the same time; one more is turned away. */
+  /** Maximum number of concurrent viewers; further ones get HTTP 503. */
   static final int MAX_VIEWERS = 32;
 
   private static final int MORE_THREADS = 32;
@@ -36,7 +36,7 @@ public final class WatchServer implements AutoCloseable {
   private static final int TOKEN_BYTES = 16;
   private static final int TIMEOUT_CHECK_MS = 250;
 
-  /** As long as a page may take to load again. */
+  /** Time allowed for a page to reload before its viewer counts as gone. */
   private static final int GRACE_SECONDS = 4;
 
   private static final byte[] ALIVE = ":\n\n".getBytes(StandardCharsets.UTF_8);
@@ -72,11 +72,11 @@ public final class WatchServer implements AutoCloseable {
   }
 
   /**
-   * Starts to serve.
+   * Starts the server.
    *
-   * @param address port 0 takes a free one
-   * @param stop ends the run early, with a result
-   * @throws IllegalArgumentException when the address cannot be had
+   * @param address the bind address; port 0 picks a free port
+   * @param stop stops the run early, keeping its result
+   * @throws IllegalArgumentException if the address cannot be bound
    */
   public static WatchServer start(InetSocketAddress address, RunBoard board, Runnable stop) {
     try {
@@ -128,17 +128,17 @@ public final class WatchServer implements AutoCloseable {
         .formatted(host.contains(":") ? "[" + host + "]" : host, bound.getPort(), token);
   }
 
-  /** Whether the run was stopped from its page. */
+  /** Returns whether the run was stopped from the page. */
   public boolean hasStopped() {
     return hasStopped;
   }
 
-  /** Whether a browser shows the page, and does not sleep. */
+  /** Returns whether any browser that is not suspended shows the page. */
   public boolean isWatched() {
     return viewers.isAnyAwake();
   }
 
-  /** Returns when no browser shows the page any more, or when {@code enough} is counted down. */
+  /** Blocks until no browser shows the page any more, or {@code enough} is counted down. */
   public void awaitLastViewer(CountDownLatch enough) throws InterruptedException {
     int idleSeconds = isWatched() ? 0 : GRACE_SECONDS;
     while (idleSeconds < GRACE_SECONDS && !enough.await(1, TimeUnit.SECONDS)) {
@@ -228,7 +228,8 @@ public final class WatchServer implements AutoCloseable {
       byte[] sent = null;
       do {
         byte[] next = snapshot.get();
-        // Something has to be written: only that shows when a browser has gone.
+        // Always write, if only a keep-alive: a failed write is the only sign of a disconnected
+        // browser.
         viewer.beginToSend();
         out.write(next == sent ? ALIVE : next);
         out.flush();

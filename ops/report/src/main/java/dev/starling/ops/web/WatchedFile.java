@@ -11,13 +11,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A file of a finished run that its page offers. Several go as one archive, in a folder that {@code
- * starling predict} takes.
+ * A download that a finished run's page offers. Several files are sent as one zip archive,
+ * containing a folder that {@code starling predict} accepts.
  *
- * @param name under which it is saved
- * @param what it is, for people
- * @param type of its content
- * @param parts the files that are in it
+ * @param name the download's file name
+ * @param what the label shown on the page
+ * @param type the MIME type
+ * @param parts the files that the download contains
  */
 record WatchedFile(String name, String what, String type, List<Path> parts) {
   static final String REPORT = "report.html";
@@ -27,7 +27,7 @@ record WatchedFile(String name, String what, String type, List<Path> parts) {
     parts = List.copyOf(parts);
   }
 
-  /** What is there by now. */
+  /** Returns the downloads that the run directory provides so far. */
   static List<WatchedFile> in(RunDirectory run) {
     List<WatchedFile> files = new ArrayList<>();
     Path root = run.root().toAbsolutePath().normalize();

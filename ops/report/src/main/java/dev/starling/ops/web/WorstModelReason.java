@@ -5,23 +5,23 @@ import dev.starling.summary.NumberFormats;
 import java.util.Arrays;
 
 /**
- * Says in words for newcomers why a learner has the worst model: the first that is true of
- * diverged, chance, slow, stale, and data unlike those of the others. Stateless.
+ * Explains in plain words why a learner has the worst model. Reports the first cause that applies:
+ * divergence, chance, few updates, high staleness, or non-IID data. Stateless.
  */
 final class WorstModelReason {
-  /** So much less than the learner in the middle has made is slow. */
+  /** A learner is slow if its update count is this fraction below the median. */
   private static final double SLOW = 0.2;
 
-  /** So many times the mean is stale. */
+  /** A learner is stale if its staleness exceeds the mean by this factor. */
   private static final double STALE = 1.5;
 
   private WorstModelReason() {}
 
   /**
-   * One clause.
+   * Returns the explanation as one clause.
    *
-   * @param staleness by learner, in updates; NaN and missing where it is not known
-   * @param facts with the data of each learner, where they are known
+   * @param staleness by learner, in updates; NaN or absent if unknown
+   * @param facts provides each learner's class counts, if known
    */
   static String of(WorstModel worst, double[] staleness, RunFacts facts) {
     if (worst.isDiverged()) {

@@ -1,8 +1,8 @@
 /**
- * The page on which a run can be watched, in a browser of this machine.
+ * The live web page for watching a run in a browser.
  *
- * <p>{@code RunBoard} takes up what is told of a run, from any thread, and {@code SharedSnapshot}
- * turns it into one text a second for all who watch. {@code WatchServer} sends that on, and the
- * files of the page. All names in it go out as JSON, and the page puts them in as text.
+ * <p>{@code RunBoard} collects a run's state from any thread, and {@code SharedSnapshot} serializes
+ * it once a second for all viewers. {@code WatchServer} streams the snapshots and serves the page's
+ * static files. All names are sent as JSON, and the page inserts them as text, never as markup.
  */
 package dev.starling.ops.web;

@@ -18,21 +18,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs an experiment into a directory, or goes on with one that was stopped: {@code rows.csv} grows
- * while it runs, all other files are made of it at the end. Used by one thread.
+ * Runs or resumes an experiment in an output directory. {@code rows.csv} grows as runs finish; the
+ * other result files are derived from it at the end. Called by one thread.
  */
 public final class ExperimentRun {
-  /** What came of it, as a section of a Markdown page. */
+  /** The file with the results as a Markdown section. */
   public static final String SECTION = "results.md";
 
   private ExperimentRun() {}
 
   /**
-   * Runs what has no row yet, and writes summary, figure and report.
+   * Executes the runs that have no row yet, then writes the summary, plots and report.
    *
-   * @param jobs runs at a time, at least 1; memory is that of one run times the jobs
-   * @param command that repeats it, for the report
-   * @return the table for people, a line per result
+   * @param jobs number of concurrent runs, at least 1; memory use is that of one run per job
+   * @param command the command that reproduces the experiment, for the report
+   * @return the results table for the terminal, one line per result
    */
   public static List<String> run(
       Experiment experiment, Path directory, int jobs, String command, SweepListener listener)
@@ -68,7 +68,7 @@ public final class ExperimentRun {
     }
   }
 
-  /** A picture for each figure, or for each condition where arms are ranked. */
+  /** Returns one plot per metric, or one per condition if the arms are ranked. */
   private static List<Plot> pictures(Experiment experiment, List<SweepResult> results) {
     List<Plot> pictures = new ArrayList<>();
     if (experiment.ranking().isPresent()) {

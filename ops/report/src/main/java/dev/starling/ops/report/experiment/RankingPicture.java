@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A {@link Ranking} as a picture: a line for each arm with its mean and 95 % interval, the best
- * above, those that are as good as the best in colour. Used by one thread.
+ * Draws a {@link Ranking} as a forest plot: one row per arm with its mean and 95 % confidence
+ * interval, best first. Arms tied with the best are highlighted. Not thread-safe.
  */
 final class RankingPicture {
   private static final int MARGIN = 16;

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** All experiments on one Markdown page, put together from what each has left. Stateless. */
+/** Concatenates the Markdown sections of several experiments into one page. Stateless. */
 public final class ResultsPage {
   private static final String NAME = "results.md";
 
@@ -43,9 +43,9 @@ public final class ResultsPage {
   /**
    * Writes the page.
    *
-   * @param directory that holds a directory for each experiment, and gets the page
-   * @param names of the experiments, in the order of the page
-   * @return the page
+   * @param directory contains one subdirectory per experiment, and receives the page
+   * @param names the experiments, in page order
+   * @return the path of the page
    */
   public static Path write(Path directory, List<String> names) {
     Path page = directory.resolve(NAME);

@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What an experiment gave, as a section of a Markdown page: a row for each point, and in it each
- * figure as <em>measured / theory</em>. Stateless.
+ * Formats an experiment's results as a Markdown section: one table row per point, with each metric
+ * as <em>measured / theory</em>. Stateless.
  */
 final class ResultsSection {
   private static final String ABSENT = "–";
@@ -26,9 +26,9 @@ final class ResultsSection {
   private ResultsSection() {}
 
   /**
-   * Writes the section.
+   * Renders the section.
    *
-   * @param command that repeats the experiment
+   * @param command the command that reproduces the experiment
    */
   static String of(Experiment experiment, List<SweepResult> results, String command) {
     StringBuilder text = new StringBuilder("## ").append(experiment.name()).append("\n\n");
@@ -57,7 +57,7 @@ final class ResultsSection {
     return text.toString();
   }
 
-  /** Condition, figure and who is best by it; nothing where arms are not ranked. */
+  /** Returns rows of condition, metric and best arms; empty if the arms are not ranked. */
   static List<List<String>> best(Experiment experiment, List<SweepResult> results) {
     List<String> conditions =
         experiment.ranking().stream()
@@ -99,7 +99,7 @@ final class ResultsSection {
     return cells;
   }
 
-  /** Says beside the numbers what is not simply met. */
+  /** Formats a result, with a mark for any verdict other than agreement with theory. */
   private static String cell(SweepResult result) {
     String measured = number(result.measured().mean());
     String theory = number(result.theory());
@@ -112,7 +112,7 @@ final class ResultsSection {
     };
   }
 
-  /** Four digits that count, but no more than six decimals. */
+  /** Formats a number with four significant digits, but at most six decimals. */
   private static String number(double value) {
     if (Double.isNaN(value)) {
       return ABSENT;

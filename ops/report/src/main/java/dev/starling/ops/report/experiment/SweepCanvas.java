@@ -21,17 +21,16 @@ import org.knowm.xchart.style.Styler.LegendPosition;
 import org.knowm.xchart.style.XYStyler;
 
 /**
- * What the figure of an experiment is drawn on: the look, and a horizontal axis whose ticks are the
- * swept numbers themselves. (A logarithmic axis of XChart names powers of ten alone, of which a
- * sweep may have one or none.) The legend is beside the curves, a line for each arm. Used by one
- * thread.
+ * The styled chart for an experiment's plot, with x ticks at the swept values. The x axis is drawn
+ * here because XChart's logarithmic axis labels only powers of ten, of which a sweep may span one
+ * or none. The legend is beside the plot, with one line per arm. Not thread-safe.
  */
 final class SweepCanvas extends XYChart {
   static final int WIDTH = 960;
   static final int HEIGHT = 560;
   static final Font TEXT = new Font(Font.SANS_SERIF, Font.PLAIN, 14);
 
-  /** Height of the horizontal axis below the plot, with its title. */
+  /** Height of the x axis area below the plot, including its title. */
   static final int FOOT = 62;
 
   private static final int TICK_LENGTH = 5;
@@ -44,7 +43,9 @@ final class SweepCanvas extends XYChart {
   private static final double LEAST_PLAIN = 1e-4;
   private static final double LARGEST_PLAIN = 1e6;
 
-  /** Room below and above the outermost numbers, and for a label at the very end, as factors. */
+  /**
+   * Padding factor around the extreme values; {@link #LABEL_ROOM} pads for a label at an axis end.
+   */
   private static final double LOGARITHMIC_ROOM = 1.4;
 
   private static final double LABEL_ROOM = 1.05;
@@ -61,23 +62,23 @@ final class SweepCanvas extends XYChart {
   }
 
   /**
-   * The horizontal axis.
+   * Configures the x axis.
    *
-   * @param numbers that were swept, in ascending order, at least one
-   * @param isLogarithmic when all are above 0
+   * @param numbers the swept values in ascending order, at least one
+   * @param isLogarithmic requires all values to be above 0
    */
   void across(double[] numbers, boolean isLogarithmic) {
     ticks = numbers.clone();
     double left = numbers[0];
     double right = numbers[numbers.length - 1];
-    // Room for the outermost points, which would lie on the frame.
+    // Pad the range, or the outermost points would lie on the frame.
     double margin = right > left ? 0.05 * (right - left) : 1;
     getStyler().setXAxisLogarithmic(isLogarithmic);
     getStyler().setXAxisMin(isLogarithmic ? left / 1.3 : left - margin);
     getStyler().setXAxisMax(isLogarithmic ? right * 1.3 : right + margin);
   }
 
-  /** A vertical axis from 0, or from the least number below it. */
+  /** Configures a linear y axis that starts at 0, or at {@code least} if that is negative. */
   void upLinear(double least, double largest) {
     double bottom = Math.min(0, 1.08 * least);
     double top = largest > bottom ? 1.08 * largest : bottom + 1;
@@ -85,7 +86,10 @@ final class SweepCanvas extends XYChart {
     getStyler().setYAxisMax(top);
   }
 
-  /** A vertical axis with at least two powers of ten on it; both numbers above 0. */
+  /**
+   * Configures a logarithmic y axis that includes at least two powers of ten. Both arguments must
+   * be above 0.
+   */
   void upLogarithmic(double least, double largest) {
     double bottom = least / LOGARITHMIC_ROOM;
     double top = largest * LOGARITHMIC_ROOM;
@@ -99,7 +103,7 @@ final class SweepCanvas extends XYChart {
     getStyler().setYAxisDecimalPattern(tickPattern(bottom, top));
   }
 
-  /** Digits as people read them, powers of ten where there would be too many of them. */
+  /** Returns plain decimal notation, or scientific notation for very small or large ranges. */
   static String tickPattern(double bottom, double top) {
     return bottom < LEAST_PLAIN || top > LARGEST_PLAIN ? POWERS : PLAIN;
   }
@@ -107,7 +111,7 @@ final class SweepCanvas extends XYChart {
   @Override
   public void paint(Graphics2D graphics, int width, int height) {
     super.paint(graphics, width, height - FOOT);
-    // What was painted last is what XChart takes for its size.
+    // Restore the height: XChart adopts the size of the last paint call.
     setHeight(height);
     graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     graphics.setColor(Color.WHITE);
@@ -125,7 +129,7 @@ final class SweepCanvas extends XYChart {
       graphics.draw(new Line2D.Double(x, bottom, x, bottom + TICK_LENGTH));
       TextLayout label = new TextLayout(label(tick, PLAIN), TICK_TEXT, MEASURE);
       double start = x - label.getAdvance() / 2;
-      // A number that has no room keeps its tick.
+      // Skip a label that would overlap the previous one, but keep its tick.
       if (start >= free) {
         write(graphics, label, Palette.QUIET, start, bottom + LABEL_DROP);
         free = start + label.getAdvance() + LABEL_GAP;

@@ -17,21 +17,21 @@ import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * The figure of an experiment: theory as lines, or a dotted one through the points where there is
- * none, measurements as points with their 95 % intervals, colour and shape of the points by arm,
- * the swept number across. Of a label such as "push, ln n" the part before the comma chooses the
- * colour, the part after it the shape. Each arm is drawn a little smaller than the one before it,
- * so that those that coincide are all seen. Used by one thread.
+ * Plots one metric of an experiment against the swept value. Measurements are points with 95 %
+ * confidence intervals, and theory is a line; without theory, a dotted line joins the points. In an
+ * arm label such as "push, ln n", the part before the comma selects the colour and the part after
+ * it the marker shape. Each arm is drawn slightly smaller than the previous one, so that coinciding
+ * arms remain visible. Not thread-safe.
  */
 final class SweepChart {
-  /** Sizes of points and widths of lines fall from the first arm to the last. */
+  /** Marker sizes and line widths decrease from the first arm to the last. */
   private static final double POINT_MOST = 11;
 
   private static final double POINT_LEAST = 7;
   private static final double LINE_MOST = 3.2;
   private static final double LINE_LEAST = 1.6;
 
-  /** A figure whose numbers differ by more gets a logarithmic axis unasked. */
+  /** A metric whose max/min ratio exceeds this always gets a logarithmic axis. */
   private static final double LINEAR_UP_TO = 100;
 
   private static final Color[] COLOURS = {
@@ -54,7 +54,7 @@ final class SweepChart {
     SeriesMarkers.PLUS
   };
 
-  /** How one arm is drawn. */
+  /** The style of one arm. */
   private record Pen(Color colour, Marker shape, float line) {}
 
   private final Experiment experiment;
@@ -78,7 +78,7 @@ final class SweepChart {
                 : "points: measured, with 95 % intervals over seeds; lines: theory",
             experiment.across().title(),
             figure.title());
-    // In the order of the file, however far each arm reaches.
+    // Keep the arms in file order, whatever x range each covers.
     List<String> arms = results.stream().map(result -> result.point().arm()).distinct().toList();
     List<String> families = arms.stream().map(SweepChart::family).distinct().toList();
     List<String> members = arms.stream().map(SweepChart::member).distinct().toList();
@@ -101,10 +101,10 @@ final class SweepChart {
   }
 
   /**
-   * The figure as a picture.
+   * Builds the plot of one metric.
    *
-   * @param name of its file
-   * @param results of this and of other figures
+   * @param name the file name, without extension
+   * @param results the experiment's results; those of other metrics are ignored
    */
   static Plot plot(
       String name, Experiment experiment, SweptFigure figure, List<SweepResult> results) {
@@ -141,7 +141,7 @@ final class SweepChart {
             values(run, result -> result.measured().mean()),
             values(run, SweepChart::bar));
     series.setLineColor(pen.colour());
-    // Where no theory leads the eye, the points themselves do.
+    // Without a theory line, join the points to guide the eye.
     boolean isLed = run.stream().anyMatch(result -> !Double.isNaN(result.theory()));
     series.setLineStyle(isLed ? SeriesLines.NONE : SeriesLines.DOT_DOT);
     series.setMarker(pen.shape());
@@ -156,13 +156,13 @@ final class SweepChart {
     return Double.isNaN(result.halfWidth()) ? 0 : result.halfWidth();
   }
 
-  /** What stands before the comma of a label: arms that share it share a colour. */
+  /** Returns the part of a label before the comma, which selects the colour. */
   private static String family(String arm) {
     int comma = arm.indexOf(',');
     return comma < 0 ? arm : arm.substring(0, comma);
   }
 
-  /** What stands after it: arms that share it share the shape of their points. */
+  /** Returns the part of a label after the comma, which selects the marker shape. */
   private static String member(String arm) {
     int comma = arm.indexOf(',');
     return comma < 0 ? arm : arm.substring(comma + 1);
@@ -197,7 +197,7 @@ final class SweepChart {
     return points.stream().mapToDouble(number).toArray();
   }
 
-  /** A shape of a size of its own, where XChart has one size for all. */
+  /** A marker with its own size, since XChart has only one size per chart. */
   private static final class SizedMarker extends Marker {
     private final Marker shape;
     private final int size;

@@ -8,8 +8,8 @@ import dev.starling.sim.sweep.SweepTable;
 import java.util.List;
 
 /**
- * The page that an experiment leaves for people: one file with its style and its pictures inside,
- * no script, no address outside. All text is escaped. Stateless.
+ * The HTML report of an experiment. The file is self-contained, with inline styles and plots and no
+ * scripts or external links. All text is escaped. Stateless.
  */
 final class SweepPage {
   private SweepPage() {}

@@ -1,2 +1,2 @@
-/** Runs an experiment into a directory, and draws its plots and pages. */
+/** Runs an experiment, and writes its results, plots and reports to a directory. */
 package dev.starling.ops.report.experiment;
