@@ -5,16 +5,17 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * AdaGossip: {@link ChocoSgd} with a step of its own for each parameter, longer where learners
- * agree.
+ * AdaGossip: {@link ChocoSgd} with an adaptive consensus step size per parameter, larger where
+ * learners agree.
  *
  * <pre>
  *   e = s_i − x̂_i,   u ← β·u + (1 − β)·e²,   x_i ← x_i + min(Γ, γ / √(u / (1 − β^t)))·e</pre>
  *
- * <p>γ is {@code algorithm.consensus-lr}, and about as large as models differ in one parameter; β
- * is {@value #MEMORY}. Γ, 1 at the source, is the step of {@link ChocoSgd}'s that its compressor
- * bears. Steps differ between learners, so that the mean of all models moves a little. Source:
- * aparna-aketi/AdaG_SGD, gossip_choco/distributed.py; arXiv 2404.05919. Memory: four vectors.
+ * <p>γ is {@code algorithm.consensus-lr} and should be about the typical difference between models
+ * in one parameter; β is {@value #MEMORY}. The cap Γ is the largest {@link ChocoSgd} consensus step
+ * that the compressor tolerates (1 in the source). Step sizes differ between learners, so the
+ * average model drifts slightly. Source: aparna-aketi/AdaG_SGD, gossip_choco/distributed.py; arXiv
+ * 2404.05919. Memory: four vectors.
  */
 public final class AdaGossip extends ChocoSgd {
   private static final double MEMORY = 0.999;
@@ -23,7 +24,7 @@ public final class AdaGossip extends ChocoSgd {
   private final ParameterVector squares = vector();
   private final double size;
 
-  /** β^t. */
+  /** β^t, for bias correction. */
   private double forgotten = 1;
 
   public AdaGossip(RoundSetup setup) {

@@ -6,8 +6,8 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Adam (Kingma and Ba, ICLR 2015, algorithm 1) with decoupled weight decay d (Loshchilov and
- * Hutter, ICLR 2019): at step t, for the gradient g and the step size s,
+ * Adam (Kingma and Ba, ICLR 2015, algorithm 1) with decoupled weight decay d (AdamW; Loshchilov and
+ * Hutter, ICLR 2019). At step t, for the gradient g and the learning rate s:
  *
  * <pre>
  *  m ← β₁·m + (1 − β₁)·g        m̂ = m/(1 − β₁ᵗ)
@@ -15,16 +15,15 @@ import dev.starling.params.StateWriter;
  *  θ ← (1 − s·d)·θ − s·m̂/(√v̂ + ε)
  * </pre>
  *
- * <p>element by element, with β₁ = 0.9 by default, β₂ = 0.999 and ε = 10⁻⁸ as in the paper. No
- * parameter moves by much more than s in a step, whatever the scale of its gradient.
+ * <p>All operations are element-wise, with β₁ = 0.9 by default, β₂ = 0.999 and ε = 10⁻⁸ as in the
+ * paper. No parameter moves by much more than s in a step, whatever the scale of its gradient.
  *
- * <p><em>Among gossiping learners.</em> m and v stay as they are when a model is mixed in: they are
- * means over some 10 and 1,000 gradients, which hold near the old θ as near the new one, while a
- * mean of other learners' m would be as old as their models are. The objective's scale is a factor
- * of s; as a factor of g it would cancel in m̂/√v̂. For the same reason learners whose data differ
- * pull the common model with a force that does not tell how large their gradients are, and it
- * settles off the optimum of the pooled loss; with very different data SGD is the better choice.
- * Owns m and v.
+ * <p><em>Under gossip.</em> Mixing leaves m and v unchanged: they are moving averages over about 10
+ * and 1,000 gradients and remain valid near the new θ, whereas other learners' moments would be as
+ * stale as their models. The objective scale multiplies s, because a factor on g would cancel in
+ * m̂/√v̂. For the same reason, a learner's pull on the consensus model is independent of its
+ * gradient magnitude, so with non-IID data the model converges away from the optimum of the pooled
+ * loss. Prefer SGD for strongly non-IID data. Owns m and v.
  */
 public final class AdamOptimizer implements Optimizer {
   private static final double SQUARE_DECAY = 0.999;
@@ -36,7 +35,9 @@ public final class AdamOptimizer implements Optimizer {
   private final ParameterVector mean;
   private final ParameterVector square;
 
-  /** β₁ᵗ and β₂ᵗ: the weight that the zeros m and v began with still have. */
+  /**
+   * β₁ᵗ and β₂ᵗ, for bias correction: the remaining weight of the zero initialization of m and v.
+   */
   private double zerosInMean = 1;
 
   private double zerosInSquare = 1;

@@ -6,14 +6,14 @@ import dev.starling.topology.MixingRounds;
 import java.util.List;
 
 /**
- * Gossip-AGA: {@link GossipPga} whose period H grows as the loss F falls.
+ * Gossip-AGA: {@link GossipPga} whose global averaging period H grows as the loss F falls.
  *
  * <pre>  H ← ⌈H₀·F₀/F⌉</pre>
  *
- * <p>with H₀ as {@code algorithm.sync-period}, F the learners' mean loss since the last mean of
- * models, and F₀ that of the first period. The first learner works it out and tells all by a mean
- * of numbers, since means are equal to rounding only and all must count alike. H is at most {@value
- * #LONGEST}·H₀. Source: Chen et al. (arXiv 2105.09080).
+ * <p>H₀ is {@code algorithm.sync-period}, F is the learners' mean loss since the last global
+ * average, and F₀ is the mean loss of the first period. All learners must use the same H, but their
+ * averages agree only up to rounding, so the first learner computes H and broadcasts it through a
+ * scalar all-reduce. H is at most {@value #LONGEST}·H₀. Source: Chen et al. (arXiv 2105.09080).
  */
 public final class AdaptivePga extends RoundAlgorithm {
   private static final int LONGEST = 16;
@@ -77,7 +77,7 @@ public final class AdaptivePga extends RoundAlgorithm {
     wanted = (int) Math.min(LONGEST * (double) first, Math.max(first, ideal));
   }
 
-  /** Takes up what the first learner has said: the others said 0. */
+  /** Adopts the period broadcast by the first learner; the others contributed 0 to the mean. */
   private void adapt(double mean) {
     int told = (int) Math.round(mean * learners);
     if (told > 0) {

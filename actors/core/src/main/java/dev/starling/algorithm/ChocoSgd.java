@@ -15,17 +15,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * CHOCO-SGD: decentralised SGD that sends compressed differences, and keeps the mean all the same.
+ * CHOCO-SGD: decentralised SGD that sends compressed model differences and still preserves the
+ * average.
  *
  * <pre>
  *   q_i = C(x_i − x̂_i),   x̂_i ← x̂_i + q_i,   s_i ← s_i + Σ_j w_ij·q_j,   x_i ← x_i + γ·(s_i − x̂_i)
  * </pre>
  *
- * <p>x̂_i is what all neighbours know of x_i, and s_i = Σ_j w_ij·x̂_j. C is {@code
- * algorithm.compression}; with none and γ = 1 this is {@link Dsgd}. The more C leaves out, the
- * smaller γ has to be, or models diverge: it is {@code algorithm.consensus-lr}, times what C says
- * of itself. Source: Koloskova, Stich and Jaggi, "Decentralized stochastic optimization and gossip
- * algorithms with compressed communication".
+ * <p>x̂_i is the public copy of x_i that all neighbours know, and s_i = Σ_j w_ij·x̂_j. C is {@code
+ * algorithm.compression}; without compression and with γ = 1 this is {@link Dsgd}. The lossier C
+ * is, the smaller the consensus step size γ must be, or models diverge, so γ is {@code
+ * algorithm.consensus-lr} times {@link Compressor#boldness()}. Source: Koloskova, Stich and Jaggi,
+ * "Decentralized stochastic optimization and gossip algorithms with compressed communication".
  */
 public class ChocoSgd extends RoundAlgorithm {
   public static final Setting CONSENSUS_LR =
@@ -50,13 +51,13 @@ public class ChocoSgd extends RoundAlgorithm {
   }
 
   /**
-   * @param step γ, before what the compressor says of itself
+   * @param step γ, before scaling by {@link Compressor#boldness()}
    */
   ChocoSgd(RoundSetup setup, double step) {
     super(setup);
     compressor =
         Compressors.parse(setup.settings().compression())
-            // A tiny vector takes no less room that way.
+            // Compression does not shrink a tiny vector.
             .filter(smaller -> smaller.words(setup.parameters()) < setup.parameters());
     double boldness = compressor.map(Compressor::boldness).orElse(1.0);
     size = step * boldness;
@@ -66,7 +67,10 @@ public class ChocoSgd extends RoundAlgorithm {
     mixings = List.of(compressor.isPresent() ? plain.packedInto(words.length) : plain);
   }
 
-  /** s_i holds for one W alone: when learners are lost, those who are left take a ring. */
+  /**
+   * Falls back to a ring if the graph is time-varying or directed, as it can be after learners are
+   * lost, because s_i is valid for one fixed W only.
+   */
   @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
     boolean isSteady = chosen.period() == 1 && chosen.isSymmetric();
@@ -78,13 +82,13 @@ public class ChocoSgd extends RoundAlgorithm {
     return mixings;
   }
 
-  /** Adds up what packed differences stand for. */
+  /** Returns the rule that decompresses and sums the differences; empty without compression. */
   @Override
   public Optional<RobustRule> rule() {
     return compressor.map(each -> this::addUp);
   }
 
-  /** All copies begin at 0 again, the same for all. */
+  /** Resets the public copies to 0, so that all learners agree on them. */
   @Override
   public void restart(boolean isFirst) {
     known.fill(0);
@@ -102,7 +106,7 @@ public class ChocoSgd extends RoundAlgorithm {
     }
   }
 
-  /** {@code own} becomes Σ_j w_ij·q_j; it and the others hold words. */
+  /** Replaces {@code own} with Σ_j w_ij·q_j. On entry, all vectors hold compressed words. */
   private BitSet addUp(ParameterVector own, List<ParameterVector> others, double[] weights) {
     float[] sum = new float[values.length];
     double rest = 1;
@@ -125,7 +129,7 @@ public class ChocoSgd extends RoundAlgorithm {
     }
   }
 
-  /** Adds what {@code packed} stands for to {@link #values}. */
+  /** Decompresses {@code packed} and adds the result to {@link #values}. */
   private void unpack(ParameterVector packed) {
     packed.copyBitsTo(words);
     compressor.orElseThrow().unpack(words, 0, draw, values);
@@ -144,7 +148,7 @@ public class ChocoSgd extends RoundAlgorithm {
     draw++;
   }
 
-  /** x_i ← x_i + γ·(s_i − x̂_i). */
+  /** Takes the consensus step x_i ← x_i + γ·(s_i − x̂_i). */
   void approach(ParameterVector theta, ParameterVector sum, ParameterVector own, double step) {
     Kernels.axpy((float) step, sum, theta);
     Kernels.axpy((float) -step, own, theta);

@@ -5,14 +5,14 @@ import dev.starling.params.ParameterVector;
 import java.util.List;
 
 /**
- * Decentralised SGD, adapt while combining: the gradient is that of the model before mixing, and is
- * added after it.
+ * Decentralised SGD in adapt-while-combine form: the gradient is evaluated before mixing and
+ * applied after it.
  *
  * <pre>  x_i ← Σ_j w_ij·x_j − γ·g_i(x_i)</pre>
  *
- * <p>The own step is not mixed, so learners with different data settle further apart than with
+ * <p>The local step is not mixed, so with non-IID data learners converge further apart than with
  * {@link Dsgd}. Source: Lian et al., "Can decentralized algorithms outperform centralized
- * algorithms?". Models are sent after the update here, not beside it.
+ * algorithms?". This implementation sends models after the update, not concurrently with it.
  */
 public final class CombineThenAdapt extends RoundAlgorithm {
   private final ParameterVector start = vector();

@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * DiLoCo: after every H updates, all learners step from the model that they last had in common,
- * with Nesterov's momentum, along the mean way that they have gone since.
+ * DiLoCo: every H updates, all learners take an outer step from the last global model G, with
+ * Nesterov momentum, along their mean displacement since then (the pseudo-gradient D).
  *
  * <pre>
  *  D = (1/n)·Σ_j (G − x_j)      m ← μ·m + D      G ← G − η·(D + μ·m)      x_i ← G
  * </pre>
  *
- * <p>η is {@code algorithm.outer-lr} and μ {@code algorithm.outer-momentum}; with η = 1 and μ = 0
- * this is {@link LocalSgd}. Learners begin with one model. When some have come or gone, G may not
- * be the same for all: then the next mean becomes G, and m begins anew. Source: OpenDiLoCo
+ * <p>η is {@code algorithm.outer-lr} and μ is {@code algorithm.outer-momentum}; with η = 1 and μ =
+ * 0 this is {@link LocalSgd}. Learners start from the same model. After a membership change G may
+ * differ between learners, so the next average becomes G and m is reset. Source: OpenDiLoCo
  * (PrimeIntellect-ai/OpenDiloco).
  *
- * <p>Streaming DiLoCo cuts the model into P parts, each due every H updates, one after the other,
- * so that less is sent at a time. Source: pytorch/torchft.
+ * <p>Streaming DiLoCo splits the model into P fragments and synchronizes each every H updates,
+ * staggered to lower the peak bandwidth. Source: pytorch/torchft.
  *
- * <p>With {@code algorithm.overlap-updates} of τ updates, x_j is sent τ updates before it is due,
- * and updates go on meanwhile: x_i ← (1 − α)·G + α·x_i. With α = 0 those τ updates are lost.
+ * <p>With {@code algorithm.overlap-updates} = τ, x_j is sent τ updates before the outer step and
+ * training continues meanwhile: x_i ← (1 − α)·G + α·x_i. With α = 0 those τ updates are discarded.
  */
 public final class DiLoCo extends RoundAlgorithm {
   public static final Setting OUTER_LR =
@@ -56,10 +56,10 @@ public final class DiLoCo extends RoundAlgorithm {
   private final ParameterVector velocity = vector();
   private final List<List<RoundMixing>> parts = new ArrayList<>();
 
-  /** By part: whether all learners have the same G there. */
+  /** Per fragment: whether all learners agree on G. */
   private final boolean[] isCommon;
 
-  /** Whether G is the model that the learner begins with. */
+  /** True until G has been initialized from the learner's initial model. */
   private boolean isNew = true;
 
   private DiLoCo(RoundSetup setup, int count) {
@@ -86,12 +86,14 @@ public final class DiLoCo extends RoundAlgorithm {
     }
   }
 
-  /** The whole model at a time. */
+  /** Creates plain DiLoCo, which synchronizes the whole model at once. */
   public static DiLoCo whole(RoundSetup setup) {
     return new DiLoCo(setup, 1);
   }
 
-  /** The share of the model at a time that {@code algorithm.fragment-fraction} says. */
+  /**
+   * Creates Streaming DiLoCo, with fragments of {@code algorithm.fragment-fraction} of the model.
+   */
   public static DiLoCo streaming(RoundSetup setup) {
     return new DiLoCo(setup, Math.min(fragments(setup.settings()), setup.parameters()));
   }
@@ -163,7 +165,9 @@ public final class DiLoCo extends RoundAlgorithm {
     out.putInt(isNew ? 1 : 0);
   }
 
-  /** Whoever comes back begins with others anew, and so with no G. */
+  /**
+   * Treats G as no longer shared, because a restored learner restarts the rounds with its peers.
+   */
   @Override
   public void restore(StateReader in) {
     super.restore(in);

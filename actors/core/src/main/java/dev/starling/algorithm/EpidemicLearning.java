@@ -5,15 +5,15 @@ import dev.starling.topology.MixingRounds;
 import java.util.BitSet;
 
 /**
- * Epidemic Learning, in its local form: each learner sends its model to s others, which it draws
- * anew in each round, and takes the mean of its own and those that came.
+ * Epidemic Learning, local variant: in each round every learner sends its model to s randomly
+ * sampled peers, then averages its own model with those received.
  *
- * <pre>  R_i = those who drew i      x_i ← (x_i + Σ_{j∈R_i} x_j) / (1 + |R_i|)</pre>
+ * <pre>  R_i = learners that sampled i      x_i ← (x_i + Σ_{j∈R_i} x_j) / (1 + |R_i|)</pre>
  *
- * <p>s is {@code algorithm.fanout-fraction} of the others, and at least 1. Some learners get more
- * models than others, so that the mean of all models stays where it is only in expectation. Source:
- * decentralizepy, node/EpidemicLearning; arXiv 2310.01972. There, learners tell all others whether
- * a model will come; here everyone works out from the seed who sends to whom.
+ * <p>s is {@code algorithm.fanout-fraction} of the other learners, at least 1. In-degrees vary, so
+ * the average model is preserved only in expectation. Source: decentralizepy,
+ * node/EpidemicLearning; arXiv 2310.01972. There, each learner tells all others whether to expect a
+ * model; here all learners derive the graph from the shared seed.
  */
 public final class EpidemicLearning extends RoundAlgorithm {
   public static final Setting FANOUT_FRACTION =
@@ -47,13 +47,13 @@ public final class EpidemicLearning extends RoundAlgorithm {
   }
 
   /**
-   * @param count of those whom each learner draws
+   * @param count number of peers that each learner samples
    */
   private record Draw(int size, int count, long seed) implements SendingRounds.Targets {
     @Override
     public int[] of(int sender, long round) {
       RandomStream random = RandomStream.named(seed, "epidemic", round * size + sender);
-      // Floyd's way to draw a set: all sets of that size are equally likely, and none is retried.
+      // Floyd's sampling algorithm: a uniformly random subset, without rejection.
       BitSet drawn = new BitSet(size);
       for (int last = size - 1 - count; last < size - 1; last++) {
         int away = random.nextInt(last + 1);

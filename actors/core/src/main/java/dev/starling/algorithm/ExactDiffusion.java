@@ -7,20 +7,20 @@ import dev.starling.topology.Topologies;
 import java.util.List;
 
 /**
- * Exact diffusion: decentralised SGD that takes back what its last mixing did to its own model, and
- * so meets the common optimum although data differ, for one vector a round.
+ * Exact diffusion: decentralised SGD with a correction for the effect of the previous mixing step.
+ * It converges to the global optimum even with non-IID data and sends one vector per round.
  *
  * <pre>
  *  ψ_i = x_i − γ·g_i      φ_i = ψ_i + x_i − ψ_i⁻      x_i ← Σ_j v_ij·φ_j
  * </pre>
  *
- * <p>with ψ⁻ that of the update before, so that φ = ψ at first, and V = (I + W)/2. With V = W it is
- * D², which needs a W without eigenvalues of −1/3 or below; rings of even length have one. Both
- * need a W that stays the same: on graphs that change with the round they diverge. Source:
+ * <p>ψ⁻ is ψ of the previous update (initially φ = ψ), and V = (I + W)/2. With V = W this is D²,
+ * which requires all eigenvalues of W to exceed −1/3; rings of even length violate that. Both
+ * variants require a static W and diverge on time-varying graphs. Source:
  * epfml/quasi-global-momentum and BlueFog's examples.
  */
 public final class ExactDiffusion extends RoundAlgorithm {
-  /** x − ψ⁻, which the next offer adds. */
+  /** The correction x − ψ⁻, added to the next vector sent. */
   private final ParameterVector correction = vector();
 
   private final boolean isHalvedAlways;
@@ -33,17 +33,20 @@ public final class ExactDiffusion extends RoundAlgorithm {
     isHalvedAlways = isHalved;
   }
 
-  /** V = (I + W)/2. */
+  /** Creates exact diffusion, with V = (I + W)/2. */
   public static ExactDiffusion halved(RoundSetup setup) {
     return new ExactDiffusion(setup, true);
   }
 
-  /** V = W. */
+  /** Creates D², with V = W. */
   public static ExactDiffusion dSquared(RoundSetup setup) {
     return new ExactDiffusion(setup, false);
   }
 
-  /** Those who are left when some have gone have a graph that changes: they take a ring. */
+  /**
+   * Falls back to a ring if the graph is time-varying or directed, as it can be after learners
+   * leave.
+   */
   @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
     boolean isSteady = chosen.period() == 1 && chosen.isSymmetric();

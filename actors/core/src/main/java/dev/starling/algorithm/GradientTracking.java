@@ -7,18 +7,19 @@ import dev.starling.params.StateWriter;
 import java.util.List;
 
 /**
- * Gradient tracking: y_i follows the mean gradient of all learners, and θ steps along it, so that
- * learners with different data still meet at the common optimum.
+ * Gradient tracking: y_i tracks the global mean gradient and θ steps along y_i, so learners
+ * converge to the global optimum even with non-IID data.
  *
  * <pre>
- *  y_i ← Σ_j w_ij·(y_j + g_j − g_j⁻)      with g⁻ the gradient of the update before; y_i = g_i first
+ *  y_i ← Σ_j w_ij·(y_j + g_j − g_j⁻)      g⁻: the previous update's gradient; initially y_i = g_i
  *  x_i ← Σ_j w_ij·(x_j − γ·y_j)
  * </pre>
  *
- * <p>The mean of all y is the mean of all g in every round. Two vectors are sent per update, one
- * after the other, and θ stays where it is until both are mixed: the τ steps of an update are one
- * mini-batch of τ parts here. The learner's optimizer steps along y. Source: Lin et al.,
- * epfml/quasi-global-momentum; where others print g at the new model for g⁻, the mean is lost.
+ * <p>The mean of all y equals the mean of all g in every round. Each update sends two vectors in
+ * sequence, and θ does not move until both are mixed, so the τ local steps of an update act as
+ * gradient accumulation over τ mini-batches. The learner's optimizer steps along y. Source: Lin et
+ * al., epfml/quasi-global-momentum. Some write-ups evaluate g⁻ at the new model, which breaks the
+ * equality of the means.
  */
 public final class GradientTracking extends RoundAlgorithm {
   private final ParameterVector tracked = vector();
@@ -46,7 +47,7 @@ public final class GradientTracking extends RoundAlgorithm {
     steps = 0;
   }
 
-  /** Takes g into its mean over the steps of this update. */
+  /** Accumulates g into the mean gradient of this update, without moving θ. */
   @Override
   protected void move(ParameterVector theta, ParameterVector along, double stepSize) {
     steps++;

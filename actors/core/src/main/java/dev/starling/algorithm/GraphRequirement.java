@@ -5,16 +5,16 @@ import dev.starling.topology.SpectralGap;
 import dev.starling.topology.Topology;
 import java.util.Locale;
 
-/** What an algorithm requires of the communication graph and its mixing matrix W. */
+/** An algorithm's requirement on the communication graph and its mixing matrix W. */
 public enum GraphRequirement {
   ANY("any graph"),
-  /** The algorithm averages globally, or draws a graph of its own. */
+  /** The algorithm averages globally or samples its own graph. */
   UNUSED("nothing of the graph"),
   /** W is doubly stochastic. */
   DOUBLY_STOCHASTIC("a graph that keeps the mean"),
   /** W is symmetric and the same in every round. */
   SYMMETRIC("a graph that stays the same, with edges both ways"),
-  /** As {@link #SYMMETRIC}, with no eigenvalue of −1/3 or below. */
+  /** {@link #SYMMETRIC}, with all eigenvalues above −1/3. */
   NO_LOW_EIGENVALUE("a graph that stays the same, with λ_min above −1/3"),
   /** The algorithm stores a vector for each neighbour. */
   BOUNDED_DEGREE("at most " + GraphRequirement.MAX_DEGREE + " neighbours each"),
@@ -22,7 +22,7 @@ public enum GraphRequirement {
   BOUNDED_SYMMETRIC("at most " + GraphRequirement.MAX_DEGREE + " neighbours each, both ways"),
   COMPLETE("the complete graph");
 
-  /** The most neighbours for which a learner stores a model each. */
+  /** The maximum degree for algorithms that store one model per neighbour. */
   public static final int MAX_DEGREE = 64;
 
   /** −1/3 with a margin, since convergence is too slow next to the limit. */
@@ -37,7 +37,7 @@ public enum GraphRequirement {
   }
 
   /**
-   * Checks a graph.
+   * Validates a graph against this requirement.
    *
    * @param subject the algorithm or key that has this requirement, for the message
    * @throws IllegalArgumentException with the reason and a graph that would fit

@@ -8,21 +8,21 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Where only some learners hold a model that counts: all learners take the mean of those models, or
- * keep their own where nobody holds one. Used by one thread.
+ * Global average over the subset of learners that hold a valid model. Every learner adopts the
+ * average, or keeps its own model if there is no holder. Used by one thread.
  */
 final class HeldMean {
   private final BooleanSupplier holds;
   private final UnaryOperator<ParameterVector> held;
   private final Consumer<ParameterVector> then;
 
-  /** Share of the learners that hold a model. */
+  /** Fraction of the learners that hold a model. */
   private double holders;
 
   /**
-   * @param holds whether this learner does
-   * @param held its model, given θ
-   * @param then is told θ, once it is that mean
+   * @param holds whether this learner holds a valid model
+   * @param held returns that model, given θ
+   * @param then called with θ after averaging
    */
   HeldMean(
       BooleanSupplier holds, UnaryOperator<ParameterVector> held, Consumer<ParameterVector> then) {

@@ -7,16 +7,16 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * FedPBC: learners that can be reached in a round take the mean of their models, and all others
- * keep theirs and train on.
+ * FedPBC: the learners that participate in a round average their models; the others keep their own
+ * and continue training.
  *
- * <pre>  A = those reached      x_i ← (1/|A|)·Σ_{j∈A} x_j for i in A</pre>
+ * <pre>  A = participants      x_i ← (1/|A|)·Σ_{j∈A} x_j for i in A</pre>
  *
- * <p>The mean of all models stays where it is, however seldom some are reached; a server that sends
- * its mean to everyone would draw it to those who are reached often. Who is reached is drawn anew
- * each round: the last learner with the probability {@code algorithm.participation}, the first with
- * {@code algorithm.min-participation}, and those between with what lies evenly between. Source:
- * mingxiang12/FedPBC. There is no server here: those in A mix with one another.
+ * <p>The average model is preserved however rarely some learners participate, whereas a server that
+ * broadcasts the average to everyone biases it towards frequent participants. Participation is
+ * sampled in each round, with a probability that is linear in the learner's index, from {@code
+ * algorithm.min-participation} for the first to {@code algorithm.participation} for the last.
+ * Source: mingxiang12/FedPBC. There is no server here: the participants mix directly.
  */
 public final class ImplicitGossip extends RoundAlgorithm {
   public static final Setting PARTICIPATION =
@@ -54,7 +54,7 @@ public final class ImplicitGossip extends RoundAlgorithm {
   }
 
   private record Reached(int size, double first, double last, long seed) implements MixingRounds {
-    /** A, in ascending order. */
+    /** Returns the participants A, in ascending order. */
     private int[] in(long round) {
       return DRAWN.of(this, round, this::draw);
     }

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What all algorithms have in common: they stand where the learner's optimizer would, and step as
- * it does unless they say otherwise. Vectors that one needs beside θ it gets from {@link #vector},
- * and they are saved, cleared and given back with it. One object a learner; used by one thread.
+ * Base class of all algorithms. Wraps the learner's optimizer and delegates steps to it by default.
+ * Subclasses allocate state vectors with {@link #vector}; those are saved, reset and freed with the
+ * algorithm. One instance per learner; used by one thread.
  */
 public abstract class LocalAlgorithm implements Optimizer {
   private final Optimizer local;
@@ -23,9 +23,9 @@ public abstract class LocalAlgorithm implements Optimizer {
   private boolean isUnderWay;
 
   /**
-   * @param local the learner's own way of stepping; becomes this object's
+   * @param local the learner's optimizer; this object takes ownership
    * @param parameters length of θ
-   * @param seed of the run
+   * @param seed the run's seed
    */
   protected LocalAlgorithm(AlgorithmSettings settings, Optimizer local, int parameters, long seed) {
     this.local = local;
@@ -34,48 +34,48 @@ public abstract class LocalAlgorithm implements Optimizer {
     this.parameters = parameters;
   }
 
-  /** An update begins at {@code theta}, where the gradient of its first step was taken. */
+  /** Called when an update begins, with the θ at which its first gradient was evaluated. */
   protected void begin(ParameterVector theta) {}
 
-  /** One step of the update under way: see {@link Optimizer#step}. */
+  /** Takes one step of the current update; see {@link Optimizer#step}. */
   protected void move(ParameterVector theta, ParameterVector gradient, double size) {
     local.step(theta, gradient, size);
   }
 
   /**
-   * Returns whether a robust rule mixes, which does nothing where a learner reads one other at a
-   * time.
+   * Returns whether a Byzantine-robust aggregation rule is set. Such a rule has no effect on a
+   * learner that reads one peer at a time.
    */
   public final boolean isRobust() {
     return isRobust;
   }
 
-  /** What this learner sends where others send models; an honest one changes nothing. */
+  /** Returns the Byzantine attack on outgoing models; a no-op for an honest learner. */
   public final Attack attack() {
     return attack;
   }
 
-  /** The update under way is over. */
+  /** Marks the current update as finished. */
   protected final void endUpdate() {
     isUnderWay = false;
   }
 
-  /** Whether a step has been made since the last update was over. */
+  /** Returns whether a step has been taken since the last update finished. */
   protected final boolean hasStepped() {
     return isUnderWay;
   }
 
-  /** The learner's own way of stepping. */
+  /** Returns the wrapped optimizer. */
   protected final Optimizer local() {
     return local;
   }
 
-  /** Length of θ. */
+  /** Returns the length of θ. */
   protected final int parameters() {
     return parameters;
   }
 
-  /** A vector of zeros, as long as θ. */
+  /** Allocates a zero vector as long as θ, owned by this algorithm. */
   protected final ParameterVector vector() {
     ParameterVector fresh = ParameterVector.allocate(parameters);
     vectors.add(fresh);

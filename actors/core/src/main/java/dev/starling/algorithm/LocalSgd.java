@@ -5,23 +5,22 @@ import dev.starling.params.ParameterVector;
 import java.util.List;
 
 /**
- * Local SGD: after every H updates all learners take the mean of their models, and nothing is sent
- * in between.
+ * Local SGD: all learners average their models every H updates and do not communicate in between.
  *
  * <pre>  x_i ← x_i − γ·g_i      every H updates:  x_i ← (1/n)·Σ_j x_j</pre>
  *
- * <p>H = 1 is parallel SGD: all models are equal after each update, and learners that start alike
- * step along the mean gradient. Source: Stich, "Local SGD converges fast and communicates little".
- * The mean is found by the rounds of a Base-2 graph and not by a ring of chunks, so it is equal to
- * rounding, in ⌈log₂ n⌉ steps or a few more.
+ * <p>H = 1 is parallel SGD: all models are equal after each update, and learners with the same
+ * initial model step along the mean gradient. Source: Stich, "Local SGD converges fast and
+ * communicates little". The average is computed by gossip on a Base-2 graph rather than by ring
+ * all-reduce; it takes ⌈log₂ n⌉ steps or a few more, and results agree up to rounding.
  *
- * <p>With {@code algorithm.overlap-updates} of τ updates a learner sends its model y_i that much
- * earlier, trains on, and then corrects the mean by what it learnt meanwhile:
+ * <p>With {@code algorithm.overlap-updates} = τ, a learner sends its model y_i τ updates early,
+ * continues training, and then adds its local progress to the average:
  *
  * <pre>  x_i ← (1/n)·Σ_j y_j + (x_i − y_i)</pre>
  *
- * <p>So no update is lost, and the mean of all models stays what it is however long models take.
- * Source: LOSCAR-SGD, arXiv 2605.20866. For two learners on own clocks, {@code ad-psgd} does that.
+ * <p>No update is lost, and the average model is preserved for any communication delay. Source:
+ * LOSCAR-SGD, arXiv 2605.20866. {@code ad-psgd} is the asynchronous, pairwise counterpart.
  */
 public final class LocalSgd extends RoundAlgorithm {
   public static final Setting SYNC_PERIOD =
@@ -39,7 +38,7 @@ public final class LocalSgd extends RoundAlgorithm {
   private final int every;
   private final int overlap;
 
-  /** y_i; null where learners wait for the mean. */
+  /** y_i; null without overlap. */
   private final ParameterVector sent;
 
   private final List<RoundMixing> mean;
@@ -72,12 +71,12 @@ public final class LocalSgd extends RoundAlgorithm {
     return updates;
   }
 
-  /** With H as the user chose it. */
+  /** Creates local SGD with H = {@code algorithm.sync-period}. */
   public static LocalSgd of(RoundSetup setup) {
     return new LocalSgd(setup, setup.settings().getInt(SYNC_PERIOD));
   }
 
-  /** H = 1. */
+  /** Creates parallel SGD (H = 1). */
   public static LocalSgd parallel(RoundSetup setup) {
     return new LocalSgd(setup, 1);
   }

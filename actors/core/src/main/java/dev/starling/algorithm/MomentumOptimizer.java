@@ -10,9 +10,9 @@ import dev.starling.params.StateWriter;
  *
  * <pre>  v ← β·v + g + d·θ        θ ← θ − s·v</pre>
  *
- * <p>for the gradient g and the step size s (as in Sutskever et al., ICML 2013, without Nesterov's
- * look-ahead). A gradient counts 1/(1 − β) times in all: at β = 0.9 a step size of 0.03 goes as far
- * as 0.3 without momentum. Owns v.
+ * <p>g is the gradient and s the learning rate (as in Sutskever et al., ICML 2013, without
+ * Nesterov's look-ahead). The effective learning rate is s/(1 − β): at β = 0.9, a learning rate of
+ * 0.03 matches 0.3 without momentum. Owns v.
  */
 public final class MomentumOptimizer implements Optimizer {
   private final float momentum;

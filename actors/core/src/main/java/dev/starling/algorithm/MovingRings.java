@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A few models on one or more rings, each held by one learner, which moves to another in every
- * round: who holds it next reads it, and its neighbours on the ring, from their holders.
+ * The time-varying graph of {@link Teleportation}. Models sit on one or more virtual rings. Each
+ * model is held by one learner and is reassigned in every round; the new holder reads the model and
+ * its ring neighbours from their previous holders.
  *
  * @param size number of learners
- * @param rings models on each ring, at most {@code size} in all
+ * @param rings number of models on each ring, at most {@code size} in total
  */
 record MovingRings(int size, List<Integer> rings, long seed) implements MixingRounds {
   private static final SharedDraws<Holding> DRAWN = new SharedDraws<>();
@@ -21,7 +22,7 @@ record MovingRings(int size, List<Integer> rings, long seed) implements MixingRo
     rings = List.copyOf(rings);
   }
 
-  /** On which ring the model that {@code learner} holds is; −1 where it holds none. */
+  /** Returns the ring of the model that {@code learner} holds; −1 if it holds none. */
   int ringOf(int learner, long round) {
     int model = holding(round).models()[learner];
     return model < 0 ? -1 : ringOf(model);
@@ -51,7 +52,7 @@ record MovingRings(int size, List<Integer> rings, long seed) implements MixingRo
     return new Holding(holders, models);
   }
 
-  /** A model and its neighbours on its ring. */
+  /** Returns the model and its ring neighbours, without duplicates. */
   private int[] around(int model) {
     int ring = ringOf(model);
     int length = rings.get(ring);
@@ -95,8 +96,8 @@ record MovingRings(int size, List<Integer> rings, long seed) implements MixingRo
   }
 
   /**
-   * @param holders by model; beyond the last model, learners that hold none
-   * @param models by learner; −1 for none
+   * @param holders learner by model index; the entries past the last model are the idle learners
+   * @param models model index by learner; −1 for none
    */
   private record Holding(int[] holders, int[] models) {}
 }

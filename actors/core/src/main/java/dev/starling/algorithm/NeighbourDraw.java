@@ -22,13 +22,14 @@ public final class NeighbourDraw {
       drawn.set(0, degree);
     }
     RandomStream random = RandomStream.named(seed, "targets", draw * topology.size() + self);
-    // Floyd's way to draw a set: all sets of that size are equally likely, and none is retried.
+    // Floyd's sampling algorithm: a uniformly random subset, without rejection.
     for (int last = degree - count; drawn.cardinality() < count; last++) {
       int index = random.nextInt(last + 1);
       drawn.set(drawn.get(index) ? last : index);
     }
     int[] targets = drawn.stream().map(index -> topology.neighbour(self, index)).toArray();
-    // Where all begin with the lowest number, that learner hears from all at once.
+    // Start after self: if all senders began at the lowest index, that learner would suffer
+    // incast.
     return IntStream.concat(
             Arrays.stream(targets).filter(target -> target > self),
             Arrays.stream(targets).filter(target -> target < self))

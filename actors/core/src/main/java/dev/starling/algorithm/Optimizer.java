@@ -5,33 +5,33 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * One rule of stepping, with what it remembers from step to step. That memory is of the length of θ
- * or of nothing. It stays with its learner: it is saved with it and never sent, and a model that is
- * mixed in leaves it as it is. Used by one thread.
+ * An update rule together with its state, such as momentum. State vectors, if any, are as long as
+ * θ. The state is local to the learner: it is checkpointed with it, never sent, and unaffected by
+ * mixing. Used by one thread.
  */
 public interface Optimizer extends AutoCloseable {
   /**
-   * Moves θ by one step.
+   * Takes one optimization step.
    *
    * @param theta θ, changed in place
-   * @param along the gradient, or what an algorithm takes for it; only read
-   * @param size of the step, at least 0: schedule × objective scale
+   * @param along the gradient, or an algorithm's substitute for it; only read
+   * @param size the learning rate, at least 0: schedule × objective scale
    */
   void step(ParameterVector theta, ParameterVector along, double size);
 
-  /** The loss of the mini-batch whose gradient comes next; most rules do without. */
+  /** Receives the loss of the mini-batch whose gradient comes next. Most optimizers ignore it. */
   default void observe(double loss) {}
 
-  /** Forgets what belongs to a model that is gone. */
+  /** Clears the state after the model has been replaced. */
   void reset();
 
-  /** Writes what it remembers. */
+  /** Writes the optimizer state. */
   void save(StateWriter out);
 
-  /** Takes up what an optimizer of the same settings and length has saved. */
+  /** Restores the state saved by an optimizer with the same settings and parameter count. */
   void restore(StateReader in);
 
-  /** Gives its memory back. */
+  /** Frees the state's memory. */
   @Override
   void close();
 }

@@ -7,16 +7,17 @@ import dev.starling.params.StateWriter;
 import java.util.List;
 
 /**
- * QG-DmSGD: momentum along the way that the mixed model has gone, which is nearly the same for all
- * learners, and costs no traffic.
+ * QG-DmSGD: momentum built from the displacement of the mixed model, which is nearly the same for
+ * all learners and needs no extra communication.
  *
  * <pre>
  *  y_i = x_i − γ·(g_i + β·m_i)      x_i⁺ = Σ_j w_ij·y_j
  *  m_i ← β·m_i + (1 − β)·(x_i − x_i⁺)/γ
  * </pre>
  *
- * <p>β is {@code algorithm.momentum}. With several steps in an update, γ in the last line is the
- * sum of their sizes. Source: Lin et al., "Quasi-global momentum" (epfml/quasi-global-momentum).
+ * <p>β is {@code algorithm.momentum}. With several local steps per update, γ in the last line is
+ * the sum of their learning rates. Source: Lin et al., "Quasi-global momentum"
+ * (epfml/quasi-global-momentum).
  */
 public final class QuasiGlobalMomentum extends RoundAlgorithm {
   public static final Setting MOMENTUM =
@@ -65,7 +66,7 @@ public final class QuasiGlobalMomentum extends RoundAlgorithm {
       Kernels.axpy(share, start, way);
       Kernels.axpy(-share, theta, way);
     }
-    // A learner that takes part without a step of its own has not moved from here.
+    // Set here too, because begin() is not called for a round that has no local step.
     start.copyFrom(theta);
     moved = 0;
   }

@@ -7,8 +7,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * How the models of several rings do, by the losses that their holders see; all learners find out
- * which ring does best. Used by one thread.
+ * Accumulates the training loss per ring of {@link TeleportationSearch} and lets all learners agree
+ * on the best ring. Used by one thread.
  */
 final class RingLosses {
   private final double[] losses;
@@ -19,17 +19,17 @@ final class RingLosses {
     batches = new double[rings];
   }
 
-  /** A mini-batch of this learner had such a loss, with a model of that ring. */
+  /** Records the loss of a local mini-batch, computed with a model of that ring. */
   void add(int ring, double loss) {
     losses[ring] += loss;
     batches[ring]++;
   }
 
   /**
-   * What tells all learners the ring with the least mean loss.
+   * Returns the exchanges by which all learners agree on the ring with the lowest mean loss.
    *
-   * @param place of this learner among {@code learners}
-   * @param then is given the ring, the same for all
+   * @param place this learner's index among {@code learners}
+   * @param then receives the ring, which is the same for all learners
    */
   List<RoundMixing> findBest(int place, int learners, IntConsumer then) {
     List<RoundMixing> mixings = new ArrayList<>();
@@ -37,7 +37,7 @@ final class RingLosses {
       mixings.add(mean(losses, ring));
       mixings.add(mean(batches, ring));
     }
-    // Means are equal to rounding only, and all must choose alike: the first learner tells.
+    // Averages agree only up to rounding, so the first learner decides and broadcasts its choice.
     mixings.add(
         RoundMixing.ofNumber(
             RoundMixing.Among.EVERYBODY,
@@ -51,7 +51,7 @@ final class RingLosses {
         RoundMixing.Among.EVERYBODY, () -> numbers[at], mean -> numbers[at] = mean);
   }
 
-  /** A ring without batches has no mean, and comes last. */
+  /** Returns the ring with the lowest mean loss. A ring without batches has NaN and sorts last. */
   private int best() {
     return IntStream.range(0, losses.length)
         .boxed()

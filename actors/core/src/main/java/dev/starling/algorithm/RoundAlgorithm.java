@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An algorithm in rounds: every learner makes an update, then all mix, and nobody begins the next
- * update before it has what it mixes. A subclass says how a gradient moves θ ({@link #move}) and
- * what is mixed after which update ({@link #mixings}); as it stands, this class steps as the
- * learner's optimizer does and mixes models with neighbours. Used by one thread.
+ * Base class of synchronous algorithms. In each round every learner makes an update and then mixes,
+ * and waits for its peers' vectors before the next update. A subclass defines how a gradient moves
+ * θ ({@link #move}) and what is mixed after each update ({@link #mixings}). By default, steps go to
+ * the learner's optimizer and models are mixed with neighbours. Used by one thread.
  */
 public abstract class RoundAlgorithm extends LocalAlgorithm {
   private static final List<RoundMixing> MODELS_WITH_NEIGHBOURS =
@@ -23,63 +23,61 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
   }
 
   /**
-   * What is mixed once the update of {@code round} is made, one after the other; nothing where it
-   * is empty. The same for all learners, and not empty for ever.
+   * Returns the exchanges to run, in order, after the update of {@code round}; empty for none. The
+   * result must be the same for all learners and must not stay empty forever.
    *
-   * @param round counted from 0, and from 0 again after {@link #restart}; asked for once each, in
-   *     order, before the update of that round begins
+   * @param round counted from 0, and from 0 again after {@link #restart}; each round is requested
+   *     once, in order, before its update begins
    */
   public List<RoundMixing> mixings(long round) {
     return MODELS_WITH_NEIGHBOURS;
   }
 
   /**
-   * The graph along which neighbours mix. Most take the one that was chosen; an algorithm that
-   * draws its own says so here, with the seed of its run, so that all learners draw alike.
+   * Returns the graph for mixing with neighbours; by default the configured one. An algorithm that
+   * samples its own graph must use the run's seed, so that all learners get the same graph.
    *
-   * @param chosen by the user, for the learners that are there
-   * @param place of this learner in it
+   * @param chosen the configured graph, over the current members
+   * @param place this learner's index in that graph
    */
   public MixingRounds graph(MixingRounds chosen, int place) {
     return chosen;
   }
 
   /**
-   * How many updates a learner makes between offering something and taking what came of it: 0 where
-   * it waits for that. A round then has one mixing at most, and the next follows after more updates
-   * than these. Who makes its last update waits all the same.
+   * Returns the number of updates that a learner makes between sending a vector and applying the
+   * mixed result; 0 if it blocks. With overlap, a round has at most one exchange, and exchanges
+   * must be more than this many updates apart. A learner always blocks after its last update.
    */
   public int overlap() {
     return 0;
   }
 
   /**
-   * What makes one vector of those of all neighbours, which then are kept until all are there; by
-   * default the rule that the user chose. Empty where they are added by their weights.
+   * Returns the aggregation rule for the neighbours' vectors, which are then buffered until all
+   * have arrived; by default the configured rule. Empty for a plain weighted sum.
    */
   public Optional<RobustRule> rule() {
     return rule;
   }
 
-  /**
-   * Whether the learner makes no steps in the round that has begun: its update counts all the same.
-   */
+  /** Returns whether the learner skips its steps in the current round. The update still counts. */
   public boolean isIdle() {
     return false;
   }
 
   /**
-   * Rounds begin at 0 again, because learners have come or gone, and not all of them may have taken
-   * what was mixed last. Whatever assumes that they have is forgotten; θ and the update under way
-   * stay. All do alike, those who are new too.
+   * Called when rounds restart at 0 after a membership change. Some learners may have missed the
+   * last exchange, so state that depends on it must be discarded; θ and the current update are
+   * kept. Called on all learners, including new ones.
    *
-   * @param isFirst whether the run begins, and nobody has made a round
+   * @param isFirst true at the start of the run, when no learner has made a round
    */
   public void restart(boolean isFirst) {}
 
   /**
-   * All that is mixed in this round has been taken. A learner that has made all its updates mixes
-   * on without steps, for as long as others need it.
+   * Ends the round after all its exchanges have been applied. A learner that has finished training
+   * keeps mixing, without steps, for as long as others need it.
    */
   public final void endRound() {
     endUpdate();

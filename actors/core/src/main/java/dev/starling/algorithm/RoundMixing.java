@@ -5,16 +5,16 @@ import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 
 /**
- * One thing that learners mix after an update: each offers a vector, and takes the weighted sum of
- * its own and those of others, Σ w_ij·v_j. Immutable.
+ * One synchronous exchange after an update: each learner contributes a vector v_i and receives the
+ * weighted sum Σ w_ij·v_j of its own and its peers' vectors. Immutable.
  *
- * @param among with whom
+ * @param among the peers to mix with
  * @param offer writes v_i
- * @param take makes use of the sum
- * @param from first element that is sent
- * @param to the element after the last; beyond the end of the vector it means all
- * @param isPacked whether what is offered are words, which only the algorithm's own {@link
- *     RoundAlgorithm#rule} can add up
+ * @param take applies the sum
+ * @param from first element sent, inclusive
+ * @param to end of the elements sent, exclusive; capped at the vector's length
+ * @param isPacked whether v_i holds compressed words, which only the algorithm's own {@link
+ *     RoundAlgorithm#rule} can sum
  */
 public record RoundMixing(Among among, Offer offer, Take take, int from, int to, boolean isPacked) {
 
@@ -24,22 +24,22 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
     }
   }
 
-  /** Numbers are mixed. */
+  /** Creates an uncompressed exchange of a range of elements. */
   public RoundMixing(Among among, Offer offer, Take take, int from, int to) {
     this(among, offer, take, from, to, false);
   }
 
-  /** The same with so many words in place of the vector. */
+  /** Returns a copy that sends that many compressed words instead of the vector. */
   RoundMixing packedInto(int words) {
     return new RoundMixing(among, offer, take, 0, words, true);
   }
 
-  /** The whole vector is mixed. */
+  /** Creates an uncompressed exchange of the whole vector. */
   public RoundMixing(Among among, Offer offer, Take take) {
     this(among, offer, take, 0, Integer.MAX_VALUE);
   }
 
-  /** θ itself is mixed: θ_i ← Σ w_ij·θ_j. */
+  /** Returns an exchange that mixes the models: θ_i ← Σ w_ij·θ_j. */
   public static RoundMixing ofModels(Among among) {
     return new RoundMixing(
         among,
@@ -47,7 +47,7 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
         (theta, offered, mixed) -> theta.copyFrom(mixed));
   }
 
-  /** One number of each learner is mixed, for as good as no traffic. */
+  /** Returns an exchange that mixes one scalar per learner, with negligible traffic. */
   public static RoundMixing ofNumber(Among among, DoubleSupplier own, DoubleConsumer mean) {
     return new RoundMixing(
         among,
@@ -57,32 +57,32 @@ public record RoundMixing(Among among, Offer offer, Take take, int from, int to,
         1);
   }
 
-  /** Who mixes. */
+  /** The scope of an exchange. */
   public enum Among {
-    /** Each learner with its neighbours of the round, by the weights of the graph. */
+    /** Each learner mixes with its neighbours in this round, using the graph's weights. */
     NEIGHBOURS,
-    /** All learners there are: everyone gets the mean, to rounding, and needs no server for it. */
+    /** All-reduce: every learner gets the global mean, up to rounding, without a server. */
     EVERYBODY
   }
 
-  /** Writes what a learner offers. */
+  /** Writes a learner's contribution v_i. */
   @FunctionalInterface
   public interface Offer {
     /**
-     * @param theta of the learner, after its update; only read
-     * @param offered as long as θ; what is sent of it is to be written
+     * @param theta the learner's model after its update; only read
+     * @param offered the output, as long as θ; the range that is sent must be written
      */
     void write(ParameterVector theta, ParameterVector offered);
   }
 
-  /** Makes use of what came. */
+  /** Applies the result of an exchange. */
   @FunctionalInterface
   public interface Take {
     /**
-     * @param theta of the learner, as it was when it offered unless updates {@linkplain
-     *     RoundAlgorithm#overlap() go on} meanwhile; may be changed
-     * @param offered what it offered; only read
-     * @param mixed the weighted sum, of what is sent; only read
+     * @param theta the learner's model, unchanged since the offer unless updates {@linkplain
+     *     RoundAlgorithm#overlap() overlap} the exchange; may be modified
+     * @param offered the learner's own contribution; only read
+     * @param mixed the weighted sum, valid in the range that is sent; only read
      */
     void use(ParameterVector theta, ParameterVector offered, ParameterVector mixed);
   }

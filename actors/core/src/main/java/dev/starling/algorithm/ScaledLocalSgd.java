@@ -7,19 +7,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * SAVIC: {@link LocalSgd} whose steps are scaled, element by element, by how large gradients are.
- * All learners have the same scale, and it changes only when they take their mean, so that no
- * learner's own gradients pull the common model to itself.
+ * SAVIC: {@link LocalSgd} with a diagonal preconditioner built from gradient magnitudes. All
+ * learners share the preconditioner, and it changes only at a global average, so no learner's own
+ * gradients bias the global model.
  *
  * <pre>
  *  x_i ← x_i − γ·g_i/max(α, √v)
  *  every H updates:  x_i ← mean of all x      v ← max(h, β·v + (1 − β)·h), h = mean of all g²
  * </pre>
  *
- * <p>β = 0.999 and α = 0.1, so that no step is more than ten times that of SGD. The first update
- * ends with a mean of both, before which v is 1. Source: arXiv 2406.00846, with squares of
- * gradients for D². There v is the decaying mean alone and α at most 10⁻⁴, with which a learner
- * near its optimum, where gradients vanish, diverges.
+ * <p>β = 0.999 and α = 0.1, so a step is at most ten times that of SGD. v is 1 until the first
+ * update, which ends by averaging both x and g². Source: arXiv 2406.00846, with squared gradients
+ * for D². The paper uses the plain moving average for v and α ≤ 10⁻⁴, which diverges near the
+ * optimum, where gradients vanish.
  */
 public final class ScaledLocalSgd extends RoundAlgorithm {
   private static final float DECAY = 0.999f;
@@ -38,7 +38,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
               (theta, offered, mixed) -> takeSquares(mixed)));
   private boolean isScaled;
 
-  /** Whether v may not be the same for all: then the first mean is one of what each has. */
+  /** True if v may differ between learners; the next exchange then averages v itself. */
   private boolean isAnew = true;
 
   public ScaledLocalSgd(RoundSetup setup) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Rounds in which each learner sends its model to some others, and takes the mean of its own and
- * those that came. All learners work out from the seed who sends to whom. Any number of threads may
- * use one.
+ * A time-varying directed graph defined by its senders: each learner pushes its model to some peers
+ * and averages its own with those received. All learners derive the edges from the shared seed.
+ * Thread-safe.
  *
  * @param size number of learners
  */
@@ -17,13 +17,14 @@ record SendingRounds(int size, Targets targets) implements MixingRounds {
   private static final SharedDraws<int[][]> SENDERS = new SharedDraws<>();
 
   /**
-   * To whom learners send. A record does best: learners of one process with equal ones work out a
-   * round together.
+   * Chooses each sender's targets. Prefer a record: learners in one process share the computation
+   * of a round if their instances are equal.
    */
   @FunctionalInterface
   interface Targets {
     /**
-     * Those to whom {@code sender} sends in a round, each once and not itself; for all the same.
+     * Returns the distinct targets of {@code sender} in a round, excluding itself. All learners
+     * must get the same result.
      */
     int[] of(int sender, long round);
   }
@@ -57,7 +58,7 @@ record SendingRounds(int size, Targets targets) implements MixingRounds {
     return false;
   }
 
-  /** Whoever sends to those that get little else counts for more. */
+  /** Returns false: a learner that sends to peers of low in-degree gets more weight. */
   @Override
   public boolean keepsMean() {
     return false;

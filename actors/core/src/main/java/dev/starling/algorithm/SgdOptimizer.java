@@ -6,11 +6,11 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Stochastic gradient descent, with coupled weight decay d:
+ * Stochastic gradient descent with coupled weight decay d:
  *
  * <pre>  θ ← (1 − s·d)·θ − s·g</pre>
  *
- * <p>for the gradient g and the step size s. It remembers nothing.
+ * <p>g is the gradient and s the learning rate. Stateless.
  */
 public final class SgdOptimizer implements Optimizer {
   private final float weightDecay;

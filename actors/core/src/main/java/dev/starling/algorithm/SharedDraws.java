@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongFunction;
 
 /**
- * What all learners draw alike for a round, such as who takes part in it. The learners of one
- * process ask for the same few rounds, so what was drawn last is kept: a round costs n draws and
- * not n². Any number of threads may use one.
+ * Cache of per-round random samples that are the same for all learners, such as a round's
+ * participants. The learners of a process request the same few rounds, so caching the latest
+ * samples cuts the cost of a round from n² random draws to n. Thread-safe.
  *
- * @param <T> what is drawn; nobody changes it
+ * @param <T> the sample; must not be modified
  */
 final class SharedDraws<T> {
   private static final int KEPT = 16;
@@ -16,10 +16,10 @@ final class SharedDraws<T> {
   private final AtomicReferenceArray<Draw<T>> latest = new AtomicReferenceArray<>(KEPT);
 
   /**
-   * What is drawn for a round.
+   * Returns the sample for a round.
    *
-   * @param graph for which, by value: equal ones draw the same
-   * @param draw draws it where it is not known
+   * @param graph the cache key, compared by value: equal graphs must draw the same sample
+   * @param draw computes the sample on a cache miss
    */
   T of(Record graph, long round, LongFunction<T> draw) {
     int at = (int) Math.floorMod(graph.hashCode() + round, (long) KEPT);

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * SPARTA: after each update all learners take the mean of a small part of their models, which is
- * drawn anew each time.
+ * SPARTA: after each update all learners average one small, randomly chosen fragment of their
+ * models.
  *
- * <pre>  x_i ← x_i − γ·g_i      x_i[c] ← (1/n)·Σ_j x_j[c]   for c in the part of this round</pre>
+ * <pre>  x_i ← x_i − γ·g_i      x_i[c] ← (1/n)·Σ_j x_j[c]   for c in this round's fragment</pre>
  *
- * <p>A model has H parts, {@code algorithm.fragments}, so that each parameter is mixed every H
- * updates on average, as with {@link LocalSgd}, but never all at once: traffic is even. Source:
- * exo-explore/gym, sparta.py. There each parameter is drawn by itself; here a part is a stretch of
- * the model, which all know by the seed, and so no places are sent.
+ * <p>A model has H = {@code algorithm.fragments} fragments, so each parameter is averaged every H
+ * updates in expectation, as in {@link LocalSgd}, but traffic is spread evenly. Source:
+ * exo-explore/gym, sparta.py. There, parameters are sampled individually; here a fragment is a
+ * contiguous range chosen by the shared seed, so no indices are sent.
  */
 public final class SparseAveraging extends RoundAlgorithm {
   public static final Setting FRAGMENTS =

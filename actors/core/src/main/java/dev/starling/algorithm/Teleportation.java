@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Teleportation: only k of the n learners train in a round. The k models that there are, numbered
- * on a ring, move to k learners drawn anew in each round, where they arrive mixed with their
- * neighbours on that small ring.
+ * Teleportation: only k of the n learners train in a round. The k models form a virtual ring. In
+ * each round they move to k newly sampled learners and are mixed with their ring neighbours on
+ * arrival.
  *
  * <pre>
- *  a(t) = k learners in a drawn order, a(t)[s] holding x_s
+ *  a(t) = k learners in random order, a(t)[s] holding x_s
  *  y_s = x_s − γ·g(x_s) on the data of a(t)[s]      x_s ← Σ_r w_sr·y_r, at a(t + 1)[s]
  * </pre>
  *
  * <p>On a ring of k, mixing does not slow down as n grows. k is {@code algorithm.active-fraction}
- * of n; {@link TeleportationSearch} finds one. A learner that holds no model keeps the last one
- * that it had; with step sizes that end at 0 that is hardly another. Source: DASKLearn,
- * dasklearn/simulation/teleportation, with one hop in the place of two: the new holder reads all it
- * mixes from the former ones. Momentum stays with the learner.
+ * of n; {@link TeleportationSearch} tunes it automatically. An idle learner keeps the last model it
+ * held, which is close to the active ones if the learning rate decays to 0. Source: DASKLearn,
+ * dasklearn/simulation/teleportation, with one hop instead of two: the new holder reads all its
+ * inputs directly from the previous holders. Momentum stays with the learner.
  */
 public final class Teleportation extends RoundAlgorithm {
   public static final Setting ACTIVE_FRACTION =
@@ -34,10 +34,10 @@ public final class Teleportation extends RoundAlgorithm {
   private final double share;
   private final long seed;
 
-  /** Whether rounds have begun anew, and the models lie with their last holders. */
+  /** True after a restart, while the active models are still with their last holders. */
   private boolean isAnew;
 
-  /** Whether this learner was one of these. */
+  /** Whether this learner held an active model at the restart. */
   private boolean isHolder;
 
   private final List<RoundMixing> gathering =
@@ -67,7 +67,7 @@ public final class Teleportation extends RoundAlgorithm {
     return isAnew ? gathering : super.mixings(entered);
   }
 
-  /** All take the mean of the models that there are, and go on with it. */
+  /** Schedules a global average of the active models, from which all learners continue. */
   @Override
   public void restart(boolean isFirst) {
     isHolder = isAnew ? isHolder : holdsNow();

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * {@link Teleportation} that finds k, the number of its models, in 2T rounds.
+ * {@link Teleportation} with a search for k, the number of active models, that takes 2T rounds.
  *
  * <pre>
- *  T rounds:  k = 1, 2, 4, … side by side, each on a ring of its own; they sum to n at most
- *  T rounds:  k = n, from where the others began
- *  then:      the mean of the models of the k with the least loss, and that k from then on
+ *  T rounds:  k = 1, 2, 4, … in parallel, each on its own ring; they sum to at most n
+ *  T rounds:  k = n, from the same initial model
+ *  then:      average the models of the k with the lowest loss, and continue with that k
  * </pre>
  *
- * <p>For any number of models below n, one of those tried is as large or smaller, and more than a
- * quarter of it. T is {@code algorithm.search-rounds}; the loss is that of the mini-batches in the
- * last quarter of T. All begin at the mean of their models after one update, and search anew when
- * learners have come or gone. Theory says k = R^(1/7) on a ring, with R = T·(σ² + ζ²)/(L·r₀), of
- * which nobody knows anything but T beforehand. Source: a talk on Teleportation (arXiv 2501.15259).
+ * <p>For any k below n, some candidate lies in (k/4, k]. T is {@code algorithm.search-rounds}; the
+ * loss is the mini-batch loss over the last quarter of each phase. All learners start from their
+ * average model after one update, and the search restarts after a membership change. Theory gives k
+ * = R^(1/7) on a ring, with R = T·(σ² + ζ²)/(L·r₀), but only T is known in advance. Source: a talk
+ * on Teleportation (arXiv 2501.15259).
  */
 public final class TeleportationSearch extends RoundAlgorithm {
   public static final Setting SEARCH_ROUNDS =
@@ -34,13 +34,13 @@ public final class TeleportationSearch extends RoundAlgorithm {
   private final long seed;
   private final ParameterVector start = vector();
 
-  /** What the learner had as the first T rounds ended. */
+  /** The learner's model at the end of the first phase. */
   private final ParameterVector kept = vector();
 
-  /** Whether all have yet to meet at the mean of the models that there are. */
+  /** True after a restart, while the global average of the active models is pending. */
   private boolean isAnew;
 
-  /** Whether the learner has one of these, and whether it is the kept one. */
+  /** Whether this learner holds an active model, and whether that model is {@link #kept}. */
   private boolean isHolder;
 
   private boolean isKept;
@@ -56,14 +56,14 @@ public final class TeleportationSearch extends RoundAlgorithm {
   private MovingRings whole;
   private MovingRings best;
 
-  /** Of the rings tried, and last of the whole. */
+  /** Losses of the candidate rings, followed by that of the ring of all n learners. */
   private RingLosses losses;
 
   private List<RoundMixing> choice;
   private int place;
   private long round;
 
-  /** On which ring the kept model was; −1 for none. */
+  /** The ring of the {@link #kept} model; −1 for none. */
   private int keptRing = -1;
 
   public TeleportationSearch(RoundSetup setup) {
@@ -72,7 +72,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
     seed = setup.seed();
   }
 
-  /** 1, 2, 4, …, as many as sum to {@code learners} at most. */
+  /** Returns 1, 2, 4, …, for as long as the sum is at most {@code learners}. */
   static List<Integer> candidates(int learners) {
     int count = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(learners + 1);
     return Stream.iterate(1, k -> 2 * k).limit(count).toList();
@@ -121,7 +121,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
     }
   }
 
-  /** The first half is over: the second begins where the first did. */
+  /** Ends the first phase: keeps its model and rewinds θ to the start of the search. */
   private void turn(ParameterVector theta, ParameterVector offered, ParameterVector mixed) {
     keptRing = tried.ringOf(place, round);
     kept.copyFrom(theta);
@@ -134,12 +134,12 @@ public final class TeleportationSearch extends RoundAlgorithm {
     best = isKept ? new MovingRings(whole.size(), List.of(tried.rings().get(ring)), seed) : whole;
   }
 
-  /** Whether nothing has been mixed since rounds began, and what was true then still is. */
+  /** Returns whether nothing has been mixed since the restart, so the flags set then still hold. */
   private boolean isAtStart() {
     return isAnew || whole == null;
   }
 
-  /** Whether the kept model is what counts, since the second half began where the first did. */
+  /** Returns whether {@link #kept} is the active model, as in the second phase, which rewinds θ. */
   private boolean keepsNow() {
     return isAtStart() ? isKept : round > length && round <= 2L * length;
   }
@@ -180,7 +180,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
     isAnew = true;
   }
 
-  /** The graph of each phase, as this learner knows it. */
+  /** The graph of each phase, according to this learner's search state. */
   private final class Phases implements MixingRounds {
     private final int size;
 

@@ -1,9 +1,9 @@
 /**
- * The algorithms that learners can follow, each in a class that reads like its formula.
+ * Optimizers and decentralised training algorithms, each in a class that reads like its formula.
  *
- * <p>An {@link dev.starling.algorithm.Optimizer} makes a step from a gradient. What it remembers
- * stays with its learner and is saved with it. A {@link dev.starling.algorithm.RoundAlgorithm} is
- * an optimizer that also says what learners mix after each update. To add one, write a class that
- * reads like its formula, and an entry in {@code registry.BuiltInAlgorithms}.
+ * <p>An {@link dev.starling.algorithm.Optimizer} turns a gradient into a step. Its state is local
+ * to the learner and is checkpointed with it. A {@link dev.starling.algorithm.RoundAlgorithm} is an
+ * optimizer that also defines what learners mix synchronously after each update. To add an
+ * algorithm, write its class and an entry in {@code registry.BuiltInAlgorithms}.
  */
 package dev.starling.algorithm;

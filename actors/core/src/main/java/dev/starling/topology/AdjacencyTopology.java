@@ -2,7 +2,7 @@ package dev.starling.topology;
 
 import java.util.Arrays;
 
-/** A graph that is stored edge by edge, with one round that stays as it is. */
+/** A static graph stored as adjacency lists. */
 final class AdjacencyTopology implements Topology {
   private final EdgeTable pushes;
   private final EdgeTable reads;
@@ -14,19 +14,22 @@ final class AdjacencyTopology implements Topology {
     rounds = new TableRounds(reads, pushes);
   }
 
-  /** Edges that go both ways, whichever way they stand. */
+  /** Builds an undirected graph; the orientation of the given edges is ignored. */
   static AdjacencyTopology undirected(int size, EdgeList edges) {
     EdgeTable table = EdgeTableBuilder.bothWays(size, edges);
     return new AdjacencyTopology(table, table);
   }
 
-  /** Edges along which the first learner may push to the second. */
+  /** Builds a directed graph, in which an edge's first learner may push to its second. */
   static AdjacencyTopology directed(int size, EdgeList edges) {
     return new AdjacencyTopology(
         EdgeTableBuilder.forwards(size, edges), EdgeTableBuilder.backwards(size, edges));
   }
 
-  /** All who ever read a learner in a period of {@code rounds} are those that it may push to. */
+  /**
+   * Builds the union graph of one period: a learner may push to every learner that reads it in some
+   * round.
+   */
   static AdjacencyTopology union(MixingRounds rounds) {
     int[] starts = new int[rounds.size() + 1];
     int[] neighbours = new int[rounds.size()];
@@ -44,7 +47,7 @@ final class AdjacencyTopology implements Topology {
     return new AdjacencyTopology(table, table);
   }
 
-  /** Each reader once, in rising order. */
+  /** Returns the distinct readers of {@code learner} over one period, in ascending order. */
   private static int[] readers(MixingRounds rounds, int learner) {
     int[] all = new int[rounds.period()];
     int count = 0;
@@ -101,8 +104,8 @@ final class AdjacencyTopology implements Topology {
   }
 
   /**
-   * The lowest learner that no path leads to from learner 0, or from which none leads back; −1 when
-   * there are paths between all.
+   * Returns the lowest learner that is unreachable from learner 0 or, failing that, cannot reach
+   * it; −1 if the graph is strongly connected.
    */
   int firstUnreached() {
     int unreached = pushes.firstUnreached();

@@ -1,11 +1,11 @@
 package dev.starling.topology;
 
 /**
- * The shorter way to an exact average with at most k neighbours. Source: Base-(k+1) Graph (arXiv
- * 2305.11420). With p the largest divisor of n whose prime factors are at most k + 1, and q = n/p:
- * p groups of q consecutive members average by {@link SimpleBaseGraph}, then the j-th members of
- * all groups by {@link HyperHypercube}, for every j at once. Where the simple graph over all n is
- * strictly shorter, it is taken instead.
+ * The Base-(k+1) Graph (arXiv 2305.11420): finite-time exact averaging with maximum degree k, in no
+ * more rounds than {@link SimpleBaseGraph}. Let p be the largest divisor of n whose prime factors
+ * are at most k + 1, and q = n/p. First, p groups of q consecutive members average by {@link
+ * SimpleBaseGraph}. Then the j-th members of all groups average by {@link HyperHypercube}, for all
+ * j in parallel. The simple graph over all n is used instead if it is strictly shorter.
  */
 final class BaseGraph implements GroupRounds {
   private final GroupRounds group;
@@ -17,9 +17,9 @@ final class BaseGraph implements GroupRounds {
   }
 
   /**
-   * The rounds for any number of members.
+   * Returns the schedule for any number of members.
    *
-   * @param peers k, at least 1
+   * @param peers the maximum degree k, at least 1
    */
   static GroupRounds of(int size, int peers) {
     GroupRounds simple = SimpleBaseGraph.of(size, peers);

@@ -3,11 +3,11 @@ package dev.starling.topology;
 /**
  * One part V_l of a {@link SimpleBaseGraph}: a_l blocks of (k+1)^p_l consecutive members.
  *
- * @param start its first member
+ * @param start the part's first member
  * @param blocks a_l, from 1 to k
- * @param later members of the parts after it, fewer than a block has
- * @param whole averages the part
- * @param block averages each block; where blocks are single members, the part again
+ * @param later number of members in all later parts; less than the block size
+ * @param whole the schedule that averages the part
+ * @param block the schedule that averages one block; equal to {@code whole} if the block size is 1
  */
 record BasePart(
     int start,
@@ -29,12 +29,12 @@ record BasePart(
     return blocks * blockSize;
   }
 
-  /** The first member after it. */
+  /** Returns the first member after this part. */
   int end() {
     return start + size();
   }
 
-  /** Whom {@code member} reads while {@code group} averages, which begins again when it is done. */
+  /** Returns the row of {@code member} under the schedule {@code group}, repeated cyclically. */
   MixingRow averaged(GroupRounds group, int member, int round) {
     if (group.count() == 0) {
       return MixingRow.alone();
@@ -44,14 +44,17 @@ record BasePart(
   }
 
   /**
-   * When {@code member} takes its partners in an earlier part: the last part first, and within a
-   * part the first member first.
+   * Returns the turn at which {@code member} picks its partners in an earlier part. Turns go from
+   * the last part to the first, and in ascending order within a part.
    */
   int turn(int member) {
     return later + member - start;
   }
 
-  /** The members of this part that a later member takes at its turn: one of each block. */
+  /**
+   * Returns the row of the later member with that turn: it links to one member of each block of
+   * this part.
+   */
   MixingRow linksFrom(int turn) {
     int[] taken = new int[blocks];
     for (int block = 0; block < blocks; block++) {
@@ -60,12 +63,15 @@ record BasePart(
     return MixingRow.equal(linkWeight(), taken);
   }
 
-  /** n_l/(a_l·(n_l + … + n_L)). */
+  /** Returns n_l/(a_l·(n_l + … + n_L)). */
   double linkWeight() {
     return (double) size() / ((double) blocks * (size() + later));
   }
 
-  /** The turn at which {@code member} is taken, from the end of its block. */
+  /**
+   * Returns the turn at which {@code member} is picked, which is its distance from the end of its
+   * block.
+   */
   int turnOfTaker(int member) {
     return blockSize - 1 - (member - start) % blockSize;
   }
@@ -74,7 +80,9 @@ record BasePart(
     return turnOfTaker(member) < later;
   }
 
-  /** The clique of {@code member} among those that nobody takes, in their order. */
+  /**
+   * Returns the row of an unpicked {@code member}. Unpicked members form cliques in index order.
+   */
   MixingRow leftOver(int member) {
     int free = blockSize - later;
     int place = (member - start) / blockSize * free + (member - start) % blockSize;

@@ -4,31 +4,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One of the ⌈log₂ n⌉ rounds after which all n learners hold the exact mean of what they began
- * with, for any n, with one model sent and one received by each. Source: CECA
- * (kexinjinnn/DSGD-CECA).
+ * One of the ⌈log₂ n⌉ rounds of CECA, which computes the exact average for any n, with one model
+ * sent and one received per learner and round. Source: kexinjinnn/DSGD-CECA.
  *
- * <p>Each learner keeps two vectors: x, which begins as its model and ends as the mean, and u,
- * whose beginning does not matter. In a round it receives r, which is the sender's x, or its u, as
- * they were before the round, and both change: x ← keptX·x + (1 − keptX)·r and u ← keptU·u + (1 −
+ * <p>Each learner keeps two vectors: x, which starts as its model and ends as the average, and an
+ * auxiliary u, whose initial value is irrelevant. In a round the learner receives r, the sender's x
+ * or u from before the round, and updates both: x ← keptX·x + (1 − keptX)·r and u ← keptU·u + (1 −
  * keptU)·r.
  *
- * @param merged m: x is the mean of m + 1 learners before the round, u of the m others beside its
- *     own
- * @param sendsX whether r is x; else it is u
- * @param isPaired whether two learners send to each other, which takes an even n; else i receives
- *     from a lower number
+ * @param merged m: before the round, x is the mean of m + 1 learners, and u is the mean of the same
+ *     learners without this one
+ * @param sendsX true if r is x, false if r is u
+ * @param isPaired true if learners exchange in pairs, which requires an even n; otherwise i
+ *     receives from a lower index, modulo n
  */
 public record CecaRound(int size, int merged, boolean sendsX, boolean isPaired) {
 
-  /** The rounds for {@code size} learners, in order; none for one learner. */
+  /** Returns the rounds for {@code size} learners, in order; empty for one learner. */
   public static List<CecaRound> of(int size, boolean isPaired) {
     if (isPaired && size > 1 && size % 2 != 0) {
       throw new IllegalArgumentException("pairs need an even number of learners, not " + size);
     }
     List<CecaRound> rounds = new ArrayList<>();
     int merged = 0;
-    // The bits of n − 1, the highest first.
+    // Iterate over the bits of n − 1, most significant first.
     for (int bit = Radices.digits(size, 2) - 1; bit >= 0; bit--) {
       boolean isSet = ((size - 1) >> bit & 1) == 1;
       rounds.add(new CecaRound(size, merged, isSet, isPaired));
@@ -37,12 +36,12 @@ public record CecaRound(int size, int merged, boolean sendsX, boolean isPaired) 
     return rounds;
   }
 
-  /** Whom {@code learner} receives from. */
+  /** Returns the learner that {@code learner} receives from. */
   public int source(int learner) {
     return shifted(learner, isPaired ? pairShift(learner) : -offset());
   }
 
-  /** Whom {@code learner} sends to. */
+  /** Returns the learner that {@code learner} sends to. */
   public int target(int learner) {
     return shifted(learner, isPaired ? pairShift(learner) : offset());
   }

@@ -3,10 +3,10 @@ package dev.starling.topology;
 import java.util.List;
 
 /**
- * The graph of {@link CecaRound} for algorithms that mix one vector: x takes the place of u where u
- * is asked for. Then it is exact for n = 2^τ alone, where u is never sent.
+ * The {@link CecaRound} schedule for algorithms that mix a single vector: x is sent in place of u.
+ * The average is then exact only for n = 2^τ, where u is never sent.
  *
- * @param rounds those of one period; none for one learner
+ * @param rounds the rounds of one period; empty for one learner
  */
 record CecaRounds(int size, List<CecaRound> rounds) implements MixingRounds {
 
@@ -14,7 +14,7 @@ record CecaRounds(int size, List<CecaRound> rounds) implements MixingRounds {
     rounds = List.copyOf(rounds);
   }
 
-  /** The graph for rounds and for own clocks. */
+  /** Returns the topology for both synchronous and asynchronous gossip. */
   static Topology topology(int size, boolean isPaired) {
     CecaRounds rounds = new CecaRounds(size, CecaRound.of(size, isPaired));
     if (isPaired) {

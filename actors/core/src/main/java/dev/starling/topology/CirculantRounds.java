@@ -4,11 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rounds that look alike from every learner, and begin again after the last. Nothing is stored per
- * learner.
+ * A periodic sequence of circulant mixing matrices. Stores nothing per learner.
  *
- * @param rounds those of one period, at least one
- * @param isExact whether their product averages exactly
+ * @param rounds the rounds of one period, at least one
+ * @param isExact whether their product is the exact average
  */
 record CirculantRounds(int size, List<Shifts> rounds, boolean isExact) implements MixingRounds {
 
@@ -16,7 +15,7 @@ record CirculantRounds(int size, List<Shifts> rounds, boolean isExact) implement
     rounds = List.copyOf(rounds);
   }
 
-  /** The same round for ever. */
+  /** Returns a static schedule that repeats one round. */
   static CirculantRounds same(int size, Shifts shifts) {
     return new CirculantRounds(size, List.of(shifts), shifts.isMean());
   }
@@ -50,14 +49,15 @@ record CirculantRounds(int size, List<Shifts> rounds, boolean isExact) implement
     return true;
   }
 
-  /** All offsets at which somebody reads in some round, each once. */
+  /** Returns the read offsets of all rounds, concatenated; an offset may repeat. */
   int[] offsets() {
     return rounds.stream().flatMapToInt(shifts -> Arrays.stream(shifts.offsets())).toArray();
   }
 
   /**
-   * ‖W(last) · … · W(0) − J‖₂ of one period. Circulant matrices share their eigenvectors, so this
-   * is the largest product of eigenvalues beside that of agreement, k = 0.
+   * Returns ‖W(last) · … · W(0) − J‖₂ for one period. Circulant matrices share their eigenvectors,
+   * so this is the largest magnitude of a product of eigenvalues, excluding the consensus mode k =
+   * 0.
    */
   double rho() {
     double[] cosines = new double[size];

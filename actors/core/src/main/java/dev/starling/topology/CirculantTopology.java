@@ -2,10 +2,7 @@ package dev.starling.topology;
 
 import java.util.Arrays;
 
-/**
- * A graph that looks alike from every learner: i may push to i + offset, modulo n. Only the offsets
- * are stored.
- */
+/** A circulant graph: i may push to i + offset, modulo n. Only the offsets are stored. */
 final class CirculantTopology implements Topology {
   private final int size;
   private final int[] offsets;
@@ -25,7 +22,9 @@ final class CirculantTopology implements Topology {
             .toArray();
   }
 
-  /** Own clocks push along all offsets of the rounds. */
+  /**
+   * Builds the union graph, in which asynchronous learners push along the offsets of all rounds.
+   */
   static CirculantTopology of(CirculantRounds rounds) {
     return new CirculantTopology(rounds.size(), rounds, rounds.offsets());
   }
@@ -41,7 +40,7 @@ final class CirculantTopology implements Topology {
     return offsets.length;
   }
 
-  /** In rising order: those beyond the last learner begin again at 0, and come first. */
+  /** Lists neighbours in ascending order, so those that wrap around past n − 1 come first. */
   @Override
   public int neighbour(int learner, int index) {
     CompleteTopology.checkIndex("neighbour", index, degree(learner));

@@ -1,6 +1,6 @@
 package dev.starling.topology;
 
-/** Everybody knows everybody; computed, since a table would hold n² numbers. */
+/** The complete graph. Neighbours are computed, because a table would hold n² entries. */
 record CompleteTopology(int size) implements Topology {
 
   @Override
@@ -26,7 +26,7 @@ record CompleteTopology(int size) implements Topology {
     return new MetropolisRounds(this);
   }
 
-  /** Refuses an index outside [0, {@code bound}); the text is made only then. */
+  /** Rejects an index outside [0, {@code bound}). Builds the error text only on failure. */
   static void checkIndex(String what, int index, int bound) {
     if (index < 0 || index >= bound) {
       throw new IndexOutOfBoundsException(what + " " + index + " of " + bound);

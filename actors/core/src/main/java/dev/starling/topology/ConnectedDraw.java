@@ -2,16 +2,18 @@ package dev.starling.topology;
 
 import java.util.function.Supplier;
 
-/** Draws a graph again until every learner can be reached from every other. */
+/** Rejection sampling of a random graph until it is connected. */
 final class ConnectedDraw {
-  /** Where less than one draw in so many is connected, another graph is meant. */
+  /**
+   * If fewer than one in this many samples is connected, the graph's parameters are probably wrong.
+   */
   private static final int MAX_DRAWS = 100;
 
   private ConnectedDraw() {}
 
   /**
-   * @param draw the edges of a new draw, each going both ways
-   * @param advice what would be connected more often
+   * @param draw samples a new set of undirected edges
+   * @param advice error text on how to make a connected graph more likely
    */
   static Topology of(int size, Supplier<EdgeList> draw, String advice) {
     for (int draws = 0; draws < MAX_DRAWS; draws++) {

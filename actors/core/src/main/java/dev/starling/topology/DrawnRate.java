@@ -2,19 +2,22 @@ package dev.starling.topology;
 
 import dev.starling.random.RandomStream;
 
-/** How fast rounds mix that are drawn anew each time: measured, since no product repeats. */
+/**
+ * Estimates the consensus rate of a random graph sequence by simulation, because it has no periodic
+ * product to analyse.
+ */
 final class DrawnRate {
   private static final int MOST_ROUNDS = 1_000;
   private static final int LEAST_ROUNDS = 20;
 
-  /** Learners times rounds. */
+  /** Work budget, in learners × rounds. */
   private static final int WORK = 20_000_000;
 
   private DrawnRate() {}
 
   /**
-   * The geometric mean, over the first rounds, of what a round leaves of the spread around the
-   * mean: the length of x − mean(x), with x drawn at the start.
+   * Returns the geometric mean, over the first rounds, of the factor by which one round shrinks the
+   * consensus distance ‖x − mean(x)‖, for a random initial x.
    */
   static double perRound(MixingRounds rounds) {
     RandomStream random = RandomStream.named(0, "drawn-rate", 0);
@@ -34,7 +37,7 @@ final class DrawnRate {
     return StrictMath.exp(sumOfLogs / count);
   }
 
-  /** Moves the mean to 0 and the length to 1, and returns what the length was. */
+  /** Centres x, scales it to unit norm, and returns the norm before scaling. */
   private static double normalise(double[] x) {
     double sum = 0;
     for (double value : x) {

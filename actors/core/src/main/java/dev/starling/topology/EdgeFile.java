@@ -6,8 +6,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Reads a graph from text, one edge in a line: see {@link EdgeLine}. A first line of words names
- * the columns and is passed over. Every error names the file and the line.
+ * Reads a graph from an edge-list file with one edge per line: see {@link EdgeLine}. A header line
+ * is skipped. Errors name the file and, for a malformed edge, the line.
  */
 final class EdgeFile {
   private final Path file;
@@ -19,12 +19,12 @@ final class EdgeFile {
     this.learners = learners;
   }
 
-  /** Edges that go both ways. */
+  /** Reads undirected edges. */
   static Topology undirected(GraphRequest request) {
     return read(request, false);
   }
 
-  /** Edges along which the first learner may push to the second. */
+  /** Reads directed edges, along which the first learner may push to the second. */
   static Topology directed(GraphRequest request) {
     return read(request, true);
   }

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One line of a file of edges: two learners and perhaps a weight, with blanks, tabs, commas or
- * semicolons between, in quotes or not. The weight is a third number or, as networkx writes it, one
- * of the attributes in braces: {@code 0 1 {'weight': 0.5}}. What follows a # is a comment, and so
- * is a line that begins with %.
+ * One line of an edge-list file: two learners and an optional weight, optionally quoted, and
+ * separated by spaces, tabs, commas or semicolons. The weight is a third number or a networkx
+ * attribute: {@code 0 1 {'weight': 0.5}}. Comments start with #, or with % at the beginning of a
+ * line.
  */
 final class EdgeLine {
   private static final Pattern LINE = Pattern.compile("([^{#]*)(?:\\{(.*)\\})?.*");
@@ -42,13 +42,13 @@ final class EdgeLine {
     return words.isEmpty();
   }
 
-  /** Whether it names columns: two words or more, none of which begins as a number does. */
+  /** Returns whether the line is a header: two or more fields that all start with a letter. */
   boolean isHeader() {
     return words.size() > 1 && words.stream().allMatch(word -> Character.isLetter(word.charAt(0)));
   }
 
   /**
-   * One end of the edge.
+   * Parses and validates one endpoint of the edge.
    *
    * @param index 0 or 1
    * @param learners n
@@ -74,7 +74,7 @@ final class EdgeLine {
     return learner;
   }
 
-  /** 1 where none is given. */
+  /** Returns the edge's weight; 1 by default. */
   double weight() {
     if (words.size() == 2) {
       return 1;

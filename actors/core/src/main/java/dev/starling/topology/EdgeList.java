@@ -2,15 +2,15 @@ package dev.starling.topology;
 
 import java.util.Arrays;
 
-/** Edges from one learner to another, in the order in which they were added. Used by one thread. */
+/** A growable list of directed edges, in insertion order. Used by one thread. */
 final class EdgeList {
-  /** With the table that is made of them, these take a gigabyte. */
+  /** Maximum number of edges; with the table built from them they take a gigabyte. */
   private static final int MOST = 1 << 26;
 
   private int[] from = new int[64];
   private int[] to = new int[64];
 
-  /** Null as long as all edges weigh 1. */
+  /** Null while all weights are 1. */
   private double[] weights;
 
   private int count;
@@ -45,7 +45,7 @@ final class EdgeList {
     }
   }
 
-  /** Refuses a graph that is too large to store, before it is. */
+  /** Rejects a graph with too many edges before its memory is allocated. */
   static void requireRoom(double edges) {
     if (edges > MOST) {
       throw new IllegalArgumentException(

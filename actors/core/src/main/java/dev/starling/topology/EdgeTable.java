@@ -4,17 +4,17 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Neighbours as a table: those of learner i stand, sorted, at positions {@code starts[i]} to {@code
- * starts[i + 1]} of one array. Immutable.
+ * Adjacency lists in compressed sparse row (CSR) form: the sorted neighbours of learner i occupy
+ * positions {@code starts[i]} to {@code starts[i + 1]} of one array. Immutable.
  */
 final class EdgeTable {
   private final int[] starts;
   private final int[] neighbours;
 
-  /** Null where all edges weigh 1. */
+  /** Null if all weights are 1. */
   private final double[] weights;
 
-  /** Takes the arrays over. */
+  /** Takes ownership of the arrays. */
   EdgeTable(int[] starts, int[] neighbours, double[] weights) {
     this.starts = starts;
     this.neighbours = neighbours;
@@ -43,7 +43,7 @@ final class EdgeTable {
     return weights == null ? 1 : weights[starts[learner] + index];
   }
 
-  /** Weights of all edges of {@code learner} together. */
+  /** Returns the weighted degree of {@code learner}. */
   double sum(int learner) {
     if (weights == null) {
       return degree(learner);
@@ -64,9 +64,7 @@ final class EdgeTable {
     return neighbours.length == size * (size - 1);
   }
 
-  /**
-   * The lowest learner to which no path leads from learner 0, or −1 when there is a path to all.
-   */
+  /** Returns the lowest learner that is unreachable from learner 0; −1 if all are reachable. */
   int firstUnreached() {
     BitSet reached = new BitSet(size());
     int[] queue = new int[size()];

@@ -16,24 +16,22 @@ final class EdgeTableBuilder {
     weights = isWeighted ? new double[neighbours.length] : null;
   }
 
-  /** Where edges lead when they go both ways. */
+  /** Builds the adjacency lists of undirected edges. */
   static EdgeTable bothWays(int size, EdgeList edges) {
     return of(size, edges, true, true);
   }
 
-  /** Where edges lead, from their first learner to their second. */
+  /** Builds the lists of out-neighbours. */
   static EdgeTable forwards(int size, EdgeList edges) {
     return of(size, edges, true, false);
   }
 
-  /** Where edges come from. */
+  /** Builds the lists of in-neighbours. */
   static EdgeTable backwards(int size, EdgeList edges) {
     return of(size, edges, false, true);
   }
 
-  /**
-   * An edge that is there again counts once; the caller has refused loops and numbers out of range.
-   */
+  /** Merges duplicate edges. The caller must have rejected self-loops and out-of-range learners. */
   private static EdgeTable of(int size, EdgeList edges, boolean forwards, boolean backwards) {
     int[] ends = new int[size + 1];
     for (int e = 0; e < edges.count(); e++) {
@@ -69,7 +67,8 @@ final class EdgeTableBuilder {
     for (int i = 0; i < ends.length - 1; i++) {
       sort(ends[i], ends[i + 1]);
       for (int at = ends[i]; at < ends[i + 1]; at++) {
-        // Compared with what was kept last, since the place before may be overwritten already.
+        // Compare with the last entry kept, because the previous position may have been
+        // overwritten.
         if (kept == starts[i] || neighbours[at] != neighbours[kept - 1]) {
           keep(at, kept++);
         } else if (weights != null && weights[at] != weights[kept - 1]) {

@@ -1,17 +1,17 @@
 package dev.starling.topology;
 
 /**
- * What chance decides about a round of EquiDyn.
+ * The random choices of one EquiDyn round.
  *
  * @param offset u, from 1 to n − 1
- * @param start s, below n: where pairing begins
+ * @param start s, below n: the learner at which matching starts
  */
 record EquiDynDraw(int offset, int start) {
 
   /**
-   * The other of a learner's pair, or −1 when it stays alone. Pairs are those of this scan: i = s,
-   * s + 1, …, s + n − 1 in turn takes i + u if both are free, all modulo n. Here each learner finds
-   * its own without the scan: see {@link #inSteps}.
+   * Returns a learner's partner, or −1 if it is unmatched. The matching is that of a greedy scan:
+   * for i = s, s + 1, …, s + n − 1, match i with i + u if both are free, all modulo n. Each learner
+   * computes its partner in closed form, without the scan: see {@link #inSteps}.
    */
   int partner(int learner, int size) {
     int place = Math.floorMod(learner - start, size);
@@ -20,8 +20,8 @@ record EquiDynDraw(int offset, int start) {
   }
 
   /**
-   * For u above n/2, where v = n − u: places 0 to v − 1 take those from u on, and what lies between
-   * pairs off in steps of v.
+   * Handles u &gt; n/2. With v = n − u, positions 0 to v − 1 match those from u on, and the
+   * positions in between are matched with stride v.
    */
   private int beyondHalf(int place, int size) {
     int step = size - offset;
@@ -32,8 +32,9 @@ record EquiDynDraw(int offset, int start) {
   }
 
   /**
-   * Places from {@code from} to {@code to} − 1 form runs whose members are {@code step} apart; the
-   * first of a run takes the second, the third the fourth, and the last of an odd run stays alone.
+   * Splits positions {@code from} to {@code to} − 1 into chains with stride {@code step}. Within a
+   * chain, the first matches the second, the third the fourth, and so on; the last of an odd chain
+   * is unmatched.
    */
   private static int inSteps(int place, int from, int step, int to) {
     boolean isFirst = (place - from) / step % 2 == 0;

@@ -3,16 +3,16 @@ package dev.starling.topology;
 import dev.starling.random.RandomStream;
 
 /**
- * At most one neighbour a round, drawn anew for each round by the seed, the same draw for all
- * learners. Source: EquiTopo (arXiv 2210.07881): W = (1 − η)·I + η·A(u) with the A(u) of {@link
- * EquiStaticGraphs}, so that a neighbour weighs η·(n−1)/n.
+ * EquiDyn: at most one neighbour per round, resampled for each round from the shared seed. Source:
+ * EquiTopo (arXiv 2210.07881): W = (1 − η)·I + η·A(u) with the A(u) of {@link EquiGraphs}, so a
+ * neighbour has weight η·(n−1)/n.
  *
- * <p>OD-EquiDyn, one way: i reads i + u. OU-EquiDyn, in pairs: see {@link EquiDynDraw#partner}. A
- * round shrinks the squared spread to (1−η)² + η²·(1 − 2/n) of it on average one way, and to about
- * a half in pairs; never to nothing.
+ * <p>In OD-EquiDyn (directed), i reads i + u. OU-EquiDyn (undirected) is a matching: see {@link
+ * EquiDynDraw#partner}. In expectation a round multiplies the squared consensus distance by (1−η)²
+ * + η²·(1 − 2/n) for OD and by about ½ for OU; consensus is never exact.
  */
 final class EquiDynRounds implements MixingRounds {
-  /** η of the authors' plots. */
+  /** The η used in the paper's plots. */
   static final double ETA = 0.5;
 
   private final int size;
@@ -22,9 +22,9 @@ final class EquiDynRounds implements MixingRounds {
   private final long seed;
 
   /**
-   * @param isPaired OU-EquiDyn
+   * @param isPaired true for OU-EquiDyn
    * @param eta η, in (0, 1)
-   * @param offsets u is one of these; any from 1 to n − 1 where there are none
+   * @param offsets the candidates for u; if empty, all of 1 to n − 1
    */
   EquiDynRounds(int size, boolean isPaired, double eta, long seed, int... offsets) {
     this.size = size;
@@ -66,7 +66,7 @@ final class EquiDynRounds implements MixingRounds {
     return size == 1;
   }
 
-  /** Whom {@code learner} reads when this was drawn. */
+  /** Returns the row of {@code learner} for the given sample. */
   MixingRow row(int learner, EquiDynDraw draw) {
     int other =
         isPaired ? draw.partner(learner, size) : (int) ((learner + (long) draw.offset()) % size);

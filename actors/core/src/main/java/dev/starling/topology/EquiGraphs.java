@@ -5,12 +5,13 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Graphs whose rate of mixing does not depend on n when their degree grows as ln n, or is 1 and
- * drawn anew each round. Source: EquiTopo (arXiv 2210.07881).
+ * The EquiTopo graphs (arXiv 2210.07881), whose consensus rate is independent of n. The static
+ * variants need a degree that grows as ln n; the dynamic ones have degree 1 and are resampled in
+ * each round.
  *
  * <p>A(u) = (1/n)·I + ((n−1)/n)·P(u), where P(u) reads i + u; the mean of A(u) over u = 1 … n−1 is
- * J. M offsets are drawn with replacement. Where we depart: offsets that leave the graph in parts,
- * such as even ones alone at even n, are drawn again.
+ * J. M offsets are sampled with replacement. Unlike the paper, we resample offsets that leave the
+ * graph disconnected, such as only even offsets at even n.
  */
 final class EquiGraphs {
   private EquiGraphs() {}
@@ -34,17 +35,17 @@ final class EquiGraphs {
     return CirculantTopology.of(CirculantRounds.same(size, Shifts.weighted(size, weight, offsets)));
   }
 
-  /** OD-EquiDyn: {@link EquiDynRounds}, one way. */
+  /** Builds OD-EquiDyn, the directed {@link EquiDynRounds}. */
   static Topology oneWay(GraphRequest request) {
     return dynamic(request, false);
   }
 
-  /** OU-EquiDyn: {@link EquiDynRounds}, in pairs. */
+  /** Builds OU-EquiDyn, the undirected {@link EquiDynRounds}. */
   static Topology inPairs(GraphRequest request) {
     return dynamic(request, true);
   }
 
-  /** On own clocks, learners push along all offsets that can be drawn. */
+  /** Builds an EquiDyn graph. Asynchronous learners push along all candidate offsets. */
   private static Topology dynamic(GraphRequest request, boolean isPaired) {
     int size = request.learners();
     boolean isAny = request.argument().isEmpty();
@@ -61,7 +62,7 @@ final class EquiGraphs {
     return new CirculantTopology(size, rounds, isPaired ? bothWays : offsets);
   }
 
-  /** M offsets from 1 to n − 1 by which every learner can be reached; none for one learner. */
+  /** Samples M offsets from 1 to n − 1 that give a connected graph; empty for one learner. */
   private static int[] offsets(GraphRequest request, int draws) {
     int size = request.learners();
     RandomStream random = request.random();
@@ -72,7 +73,7 @@ final class EquiGraphs {
     return offsets;
   }
 
-  /** The greatest common divisor. */
+  /** Returns the greatest common divisor. */
   private static int divisor(int first, int second) {
     return second == 0 ? first : divisor(second, first % second);
   }

@@ -3,9 +3,9 @@ package dev.starling.topology;
 import dev.starling.random.RandomStream;
 
 /**
- * Each pair of learners is an edge with probability p, independently. With p = 1/2 ρ does not
- * depend on n; p = 2·ln n/n is the sparse choice that is connected nearly always, since ln n/n is
- * where graphs begin to be.
+ * The Erdős–Rényi graph G(n, p): each pair of learners is an edge independently with probability p.
+ * With p = 1/2, ρ is independent of n. The sparse default p = 2·ln n/n is twice the connectivity
+ * threshold, so the graph is connected with high probability.
  */
 final class ErdosRenyiGraph {
   private ErdosRenyiGraph() {}
@@ -23,8 +23,9 @@ final class ErdosRenyiGraph {
   }
 
   /**
-   * Draws the gaps between edges rather than each pair, so that time and memory grow with the edges
-   * and not with n² (Batagelj and Brandes, "Efficient generation of large random networks", 2005).
+   * Samples the gaps between edges instead of every pair, so time and memory grow with the number
+   * of edges rather than n² (Batagelj and Brandes, "Efficient generation of large random networks",
+   * 2005).
    */
   private static EdgeList edges(int size, double probability, RandomStream random) {
     EdgeList edges = new EdgeList();

@@ -1,6 +1,6 @@
 package dev.starling.topology;
 
-/** Graphs after whose rounds all learners hold the exact mean, and the static hypercube. */
+/** Factories for the finite-time exact averaging graphs and the static hypercube. */
 final class ExactGraphs {
   private ExactGraphs() {}
 
@@ -8,7 +8,7 @@ final class ExactGraphs {
     return new HypercubeTopology(powerOfTwo(request));
   }
 
-  /** Partner i XOR 2^(k mod τ) in round k, with w = 1/2. */
+  /** Builds the one-peer hypercube: partner i XOR 2^(k mod τ) in round k, with w = 1/2. */
   static Topology onePeerHypercube(GraphRequest request) {
     int size = powerOfTwo(request);
     return new ScheduledTopology(
@@ -51,7 +51,7 @@ final class ExactGraphs {
     return request.argument().isEmpty() ? 1 : request.peers("base-graph:2");
   }
 
-  /** On own clocks, learners push to all whom they ever meet. */
+  /** Repeats a schedule. Asynchronous learners push to their neighbours of all rounds. */
   private static Topology repeated(GroupRounds group) {
     return ScheduledTopology.of(new RepeatedGroup(group));
   }

@@ -2,16 +2,16 @@ package dev.starling.topology;
 
 import java.util.function.IntFunction;
 
-/** For whom only a graph will do after whose rounds all learners hold the exact mean. Stateless. */
+/** Validation for callers that need a graph with finite-time exact averaging. Stateless. */
 public final class ExactMean {
   private ExactMean() {}
 
   /**
-   * Refuses a graph that only comes near the mean.
+   * Rejects a graph that reaches the average only asymptotically.
    *
-   * @param name what the graph is called
-   * @param withLearners the same graph for other numbers of learners, to find one that works
-   * @throws IllegalArgumentException naming the nearest numbers of learners, or another graph
+   * @param name the graph's name, for the message
+   * @param withLearners builds the same graph for another n, to find one that works
+   * @throws IllegalArgumentException naming the nearest valid numbers of learners, or another graph
    */
   public static void require(String name, Topology topology, IntFunction<Topology> withLearners) {
     if (isExact(topology)) {

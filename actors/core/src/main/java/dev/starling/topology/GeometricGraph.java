@@ -4,9 +4,9 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Learners at uniformly drawn places in the unit square, neighbours where they are at most r apart:
- * a network of radios. r = √(2·ln n/n) is connected nearly always; graphs begin to be at √(ln
- * n/(π·n)).
+ * A random geometric graph, the model of a wireless network: learners are uniform points in the
+ * unit square, and are neighbours if at most r apart. The default r = √(2·ln n/n) is connected with
+ * high probability; the connectivity threshold is √(ln n/(π·n)).
  */
 final class GeometricGraph {
   private final int size;
@@ -15,7 +15,9 @@ final class GeometricGraph {
   private final double[] x;
   private final double[] y;
 
-  /** The first learner of each cell, and the one after each learner in its cell; −1 for none. */
+  /**
+   * Per-cell linked lists: each cell's first learner, and each learner's successor; −1 for none.
+   */
   private final int[] first;
 
   private final int[] next;
@@ -23,8 +25,8 @@ final class GeometricGraph {
   private GeometricGraph(int size, double radius, RandomStream random) {
     this.size = size;
     this.radius = radius;
-    // Cells as wide as the radius, so that neighbours are in cells that touch; not more than
-    // learners.
+    // Cells are at least one radius wide, so neighbours lie in adjacent cells. There are at most n
+    // cells.
     cells = (int) Math.max(1, Math.min(1 / radius, Math.sqrt(size)));
     x = new double[size];
     y = new double[size];
@@ -71,7 +73,10 @@ final class GeometricGraph {
     return edges;
   }
 
-  /** The edges to those learners of a cell that come after {@code learner}, so each edge once. */
+  /**
+   * Adds the edges to a cell's learners with an index above {@code learner}, so each edge is added
+   * once.
+   */
   private void addNear(int learner, int firstOfCell, EdgeList edges) {
     for (int other = firstOfCell; other > learner; other = next[other]) {
       double dx = x[other] - x[learner];

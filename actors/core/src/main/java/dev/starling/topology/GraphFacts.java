@@ -5,18 +5,19 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * What can be said of a graph and its mixing weights.
+ * Summary statistics of a graph and its mixing weights.
  *
- * @param peers how many one may push to on its own clock
- * @param reads how many one reads in a round, of the first rounds
- * @param isDirected whether somebody reads one that does not read it
- * @param isSymmetric whether weights are the same both ways
- * @param keepsMean whether no round moves the mean of all models
- * @param period rounds after which they begin again; 0 where each is drawn anew
- * @param exactAfter rounds after which all hold the exact mean; 0 for never
- * @param vectors how many vectors each learner has to keep for that: 2 for CECA, else 1
- * @param rho how much a period leaves at most of the spread around the mean; where each round is
- *     drawn anew, how much one leaves on average; NaN where that was not found in time
+ * @param peers out-degree for asynchronous pushes
+ * @param reads in-degree per round, over the first rounds
+ * @param isDirected whether some edge lacks its reverse
+ * @param isSymmetric whether w_ij = w_ji
+ * @param keepsMean whether every W is doubly stochastic, and so preserves the average model
+ * @param period length of the schedule in rounds; 0 if each round is sampled anew
+ * @param exactAfter rounds until all learners hold the exact average; 0 for never
+ * @param vectors vectors that each learner must keep for exact averaging: 2 for CECA, otherwise 1
+ * @param rho worst-case factor by which one period shrinks the consensus distance, or the mean
+ *     factor per round if each round is sampled anew; NaN if the computation did not converge in
+ *     time
  */
 public record GraphFacts(
     Span peers,
@@ -28,12 +29,12 @@ public record GraphFacts(
     int exactAfter,
     int vectors,
     double rho) {
-  /** Rows of W that are looked at: 64 rounds, fewer where learners are many. */
+  /** Budget of rows of W to inspect: 64 rounds, or fewer for large n. */
   private static final int MOST_ROWS = 10_000_000;
 
   private static final int MOST_ROUNDS = 64;
 
-  /** Fewest and most over all learners. */
+  /** Minimum and maximum over all learners. */
   public record Span(int least, int most) {
     private static Span of(int size, IntUnaryOperator count) {
       int[] counts = IntStream.range(0, size).map(count).toArray();
@@ -46,7 +47,7 @@ public record GraphFacts(
     }
   }
 
-  /** Takes seconds for large graphs without a closed form. */
+  /** Computes the statistics. Takes seconds for large graphs without a closed form. */
   public static GraphFacts of(Topology topology) {
     MixingRounds rounds = topology.rounds();
     int size = topology.size();

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One kind of graph that can be asked for.
+ * A registered family of graphs.
  *
- * @param name what its line of text begins with
- * @param parameter what may follow the name, such as {@code [:ROWS]}; empty for nothing
- * @param meaning who reads whom, in a few words
+ * @param name the prefix of its topology spec
+ * @param parameter syntax of its argument, such as {@code [:ROWS]}; empty if it takes none
+ * @param meaning a short description for the help text
  */
 record GraphKind(
     String name, String parameter, String meaning, Function<GraphRequest, Topology> maker) {
@@ -93,7 +93,7 @@ record GraphKind(
     return ALL.stream().filter(kind -> kind.name.equals(name)).findFirst().orElse(null);
   }
 
-  /** Whether it can be asked for without a parameter. */
+  /** Returns whether the argument can be omitted. */
   boolean standsAlone() {
     return !parameter.startsWith(":");
   }

@@ -4,23 +4,23 @@ import dev.starling.random.RandomStream;
 import java.util.function.IntPredicate;
 
 /**
- * One line of text that asks for a graph, taken apart.
+ * A parsed topology spec.
  *
- * @param spec the line, such as {@code random-regular:4}
- * @param argument what follows its first colon; empty for nothing
+ * @param spec the original text, such as {@code random-regular:4}
+ * @param argument the text after the first colon; empty if there is none
  * @param learners n, at least 1
- * @param files opens those that the line names
+ * @param files opens the files that the spec names
  */
 record GraphRequest(String spec, String argument, int learners, long seed, TextOpener files) {
-  /** More neighbours each than this are not stored. */
+  /** The maximum degree that a spec may ask for. */
   private static final int MOST_PEERS = 1 << 20;
 
-  /** The stream of all that is drawn once for a graph. */
+  /** Returns the random stream for the choices made once per graph. */
   RandomStream random() {
     return RandomStream.named(seed, "topology", 0);
   }
 
-  /** The whole number that must follow. */
+  /** Parses the argument as a required integer. */
   int whole(String example) {
     try {
       return Integer.parseInt(argument);
@@ -29,7 +29,7 @@ record GraphRequest(String spec, String argument, int learners, long seed, TextO
     }
   }
 
-  /** A number of neighbours that must follow, from 1 to {@link #MOST_PEERS}. */
+  /** Parses the argument as a required degree, from 1 to {@link #MOST_PEERS}. */
   int peers(String example) {
     int peers = whole(example);
     if (peers < 1 || peers > MOST_PEERS) {
@@ -38,7 +38,10 @@ record GraphRequest(String spec, String argument, int learners, long seed, TextO
     return peers;
   }
 
-  /** A number above 0 and up to {@code most}, or {@code usual} where nothing follows. */
+  /**
+   * Parses the argument as a number in (0, {@code most}]; returns the default {@code usual} if it
+   * is absent.
+   */
   double numberOr(double usual, double most, String example) {
     if (argument.isEmpty()) {
       return usual;
@@ -58,7 +61,7 @@ record GraphRequest(String spec, String argument, int learners, long seed, TextO
     }
   }
 
-  /** Refuses numbers of learners with which there is no such graph, and names the nearest. */
+  /** Rejects an n for which the graph does not exist, and names the nearest valid ones. */
   void requireLearners(IntPredicate works, String why) {
     if (!works.test(learners)) {
       throw refused(why + ", not " + learners + "; " + nearest(works));

@@ -1,21 +1,20 @@
 package dev.starling.topology;
 
 /**
- * Learners on a plane of r rows and c columns, n = r·c, row by row. Source of shape and weights:
- * BlueFog's MeshGrid2DGraph, with the largest r up to √n that divides n. A prime n leaves one row:
- * a path, or a ring.
+ * Grid, torus and star graphs. A grid has r rows and c columns, n = r·c, numbered in row-major
+ * order. Shape and weights follow BlueFog's MeshGrid2DGraph: r is the largest divisor of n up to
+ * √n. A prime n gives a single row, which is a path or a ring.
  */
 final class GridGraphs {
   private GridGraphs() {}
 
-  /** Neighbours are those above, below, to the left and to the right. */
+  /** Builds a 2-D grid with neighbours above, below, left and right. */
   static Topology grid(GraphRequest request) {
     return of(request.learners(), rows(request), false);
   }
 
   /**
-   * As the grid, with the last row beside the first and the last column beside the first: four
-   * neighbours each, and fewer where there are less than three rows or columns.
+   * Builds a grid with wrap-around. The degree is 4, or less with fewer than three rows or columns.
    */
   static Topology torus(GraphRequest request) {
     return of(request.learners(), rows(request), true);
@@ -50,7 +49,7 @@ final class GridGraphs {
     return AdjacencyTopology.undirected(size, edges);
   }
 
-  /** Learner 0 is everybody's neighbour, and nobody has another. */
+  /** Builds a star with learner 0 as the hub. */
   static Topology star(GraphRequest request) {
     EdgeList edges = new EdgeList();
     for (int leaf = 1; leaf < request.learners(); leaf++) {

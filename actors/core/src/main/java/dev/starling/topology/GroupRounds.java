@@ -1,18 +1,18 @@
 package dev.starling.topology;
 
 /**
- * A few rounds after which the members 0 to {@link #size()} − 1 of a group all hold its exact mean,
- * whatever they began with. Whoever reads is read, with the same weight. Immutable.
+ * A finite sequence of symmetric mixing matrices after which the members 0 to {@link #size()} − 1
+ * of a group all hold their exact average, for any initial values. Immutable.
  */
 interface GroupRounds {
 
   int size();
 
-  /** How many rounds it takes; 0 for a group of one. */
+  /** Returns the number of rounds; 0 for a group of one. */
   int count();
 
   /**
-   * Whom {@code member} reads, by their numbers in the group.
+   * Returns the row of {@code member}, with indices relative to the group.
    *
    * @param round in [0, {@code count()})
    */

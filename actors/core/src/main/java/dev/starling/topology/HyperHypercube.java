@@ -1,21 +1,21 @@
 package dev.starling.topology;
 
 /**
- * Exact averaging in cliques of at most k + 1, for n = f₁ · … · f_L with all factors from 2 to k +
- * 1. A member's digits in the mixed base f₁, …, f_L are its place in a cube of L dimensions; in
- * round l those that differ in digit l alone average with w = 1/f_l. With k = 1 it is the
- * hypercube, one partner at a time. Source: k-peer hyper-hypercube graph (arXiv 2305.11420).
+ * The k-peer hyper-hypercube graph (arXiv 2305.11420): exact averaging in cliques of at most k + 1,
+ * for n = f₁ · … · f_L with all factors from 2 to k + 1. A member's digits in the mixed radix f₁,
+ * …, f_L are its coordinates in an L-dimensional cube. In round l, members that differ only in
+ * digit l average with w = 1/f_l. With k = 1 this is the one-peer hypercube.
  */
 final class HyperHypercube implements GroupRounds {
   private final int size;
   private final int[] factors;
 
-  /** How far apart members are that differ by one in digit l alone: f₁ · … · f_(l−1). */
+  /** The stride of digit l: f₁ · … · f_(l−1). */
   private final int[] steps;
 
   /**
-   * @param peers k
-   * @throws IllegalArgumentException when n is no such product
+   * @param peers the maximum degree k
+   * @throws IllegalArgumentException if n has a prime factor above k + 1
    */
   HyperHypercube(int size, int peers) {
     if (!Radices.canFactor(size, peers + 1)) {

@@ -1,8 +1,8 @@
 package dev.starling.topology;
 
 /**
- * Learners whose numbers differ in one bit are neighbours; n = 2^τ of them, τ neighbours each.
- * Computed, not stored.
+ * The hypercube of n = 2^τ learners with degree τ: neighbours' indices differ in one bit.
+ * Neighbours are computed, not stored.
  */
 record HypercubeTopology(int size) implements Topology {
 

@@ -1,11 +1,11 @@
 package dev.starling.topology;
 
 /**
- * The same round for ever, over an undirected graph, with the weights of Metropolis and Hastings:
- * w_ij = 1/(1 + max(deg_i, deg_j)), and w_ii is what remains. Symmetric, so that columns sum to 1
- * on every graph. On a regular graph that is 1/(deg + 1) for everyone, and on a complete one 1/n.
+ * Static Metropolis-Hastings weights on an undirected graph: w_ij = 1/(1 + max(deg_i, deg_j)), and
+ * w_ii is the remainder. W is symmetric, and so doubly stochastic on every graph. All weights are
+ * 1/(deg + 1) on a regular graph, and 1/n on the complete graph.
  *
- * @param graph whose edges go both ways
+ * @param graph an undirected graph
  */
 record MetropolisRounds(Topology graph) implements MixingRounds {
 

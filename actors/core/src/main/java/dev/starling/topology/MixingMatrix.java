@@ -3,11 +3,11 @@ package dev.starling.topology;
 import java.util.Arrays;
 
 /**
- * The matrix W of one round, row by row, for the theory beside gossip: repeated products. Its
- * memory is that of the round's edges. Immutable.
+ * The sparse mixing matrix W of one round, for analysis by repeated matrix-vector products. Memory
+ * is linear in the round's edges. Immutable.
  */
 final class MixingMatrix {
-  /** Largest error of a sum of weights. */
+  /** Tolerance for the rounding error of a sum of weights. */
   static final double ROUNDING = 1e-9;
 
   private final MixingRow[] rows;
@@ -26,12 +26,12 @@ final class MixingMatrix {
     return rows.length;
   }
 
-  /** Weights above 0, the learners' own included: what one product costs. */
+  /** Returns the number of stored entries, including the diagonal: the cost of one product. */
   long entries() {
     return Arrays.stream(rows).mapToLong(row -> 1L + row.degree()).sum();
   }
 
-  /** W·x, for one number per learner. */
+  /** Returns W·x, where x has one entry per learner. */
   double[] times(double[] x) {
     double[] product = new double[x.length];
     for (int i = 0; i < x.length; i++) {
@@ -45,7 +45,7 @@ final class MixingMatrix {
     return product;
   }
 
-  /** Wᵀ·x, for one number per learner. */
+  /** Returns Wᵀ·x, where x has one entry per learner. */
   double[] transposedTimes(double[] x) {
     double[] product = new double[x.length];
     for (int i = 0; i < x.length; i++) {

@@ -1,40 +1,44 @@
 package dev.starling.topology;
 
 /**
- * Who reads whom in each round, and how much of it is taken: the matrix W(k) of x ← W(k)·x, row by
- * row. Rows sum to 1, so that agreement stays agreement. A pure function of learner and round:
- * every learner works it out for itself, and all agree. Immutable; any number of threads may read
- * one.
+ * The sequence of mixing matrices W(k) of synchronous gossip, x ← W(k)·x, accessed by row. Learner
+ * i "reads" j if w_ij &gt; 0. Every W(k) is row-stochastic, so consensus is a fixed point. Rows are
+ * a pure function of learner and round, so all learners compute the same matrices independently.
+ * Immutable and thread-safe.
  */
 public interface MixingRounds {
 
-  /** Number of learners, at least 1. */
+  /** Returns the number of learners, at least 1. */
   int size();
 
-  /** Rounds after which they begin again; 1 where all are alike, 0 where each is drawn anew. */
+  /** Returns the period in rounds; 1 for a static graph, 0 if each round is sampled anew. */
   default int period() {
     return 0;
   }
 
   /**
-   * Whom {@code learner} reads in a round, and with which weight.
+   * Returns the in-neighbours of {@code learner} in a round, with their weights.
    *
    * @param round at least 0
    */
   MixingRow row(int learner, long round);
 
-  /** Who reads {@code learner} in that round: all those in whose row it stands. */
+  /**
+   * Returns the out-neighbours of {@code learner} in a round: the learners whose rows contain it.
+   */
   int[] readers(int learner, long round);
 
-  /** Whether w_ij = w_ji in every round: whoever reads is read, with the same weight. */
+  /** Returns whether w_ij = w_ji in every round. */
   boolean isSymmetric();
 
-  /** Whether columns sum to 1 too, so that no round moves the mean of all learners. */
+  /**
+   * Returns whether every W(k) is doubly stochastic, and so preserves the average over learners.
+   */
   boolean keepsMean();
 
   /**
-   * Whether all learners hold the exact mean of what they began with after {@link #period()}
-   * rounds, which may begin at any multiple of it; elsewhere they come near it.
+   * Returns whether all learners hold the exact average after {@link #period()} rounds, starting at
+   * any multiple of the period. Otherwise they only approach the average.
    */
   default boolean isExact() {
     return false;

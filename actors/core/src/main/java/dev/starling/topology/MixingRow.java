@@ -3,8 +3,8 @@ package dev.starling.topology;
 import java.util.Arrays;
 
 /**
- * One row of the matrix W(k) of a round: whom a learner i reads, and the weight w_ij that it gives
- * to each. What is left of 1 is the weight w_ii of its own model. Immutable.
+ * Row i of a mixing matrix W(k): the in-neighbours j of learner i and their weights w_ij. The
+ * self-weight w_ii is 1 minus their sum. Immutable.
  */
 public final class MixingRow {
   private static final MixingRow ALONE = new MixingRow(new int[0], new double[0]);
@@ -13,7 +13,7 @@ public final class MixingRow {
   private final double[] weights;
   private final double own;
 
-  /** Neither array is copied; nobody may change them afterwards. */
+  /** Wraps the arrays without copying; they must not be modified afterwards. */
   MixingRow(int[] neighbours, double[] weights) {
     this.neighbours = neighbours;
     this.weights = weights;
@@ -24,41 +24,44 @@ public final class MixingRow {
     own = Math.max(0, 1 - others);
   }
 
-  /** A learner that reads nobody in this round and stays as it is. */
+  /** Returns the identity row: no neighbours, and w_ii = 1. */
   public static MixingRow alone() {
     return ALONE;
   }
 
-  /** Every neighbour with the same weight. */
+  /** Returns a row that gives every neighbour the same weight. */
   public static MixingRow equal(double weight, int... neighbours) {
     double[] weights = new double[neighbours.length];
     Arrays.fill(weights, weight);
     return new MixingRow(neighbours, weights);
   }
 
-  /** The same row where learner m stands at {@code first + stride · m}. */
+  /** Returns a copy with each neighbour m renumbered to {@code first + stride · m}. */
   MixingRow placed(int first, int stride) {
     int[] placed = new int[neighbours.length];
     Arrays.setAll(placed, index -> first + stride * neighbours[index]);
     return new MixingRow(placed, weights);
   }
 
-  /** Number of learners that are read, the learner itself not counted. */
+  /** Returns the in-degree, excluding the learner itself. */
   public int degree() {
     return neighbours.length;
   }
 
-  /** Each stands at one index alone, in [0, {@link #degree()}), in a fixed order. */
+  /**
+   * Returns the neighbour at an index in [0, {@link #degree()}). Neighbours are distinct and have a
+   * fixed order.
+   */
   public int neighbour(int index) {
     return neighbours[index];
   }
 
-  /** w_ij of the neighbour j at {@code index}, above 0. */
+  /** Returns w_ij, above 0, of the neighbour j at {@code index}. */
   public double weight(int index) {
     return weights[index];
   }
 
-  /** w_ii, at least 0. */
+  /** Returns the self-weight w_ii, at least 0. */
   public double own() {
     return own;
   }

@@ -4,13 +4,13 @@ import dev.starling.random.RandomStream;
 import java.util.BitSet;
 
 /**
- * Draws the peer of a push among those neighbours that are live: each as often as any other or, on
- * a weighted graph, in proportion to its weight. Stateless, and allocates nothing.
+ * Samples the target of a push from the live neighbours: uniformly, or in proportion to the edge
+ * weights on a weighted graph. Stateless and allocation-free.
  */
 public final class PeerSelector {
   /**
-   * Neighbours drawn blindly before the live ones are counted: when all are live the first draw
-   * hits, and when half are the count is needed once in 2¹⁶ draws.
+   * Rejection-sampling attempts before falling back to counting the live neighbours. If all are
+   * live the first attempt succeeds; if half are, the fallback runs once in 2¹⁶ calls.
    */
   private static final int BLIND_DRAWS = 16;
 
@@ -21,10 +21,10 @@ public final class PeerSelector {
   }
 
   /**
-   * One neighbour of {@code learner}, all of which are live; the same as {@link #select(int,
-   * BitSet, RandomStream)} would find.
+   * Samples a neighbour of {@code learner}. Equivalent to {@link #select(int, BitSet,
+   * RandomStream)} with all neighbours live.
    *
-   * @return the peer, or −1 when there is no neighbour
+   * @return the peer, or −1 if there is no neighbour
    */
   public int select(int learner, RandomStream peers) {
     if (topology.isWeighted()) {
@@ -35,11 +35,11 @@ public final class PeerSelector {
   }
 
   /**
-   * One live neighbour of {@code learner}. How many numbers are taken from {@code peers} depends on
-   * {@code live}.
+   * Samples a live neighbour of {@code learner}. The number of values consumed from {@code peers}
+   * depends on {@code live}.
    *
-   * @param live learners that can be reached now; the learner's own bit does not matter
-   * @return the peer, or −1 when no neighbour is live
+   * @param live the currently reachable learners; the learner's own bit is ignored
+   * @return the peer, or −1 if no neighbour is live
    */
   public int select(int learner, BitSet live, RandomStream peers) {
     if (topology.isWeighted()) {
@@ -57,10 +57,10 @@ public final class PeerSelector {
   }
 
   /**
-   * Whom {@code select} would most likely find, if that neighbour is live; {@code peers} stays as
-   * it is.
+   * Predicts the most likely next result of {@code select}, assuming that neighbour is live,
+   * without advancing {@code peers}.
    *
-   * @return −1 when there is no neighbour, and on a weighted graph, where it takes long to tell
+   * @return −1 if there is no neighbour, or if the graph is weighted, where predicting is expensive
    */
   public int likely(int learner, RandomStream peers) {
     int degree = topology.degree(learner);
@@ -70,7 +70,7 @@ public final class PeerSelector {
   }
 
   /**
-   * @param live null for all
+   * @param live null if all learners are live
    */
   private int weighted(int learner, BitSet live, RandomStream peers) {
     int degree = topology.degree(learner);
@@ -88,7 +88,7 @@ public final class PeerSelector {
     return chosen;
   }
 
-  /** 0 for who is not live. */
+  /** Returns the edge's weight, or 0 if the neighbour is not live. */
   private double weight(int learner, int index, BitSet live) {
     return live == null || live.get(topology.neighbour(learner, index))
         ? topology.weight(learner, index)
@@ -105,7 +105,7 @@ public final class PeerSelector {
     return count;
   }
 
-  /** The live neighbour before which there are {@code rank} others. */
+  /** Returns the live neighbour with the given zero-based rank. */
   private int liveNeighbour(int learner, BitSet live, int rank) {
     int passed = 0;
     for (int index = 0; ; index++) {

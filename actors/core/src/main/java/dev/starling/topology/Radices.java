@@ -2,16 +2,16 @@ package dev.starling.topology;
 
 import java.util.Arrays;
 
-/** Numbers as products of small factors: what the graphs that average exactly are made of. */
+/** Factorization into small factors, the mixed radices of the exact averaging graphs. */
 final class Radices {
   private Radices() {}
 
-  /** Whether {@code number} is a product of factors from 2 to {@code largest}; 1 always is. */
+  /** Returns whether {@code number} has no prime factor above {@code largest}; true for 1. */
   static boolean canFactor(int number, int largest) {
     return smoothPart(number, largest) == number;
   }
 
-  /** The largest divisor of {@code number} whose prime factors are all at most {@code largest}. */
+  /** Returns the largest divisor of {@code number} with no prime factor above {@code largest}. */
   static int smoothPart(int number, int largest) {
     int rest = number;
     for (int factor = 2; factor <= largest && rest > 1; factor++) {
@@ -23,9 +23,10 @@ final class Radices {
   }
 
   /**
-   * As few factors as dividing by the largest first gives, in rising order; none for 1.
+   * Factorizes greedily, largest factor first, and returns the factors in ascending order; empty
+   * for 1.
    *
-   * @param number one that {@link #canFactor} accepts
+   * @param number must satisfy {@link #canFactor}
    */
   static int[] of(int number, int largest) {
     int[] factors = new int[Integer.SIZE];
@@ -40,7 +41,9 @@ final class Radices {
     return Arrays.copyOfRange(factors, next, factors.length);
   }
 
-  /** ⌈log_base(number)⌉ in whole numbers: a logarithm of doubles may be off by one. */
+  /**
+   * Returns ⌈log_base(number)⌉ in integer arithmetic; a floating-point logarithm may be off by one.
+   */
   static int digits(int number, int base) {
     int digits = 0;
     for (long reach = 1; reach < number; reach *= base) {

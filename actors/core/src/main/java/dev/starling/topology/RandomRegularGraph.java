@@ -15,12 +15,12 @@ import java.util.Arrays;
  */
 final class RandomRegularGraph {
   /**
-   * Draws before giving up. Most graphs of k ≥ 3 are connected; a 2-regular one is a single cycle
-   * with probability of about √(1/n), and a 1-regular one only at n = 2.
+   * Attempts before giving up. Most graphs with k ≥ 3 are connected; a 2-regular graph is a single
+   * cycle with probability about √(1/n), and a 1-regular graph is connected only at n = 2.
    */
   private static final int MAX_DRAWS = 10_000;
 
-  /** Pairings of one draw that make no progress before it counts as stuck. */
+  /** Consecutive pairing passes without progress after which an attempt counts as stuck. */
   private static final int MAX_IDLE_ROUNDS = 20;
 
   private final int learners;
@@ -85,7 +85,7 @@ final class RandomRegularGraph {
     }
   }
 
-  /** Whether every stub found a partner. */
+  /** Pairs the stubs and returns whether all were matched. */
   private boolean drawEdges() {
     Arrays.fill(filled, 0);
     int[] stubs = new int[neighbours.length];
@@ -102,7 +102,7 @@ final class RandomRegularGraph {
     return stubs.length == 0;
   }
 
-  /** Pairs what may be paired and returns the stubs that are left. */
+  /** Joins consecutive stubs that form a valid edge and returns the rest. */
   private int[] pair(int[] stubs) {
     int left = 0;
     for (int s = 0; s < stubs.length; s += 2) {

@@ -1,6 +1,6 @@
 package dev.starling.topology;
 
-/** All learners as one group whose rounds are gone through again and again. */
+/** Repeats one {@link GroupRounds} schedule over all learners cyclically. */
 record RepeatedGroup(GroupRounds group) implements MixingRounds {
 
   static Topology topology(GroupRounds group) {

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Graphs in which all learners do alike: i reads i + offset, modulo n. Only the offsets are stored.
- * Source of the static graphs: BlueFog's RingGraph and ExponentialTwoGraph.
+ * Factories for circulant graphs, in which i reads i + offset, modulo n. Only the offsets are
+ * stored. The static graphs follow BlueFog's RingGraph and ExponentialTwoGraph.
  */
 final class RingAndExponentialGraphs {
   private RingAndExponentialGraphs() {}
 
-  /** i reads i ± 1, with w = 1/3; two learners have one edge, and w = 1/2. */
+  /** Builds the ring: i reads i ± 1 with w = 1/3. Two learners share one edge with w = 1/2. */
   static Topology ring(GraphRequest request) {
     return same(request.learners(), 1, -1);
   }
 
-  /** i reads i + 1, with w = 1/2. */
+  /** Builds the directed ring: i reads i + 1 with w = 1/2. */
   static Topology directedRing(GraphRequest request) {
     return same(request.learners(), 1);
   }
 
   /**
-   * i reads i + 2^e for every power of 2 below n, τ = ⌈log₂ n⌉ of them, each with w = 1/(τ + 1). ρ
-   * = 1 − 2/(τ + 1) for even n, and less for odd.
+   * Builds the static exponential graph: i reads i + 2^e for each of the τ = ⌈log₂ n⌉ powers of 2
+   * below n, with w = 1/(τ + 1). ρ = 1 − 2/(τ + 1) for even n, and is smaller for odd n.
    */
   static Topology exponential(GraphRequest request) {
     int powers = Radices.digits(request.learners(), 2);
@@ -31,23 +31,25 @@ final class RingAndExponentialGraphs {
   }
 
   /**
-   * i reads i + 2^(k mod τ) in round k, with w = 1/2: exact after τ rounds at n = 2^τ. Source:
-   * BlueFog and Stochastic Gradient Push (facebookresearch/stochastic_gradient_push).
+   * Builds the one-peer exponential graph: i reads i + 2^(k mod τ) in round k, with w = 1/2. Exact
+   * after τ rounds at n = 2^τ. Source: BlueFog and Stochastic Gradient Push
+   * (facebookresearch/stochastic_gradient_push).
    */
   static Topology onePeer(GraphRequest request) {
     return withPeers(request.learners(), 1);
   }
 
-  /** {@link #withPeers} with K at a time. */
+  /** Builds the K-peer exponential graph; see {@link #withPeers}. */
   static Topology manyPeers(GraphRequest request) {
     return withPeers(request.learners(), request.peers("k-peer-exponential:3"));
   }
 
   /**
-   * At most {@code peers} = K others a round. Where n = f₁ · … · f_L with factors up to K + 1, i
-   * reads i + j·P_l in round l, with P_l = f₁ · … · f_(l−1), j from 1 to f_l − 1 and w = 1/f_l:
-   * exact after L rounds. Other n take f_l = K + 1 in each of ⌈log_(K+1) n⌉ rounds, as Stochastic
-   * Gradient Push does for all, and only come near the mean. Mixed factors are ours.
+   * Builds an exponential graph with at most K = {@code peers} neighbours per round. If n = f₁ · …
+   * · f_L with factors up to K + 1, then in round l, i reads i + j·P_l for j from 1 to f_l − 1,
+   * with P_l = f₁ · … · f_(l−1) and w = 1/f_l; this is exact after L rounds. Any other n uses f_l =
+   * K + 1 in each of ⌈log_(K+1) n⌉ rounds, as Stochastic Gradient Push does for every n, and only
+   * approaches the average. The mixed factors are our extension.
    */
   private static Topology withPeers(int size, int peers) {
     boolean isExact = Radices.canFactor(size, peers + 1);

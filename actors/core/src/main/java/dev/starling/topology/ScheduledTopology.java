@@ -1,13 +1,13 @@
 package dev.starling.topology;
 
 /**
- * A graph that changes with the round.
+ * A time-varying graph.
  *
- * @param pushes whom learners may push to on clocks of their own
+ * @param pushes the static graph along which asynchronous learners push
  */
 record ScheduledTopology(Topology pushes, MixingRounds rounds) implements Topology {
 
-  /** On own clocks, learners push to all who ever read them in a period; these are stored. */
+  /** Uses the stored union of one period's rounds as the graph for asynchronous pushes. */
   static Topology of(MixingRounds rounds) {
     return new ScheduledTopology(AdjacencyTopology.union(rounds), rounds);
   }

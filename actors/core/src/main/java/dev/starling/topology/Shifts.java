@@ -5,9 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One round in which all learners do the same: learner i reads i + offset, modulo n, with the
- * weight of that offset, and keeps the rest. Its matrix is circulant: rows and columns sum to 1.
- * Immutable.
+ * One circulant mixing matrix: learner i reads i + offset, modulo n, with that offset's weight, and
+ * keeps the remaining weight. The matrix is doubly stochastic. Immutable.
  */
 final class Shifts {
   private final int size;
@@ -20,7 +19,7 @@ final class Shifts {
     weights = weightOf.values().stream().mapToDouble(Double::doubleValue).toArray();
   }
 
-  /** Each of the distinct offsets with the weight 1/(their number + 1), and so the own model. */
+  /** Gives the learner itself and each of the d distinct non-zero offsets the weight 1/(d + 1). */
   static Shifts equal(int size, int... offsets) {
     int[] distinct =
         Arrays.stream(offsets)
@@ -31,7 +30,7 @@ final class Shifts {
     return weighted(size, 1.0 / (distinct.length + 1), distinct);
   }
 
-  /** Each offset with {@code weight}; one that is given again adds up. */
+  /** Gives each offset {@code weight}; the weights of a repeated offset add up. */
   static Shifts weighted(int size, double weight, int... offsets) {
     Map<Integer, Double> weightOf = new TreeMap<>();
     for (int offset : offsets) {
@@ -60,7 +59,7 @@ final class Shifts {
     return (int) (learner % size);
   }
 
-  /** Whether whoever reads is read with the same weight: offsets o and n − o count alike. */
+  /** Returns whether the matrix is symmetric: offsets o and n − o have equal weights. */
   boolean isSymmetric() {
     for (int index = 0; index < offsets.length; index++) {
       int mirrored = Arrays.binarySearch(offsets, size - offsets[index]);
@@ -71,17 +70,17 @@ final class Shifts {
     return true;
   }
 
-  /** Whether one such round leaves everyone with the mean of all: every weight is 1/n. */
+  /** Returns whether one round gives the exact average, that is, every weight is 1/n. */
   boolean isMean() {
     return offsets.length == size - 1
         && Arrays.stream(weights).allMatch(weight -> Math.abs(weight * size - 1) < 1e-9);
   }
 
   /**
-   * Multiplies into {@code spectrum[k]} the size of this matrix' eigenvalue k, which is w_ii + Σ
-   * w_o · e^(2πi·k·o/n).
+   * Multiplies {@code spectrum[k]} by the magnitude of this matrix's k-th eigenvalue, w_ii + Σ w_o
+   * · e^(2πi·k·o/n).
    *
-   * @param cosines of 2πj/n, for every j below n
+   * @param cosines cos(2πj/n) for every j below n
    */
   void multiplyInto(double[] spectrum, double[] cosines, double[] sines) {
     double own = row(0).own();

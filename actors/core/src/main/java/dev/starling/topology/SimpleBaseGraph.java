@@ -4,23 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Exact averaging for any n with at most k neighbours each, in at most 2·log_(k+1)(n) + 2 rounds.
- * Source: Simple Base-(k+1) Graph (arXiv 2305.11420).
+ * The Simple Base-(k+1) Graph (arXiv 2305.11420): exact averaging for any n with maximum degree k,
+ * in at most 2·log_(k+1)(n) + 2 rounds.
  *
- * <p>Written in base k + 1, n = a₁·(k+1)^p₁ + … + a_L·(k+1)^p_L cuts the members into parts V₁ …
- * V_L, and V_l into a_l blocks of (k+1)^p_l. First every part averages alone. Then, in round j,
- * each member of the later parts links with one member of every block of V_j, so that every block
- * of V_j holds the mean of all that are left; at last the blocks average alone. Who is left over in
- * V_j meanwhile forms cliques of up to k + 1, which changes no mean. Digits come from whole
- * numbers: the authors' program takes logarithms, which err at n = 244, k = 2.
+ * <p>The base-(k+1) expansion n = a₁·(k+1)^p₁ + … + a_L·(k+1)^p_L splits the members into parts V₁
+ * … V_L, and V_l into a_l blocks of (k+1)^p_l. First, every part averages internally. Then, in
+ * round j, each member of the later parts links to one member of every block of V_j, so that every
+ * block of V_j has the mean of all remaining members. Finally, the blocks average internally.
+ * Meanwhile the unlinked members of V_j form cliques of up to k + 1, which changes no mean. The
+ * digits are computed in integer arithmetic; the authors' code uses logarithms, which fail at n =
+ * 244, k = 2.
  */
 final class SimpleBaseGraph implements GroupRounds {
   private final int size;
   private final List<BasePart> parts = new ArrayList<>();
 
   /**
-   * @param size no product of factors up to k + 1, for which {@link HyperHypercube} is the answer
-   * @param peers k
+   * @param size must have a prime factor above k + 1; otherwise {@link HyperHypercube} applies
+   * @param peers the maximum degree k
    */
   private SimpleBaseGraph(int size, int peers) {
     this.size = size;
@@ -38,7 +39,7 @@ final class SimpleBaseGraph implements GroupRounds {
     }
   }
 
-  /** The rounds for any number of members. */
+  /** Returns the schedule for any number of members. */
   static GroupRounds of(int size, int peers) {
     return Radices.canFactor(size, peers + 1)
         ? new HyperHypercube(size, peers)
@@ -55,7 +56,7 @@ final class SimpleBaseGraph implements GroupRounds {
     return roundsAlone() + 1 + parts.get(0).block().count();
   }
 
-  /** Rounds after which the largest part, and so every part, holds its own mean. */
+  /** Returns the rounds after which the largest part, and so every part, holds its own average. */
   private int roundsAlone() {
     return parts.get(0).whole().count();
   }
@@ -81,7 +82,9 @@ final class SimpleBaseGraph implements GroupRounds {
     return part.averaged(part.block(), member, linked - Math.min(own + 1, last));
   }
 
-  /** The member of a later part that takes {@code member} of {@code part}. */
+  /**
+   * Returns the row that links {@code member} of {@code part} to the later member that picks it.
+   */
   private MixingRow linkOf(BasePart part, int member) {
     int turn = part.turnOfTaker(member);
     int taker = parts.size() - 1;

@@ -3,12 +3,13 @@ package dev.starling.topology;
 import dev.starling.random.RandomStream;
 
 /**
- * Watts and Strogatz ("Collective dynamics of 'small-world' networks", 1998): a ring on which each
- * learner knows k/2 others on each side, and where the far end of each edge is moved to a uniformly
- * drawn learner with probability β. β = 0 is the ring, 1 nearly an Erdős–Rényi graph.
+ * The Watts-Strogatz graph ("Collective dynamics of 'small-world' networks", 1998): a ring lattice
+ * with k/2 neighbours on each side, in which the far end of each edge is rewired to a uniformly
+ * random learner with probability β. β = 0 is the lattice, and β = 1 is nearly an Erdős–Rényi
+ * graph.
  */
 final class SmallWorldGraph {
-  /** β of the range in which paths are short and yet neighbours know each other. */
+  /** The default β, in the regime of short paths and high clustering. */
   private static final double REWIRED = 0.1;
 
   private static final String EXAMPLE = "small-world:4:0.1";
@@ -17,7 +18,7 @@ final class SmallWorldGraph {
   private final int half;
   private final RandomStream random;
 
-  /** Those that learner i knows by its own edges, from {@code i · half} on. */
+  /** The far ends of learner i's own edges, starting at index {@code i · half}. */
   private final int[] ends;
 
   private SmallWorldGraph(int size, int neighbours, RandomStream random) {
@@ -61,7 +62,10 @@ final class SmallWorldGraph {
     return edges;
   }
 
-  /** Draws once: an end that would be a loop or a second edge leaves the edge where it is. */
+  /**
+   * Makes one rewiring attempt; the edge stays if the new end would give a self-loop or a
+   * duplicate.
+   */
   private void rewire(int at) {
     int learner = at / half;
     int end = random.nextInt(size);

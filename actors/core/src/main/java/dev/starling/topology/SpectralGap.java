@@ -7,22 +7,23 @@ import java.util.OptionalDouble;
 
 /**
  * How fast a graph mixes: ρ = ‖W − J‖₂, where W is the product of the matrices of one period and J
- * averages over all learners (all entries 1/n). One period of x ← W·x brings the learners' spread
- * around their mean down to at most ρ of what it was; the spectral gap is 1 − ρ. Complete graph: ρ
- * = 0. Ring of n ≥ 4: ρ = (1 + 2·cos(2π/n))/3, which is 0.805 at n = 8 and 0.9987 at n = 100.
+ * averages over all learners (all entries 1/n). One period of x ← W·x shrinks the learners'
+ * distance from their mean to at most ρ times its previous value; the spectral gap is 1 − ρ.
+ * Complete graph: ρ = 0. Ring of n ≥ 4: ρ = (1 + 2·cos(2π/n))/3, which is 0.805 at n = 8 and 0.9987
+ * at n = 100.
  *
- * <p>Where all learners do alike, ρ follows from cosines. Elsewhere ρ² is the largest eigenvalue of
- * BᵀB with B = W − J, found by power iteration: each turn costs two products with W, and the number
- * of turns grows as 1/(1 − ρ).
+ * <p>For circulant graphs ρ has a closed form. Otherwise ρ² is the largest eigenvalue of BᵀB with B
+ * = W − J, found by power iteration: each iteration costs two products with W, and the number of
+ * iterations grows as 1/(1 − ρ).
  */
 public final class SpectralGap {
-  /** Multiplications before giving up: some seconds. */
+  /** Budget in scalar multiplications; a few seconds of work. */
   private static final long MOST_WORK = 3_000_000_000L;
 
-  /** Enough for five digits of an eigenvalue, however near the next one lies. */
+  /** Enough iterations for five digits of an eigenvalue, however close the next one is. */
   private static final long MOST_TURNS = 20_000;
 
-  /** Length of BᵀBv − ρ²v at which v is taken for an eigenvector; ρ² is then off by less. */
+  /** Convergence tolerance on ‖BᵀBv − ρ²v‖, which also bounds the error of ρ². */
   private static final double RESIDUAL = 1e-8;
 
   private final List<MixingMatrix> matrices = new ArrayList<>();
@@ -36,10 +37,10 @@ public final class SpectralGap {
   }
 
   /**
-   * ρ of one period, with an error below 10⁻⁶ where it is above 0.1.
+   * Returns ρ for one period, with an error below 10⁻⁶ if ρ is above 0.1.
    *
-   * @return nothing where each round is drawn anew, or where the iteration has not settled within
-   *     its bound
+   * @return empty if each round is sampled anew, or if the iteration did not converge within its
+   *     budget
    */
   public static OptionalDouble rho(MixingRounds rounds) {
     if (rounds.isExact()) {
@@ -52,8 +53,8 @@ public final class SpectralGap {
   }
 
   /**
-   * λ_min: the lowest eigenvalue of the matrix of a graph that is symmetric and stays the same, to
-   * some 10⁻⁵. It is 1 less the largest eigenvalue of I − W, found by power iteration.
+   * Returns λ_min, the smallest eigenvalue of a static, symmetric W, to about 10⁻⁵. Computed as 1
+   * minus the largest eigenvalue of I − W, by power iteration.
    */
   public static double lowest(MixingRounds rounds) {
     MixingMatrix matrix = MixingMatrix.of(rounds, 0);
@@ -77,7 +78,7 @@ public final class SpectralGap {
     return 1 - largest;
   }
 
-  /** As {@link #rho}, by power iteration for every graph. */
+  /** Computes {@link #rho} by power iteration, even if there is a closed form. */
   static OptionalDouble iterated(MixingRounds rounds) {
     return new SpectralGap(rounds).iterate();
   }
@@ -104,7 +105,10 @@ public final class SpectralGap {
     return OptionalDouble.empty();
   }
 
-  /** Any start would do but one orthogonal to the answer; this one is the same in every run. */
+  /**
+   * Returns a fixed pseudo-random start vector. Any vector not orthogonal to the dominant
+   * eigenvector would do.
+   */
   private double[] start() {
     RandomStream random = RandomStream.named(0, "spectral-gap", 0);
     double[] v = new double[size];
@@ -119,7 +123,7 @@ public final class SpectralGap {
     return v;
   }
 
-  /** Bᵀ·B·v, with v of mean 0. */
+  /** Returns Bᵀ·B·v, for v with mean 0. */
   private double[] square(double[] v) {
     // B·v = W·v − mean(v)·1, and v has mean 0.
     double[] image = v;

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The same round for ever, over a stored graph. With a_ij the weight of the edge from j to i, 1
- * where none is given, and s_i the sum over those that i reads:
+ * Static mixing weights for a stored graph. Let a_ij be the weight of the edge from j to i (1 by
+ * default), and s_i the sum of a_ij over the in-neighbours of i.
  *
  * <ul>
- *   <li>undirected: w_ij = a_ij/(1 + max(s_i, s_j)), which without weights is the rule of
- *       Metropolis and Hastings: symmetric, so that columns sum to 1;
- *   <li>directed: w_ij = a_ij/(1 + s_i), which without weights is 1/(degree + 1): columns sum to 1
- *       on regular graphs only;
- *   <li>given weights with every s_i below 1 are mixing weights already: w_ij = a_ij.
+ *   <li>Undirected: w_ij = a_ij/(1 + max(s_i, s_j)), the Metropolis-Hastings rule if unweighted. W
+ *       is symmetric, and so doubly stochastic.
+ *   <li>Directed: w_ij = a_ij/(1 + s_i), which is 1/(degree + 1) if unweighted. W is doubly
+ *       stochastic only on regular graphs.
+ *   <li>Explicit weights with every s_i below 1 are used as mixing weights unchanged: w_ij = a_ij.
  * </ul>
  */
 final class TableRounds implements MixingRounds {
@@ -21,7 +21,7 @@ final class TableRounds implements MixingRounds {
   private final double[] sums;
   private final boolean isReady;
 
-  /** An undirected graph has one table for both. */
+  /** For an undirected graph, both arguments must be the same table. */
   TableRounds(EdgeTable reads, EdgeTable readers) {
     this.reads = reads;
     this.readers = readers;

@@ -4,7 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Opens text that people made, in whatever encoding; whoever opens it closes it. */
+/** Opens a user's text file in whatever encoding it has. The caller closes the reader. */
 @FunctionalInterface
 public interface TextOpener {
 

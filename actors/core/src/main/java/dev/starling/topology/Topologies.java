@@ -5,43 +5,43 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes a {@link Topology} from one line of text; {@link #forms} lists what there is. */
+/** Creates a {@link Topology} from a text spec; {@link #forms} lists the available specs. */
 public final class Topologies {
-  /** What to say to who asked for something else. */
+  /** Error text for an unknown topology name. */
   public static final String CHOICE =
       "complete, ring, random-regular:K, edges:FILE or another that 'starling topology' lists";
 
   private Topologies() {}
 
-  /** What a spec begins with, up to its first colon. */
+  /** Returns the topology names, which are the part of a spec before its first colon. */
   public static List<String> kinds() {
     return GraphKind.ALL.stream().map(GraphKind::name).toList();
   }
 
-  /** What can be asked for, such as {@code grid[:ROWS]}, with what it means. */
+  /** Returns the syntax of each spec, such as {@code grid[:ROWS]}, with its description. */
   public static Map<String, String> forms() {
     Map<String, String> forms = new LinkedHashMap<>();
     GraphKind.ALL.forEach(kind -> forms.put(kind.name() + kind.parameter(), kind.meaning()));
     return forms;
   }
 
-  /** Rounds after which any number of learners all have the exact mean, with one peer a round. */
+  /** Returns a schedule that computes the exact average for any n, with one peer per round. */
   public static MixingRounds exactMean(int learners) {
     return new RepeatedGroup(BaseGraph.of(learners, 1));
   }
 
   /**
-   * The topology that {@code spec} names. The same spec, number of learners and seed give the same
-   * graph everywhere.
+   * Builds the topology that {@code spec} names. The same spec, number of learners and seed give
+   * the same graph on every node.
    *
    * @param learners number of learners, at least 1
-   * @throws IllegalArgumentException when there is no such topology; the message says what would do
+   * @throws IllegalArgumentException if the spec is invalid; the message suggests a valid one
    */
   public static Topology parse(String spec, int learners, long seed) {
     return parse(spec, learners, seed, Files::newBufferedReader);
   }
 
-  /** As {@link #parse(String, int, long)}, with files opened by {@code files}. */
+  /** Builds a topology like {@link #parse(String, int, long)}, opening files with {@code files}. */
   public static Topology parse(String spec, int learners, long seed, TextOpener files) {
     if (learners < 1) {
       throw new IllegalArgumentException("a topology needs at least 1 learner, was " + learners);

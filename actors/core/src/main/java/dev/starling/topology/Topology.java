@@ -1,47 +1,50 @@
 package dev.starling.topology;
 
 /**
- * A graph without loops over the learners 0 to {@link #size()} − 1, for both ways to gossip. On
- * clocks of their own, learners push to their neighbours; a graph that changes with the round is
- * here the union of its rounds, since such learners have no rounds in common. In {@link #rounds()}
- * they read one another. Where edges have a direction, i pushes to j exactly if j reads i in some
- * round; an exchange begins in that direction, and its answer comes back along it. Immutable: any
- * number of threads may read one.
+ * The communication graph over the learners 0 to {@link #size()} − 1, without self-loops.
+ * Asynchronous learners push to their neighbours; they share no round counter, so for them a
+ * time-varying graph is the union of its rounds. Synchronous learners read each other according to
+ * {@link #rounds()}. On a directed graph, i pushes to j if and only if j reads i in some round; an
+ * exchange starts in that direction, and its reply returns along the same edge. Immutable and
+ * thread-safe.
  */
 public interface Topology {
 
-  /** Number of learners, at least 1. */
+  /** Returns the number of learners, at least 1. */
   int size();
 
-  /** Number of learners that {@code learner} may push to; 0 only where it is alone. */
+  /**
+   * Returns the number of peers that {@code learner} may push to; 0 only if it is the sole learner.
+   */
   int degree(int learner);
 
   /**
-   * One learner that {@code learner} may push to; each stands at one index alone, in a fixed order.
+   * Returns a peer that {@code learner} may push to. Neighbours are distinct and have a fixed
+   * order.
    *
    * @param index in [0, {@code degree(learner)})
    */
   int neighbour(int learner, int index);
 
-  /** Whether a learner pushes to some neighbours more often than to others. */
+  /** Returns whether a learner pushes to some neighbours more often than to others. */
   default boolean isWeighted() {
     return false;
   }
 
   /**
-   * How often a learner pushes to its neighbour at {@code index}, beside its other neighbours;
-   * above 0, and 1 for all where the graph is not weighted.
+   * Returns the relative probability of pushing to the neighbour at {@code index}; above 0, and 1
+   * on an unweighted graph.
    */
   default double weight(int learner, int index) {
     return 1;
   }
 
   /**
-   * Whether every learner may push to every other, as often to each. The exact law of staleness
-   * holds on such a graph alone.
+   * Returns whether the graph is complete and unweighted. The exact analytical prediction of
+   * staleness holds only on such a graph.
    */
   boolean isComplete();
 
-  /** The same graph for learners that mix in rounds, with its mixing weights. */
+  /** Returns the graph's mixing matrices for synchronous gossip. */
   MixingRounds rounds();
 }

@@ -1,22 +1,21 @@
 /**
- * Who learns from whom: graphs, mixing weights, peer selection and the rate at which mixing
- * contracts.
+ * Communication graphs, mixing weights, peer sampling and consensus rates.
  *
  * <p>A {@link dev.starling.topology.Topology} is a graph over the learners 0 to n − 1. {@link
- * dev.starling.topology.Topologies#parse} makes one from a line of text, such as {@code ring},
- * {@code random-regular:4} or {@code edges:FILE}, and {@link
- * dev.starling.topology.Topologies#forms} lists them all. It serves two ways to gossip:
+ * dev.starling.topology.Topologies#parse} builds one from a spec such as {@code ring}, {@code
+ * random-regular:4} or {@code edges:FILE}, and {@link dev.starling.topology.Topologies#forms} lists
+ * all specs. A topology serves both modes of gossip:
  *
  * <pre>
- *   on own clocks   i pushes to a neighbour that {@link dev.starling.topology.PeerSelector} draws;
- *                   of a graph that changes each round, to any that it meets in some round
- *   in rounds       x ← W(k)·x: i reads its neighbours of round k, with the weights of {@link
- *                   dev.starling.topology.MixingRounds}
+ *   asynchronous   i pushes to a neighbour sampled by {@link dev.starling.topology.PeerSelector};
+ *                  on a time-varying graph, to a neighbour of any round
+ *   synchronous    x ← W(k)·x: i reads its neighbours of round k, with the weights of {@link
+ *                  dev.starling.topology.MixingRounds}
  * </pre>
  *
- * <p>Where edges have a direction, i may push to j exactly if j reads i. {@link
- * dev.starling.topology.SpectralGap} tells how fast repeated averaging brings all learners to one
- * mean, and {@link dev.starling.topology.CecaRound} is a way to the exact mean that needs a second
- * vector. All of it is pure and seeded; it sees random streams and nothing else of Starling.
+ * <p>On a directed graph, i may push to j if and only if j reads i. {@link
+ * dev.starling.topology.SpectralGap} computes how fast repeated averaging reaches consensus, and
+ * {@link dev.starling.topology.CecaRound} computes the exact average using a second vector. The
+ * package is pure and seeded, and depends on nothing in Starling but its random streams.
  */
 package dev.starling.topology;

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Bounds computed earlier, one small JSON file each, so that the second run of a kind need not wait
- * for them. A file is written beside its place and renamed into it; one that cannot be read, or
- * that speaks of another key, counts as absent and is overwritten. Keeps the newest {@value
- * #MAX_FILES}. Several processes may share a directory. The θ fingerprints hold on the machine and
- * BLAS kernel that made them.
+ * On-disk cache of baselines, one small JSON file per key, so that a repeated run need not
+ * recompute them. Files are written by atomic rename. An unreadable file, or one with another key,
+ * is a cache miss and is overwritten. Keeps the newest {@value #MAX_FILES} files. Several processes
+ * may share a directory. The θ fingerprints are valid only for the machine and BLAS kernel that
+ * produced them.
  */
 public final class BaselineCache {
   private static final int MAX_FILES = 256;
@@ -35,27 +35,27 @@ public final class BaselineCache {
   private final Path directory;
 
   /**
-   * @param directory made when something is first stored
+   * @param directory created on the first store
    */
   public BaselineCache(Path directory) {
     this.directory = directory;
   }
 
   /**
-   * Where the bounds of a user are kept: {@code starling/bounds} under {@code XDG_CACHE_HOME}, or
+   * Returns the user's cache directory: {@code starling/bounds} under {@code XDG_CACHE_HOME}, or
    * under {@code .cache} in the user's home.
    *
-   * @param environment of the process
+   * @param environment the process's environment variables
    */
   public static Path defaultDirectory(Map<String, String> environment, Path home) {
     String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
-    // The XDG Base Directory Specification: a path that is not absolute is to be ignored.
+    // The XDG Base Directory Specification says to ignore a relative path.
     Path base =
         !cache.isBlank() && Path.of(cache).isAbsolute() ? Path.of(cache) : home.resolve(".cache");
     return base.resolve("starling").resolve("bounds");
   }
 
-  /** The bounds stored under {@code key}, when there are any that can be read. */
+  /** Returns the baselines stored under {@code key}; empty if they are absent or unreadable. */
   public Optional<Baselines> find(BaselineKey key) {
     Path file = fileOf(key);
     if (!Files.isRegularFile(file)) {
@@ -63,7 +63,7 @@ public final class BaselineCache {
     }
     try {
       Entry entry = JSON.readValue(file.toFile(), Entry.class);
-      // JSON's null is an entry of nothing.
+      // A file that contains JSON null parses to a null entry.
       return Optional.ofNullable(entry)
           .filter(found -> found.key().equals(key.hex()))
           .map(Entry::bounds);
@@ -73,9 +73,9 @@ public final class BaselineCache {
   }
 
   /**
-   * Keeps bounds for later.
+   * Stores baselines under {@code key}.
    *
-   * @throws IOException when the directory cannot be written; the bounds are good all the same
+   * @throws IOException if the directory cannot be written; the baselines themselves remain valid
    */
   public void store(BaselineKey key, Baselines bounds) throws IOException {
     Files.createDirectories(directory);
@@ -112,11 +112,11 @@ public final class BaselineCache {
     try {
       return Files.getLastModifiedTime(file);
     } catch (IOException gone) {
-      // Another process was faster.
+      // Another process has deleted the file.
       return FileTime.fromMillis(0);
     }
   }
 
-  /** What a file holds; the key guards against a file that was renamed by hand. */
+  /** The contents of a cache file. The key guards against a file that was renamed by hand. */
   record Entry(String key, Baselines bounds) {}
 }

@@ -1,6 +1,9 @@
 package dev.starling.baseline;
 
-/** The bounds could not be computed; the message says which, the cause why. */
+/**
+ * Thrown if a baseline could not be computed. The message names the baseline; the cause gives the
+ * reason.
+ */
 public final class BaselineException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

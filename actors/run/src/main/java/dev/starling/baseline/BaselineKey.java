@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Names a pair of bounds by all that they depend on, the samples themselves included, and by
- * nothing that they do not: two runs that gossip differently share their bounds. The length of the
- * run counts only where the step size decays with time.
+ * Cache key of a run's baselines. It covers everything they depend on, including the samples, and
+ * nothing else, so runs that differ only in gossip share their baselines. The run's duration is
+ * included only if the learning rate decays with time.
  *
  * @param hex 32 hexadecimal digits: half of a SHA-256
  */
 public record BaselineKey(String hex) {
-  /** To be raised whenever the same run would give other bounds than before. */
+  /** Increment whenever a code change alters the baselines of the same run. */
   private static final int METHOD = 1;
 
-  /** What lies under these names may change, and bounds would not. */
+  /** Prefixes of user-defined models, which can change without the key changing. */
   private static final List<String> USER_MODELS = List.of("class:", "dl4j:");
 
   private static final int DIGEST_BYTES = 16;
@@ -37,10 +37,10 @@ public record BaselineKey(String hex) {
   }
 
   /**
-   * The key of what {@link BaselineRunner#run} computes from the same arguments.
+   * Returns the key for the result of {@link BaselineRunner#run} with the same arguments.
    *
-   * @return empty when the model is a user's own: it may change under its name, so such bounds must
-   *     not be kept
+   * @return empty for a user-defined model, which may change under the same name and so must not be
+   *     cached
    */
   public static Optional<BaselineKey> of(
       RunAssembly assembly, long[] updatesPerLearner, double seconds) {

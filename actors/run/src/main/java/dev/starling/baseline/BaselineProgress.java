@@ -3,7 +3,8 @@ package dev.starling.baseline;
 import java.util.concurrent.CancellationException;
 
 /**
- * The work done by all threads, in sample gradients, and the word to give up. Used by many threads.
+ * Progress counter, in per-sample gradients, and cancellation flag, shared by all baseline threads.
+ * Thread-safe.
  */
 public final class BaselineProgress {
   private static final int REPORTS = 100;
@@ -15,7 +16,7 @@ public final class BaselineProgress {
   private long reports;
 
   /**
-   * @param total sample gradients of the whole work
+   * @param total number of per-sample gradients in the whole computation
    */
   public BaselineProgress(long total, ProgressListener listener) {
     this.total = total;
@@ -23,9 +24,9 @@ public final class BaselineProgress {
   }
 
   /**
-   * Counts work as done.
+   * Records completed work.
    *
-   * @throws CancellationException when the rest is no longer wanted
+   * @throws CancellationException if the computation has been cancelled
    */
   synchronized void add(long gradients) {
     if (cancelled) {

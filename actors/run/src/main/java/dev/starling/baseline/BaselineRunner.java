@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * Computes both bounds of a run on a fixed number of threads. The result is the same for any number
- * of threads: each learner draws from its own streams, and each thread has its own {@link
- * Workspace}. What one thread cannot do fails the whole, and the other threads stop within an
- * update.
+ * Computes a run's centralised and local-only baselines on a fixed thread pool. The result is
+ * independent of the number of threads: each learner has its own random streams, and each thread
+ * its own {@link Workspace}. A failure on one thread fails the whole computation, and the other
+ * threads stop within one update.
  */
 public final class BaselineRunner {
   private static final int CENTRALISED = 0;
@@ -45,13 +45,14 @@ public final class BaselineRunner {
   }
 
   /**
-   * Computes the bounds; returns when all threads have ended.
+   * Computes the baselines, and blocks until all threads have ended.
    *
-   * @param updatesPerLearner what each learner of the run has made, or will make
-   * @param seconds length of the run, over which the updates of a natural clock are spread
-   * @param threads at least 1; more than learners + 1 find no work
-   * @throws BaselineException when a thread fails; with the cause
-   * @throws InterruptedException when the caller is interrupted; the threads end then too
+   * @param updatesPerLearner number of updates that each learner of the run has made or will make
+   * @param seconds duration of the run, over which the updates of a natural (free-running) clock
+   *     are spread
+   * @param threads at least 1; at most learners + 1 are used
+   * @throws BaselineException if a thread fails; carries the cause
+   * @throws InterruptedException if the caller is interrupted, which also stops the threads
    */
   public static Baselines run(
       RunAssembly assembly,
@@ -117,7 +118,7 @@ public final class BaselineRunner {
         : new BaselineException("the bounds could not be computed: " + cause, cause);
   }
 
-  /** Keeps the first fault of all threads, and lets the others end. */
+  /** Runs jobs; on failure, records the first error of any thread and cancels the others. */
   private void workOrGiveUp() {
     try {
       work();
@@ -136,7 +137,7 @@ public final class BaselineRunner {
   private void work() {
     int job = nextJob.getAndIncrement();
     if (job == CENTRALISED) {
-      // The longest comes first, so that no thread waits for it at the end.
+      // The longest job starts first, so that it does not finish long after the others.
       scores[CENTRALISED] =
           named("centralised SGD", () -> centralised.train(meanUpdates(), progress));
       job = nextJob.getAndIncrement();

@@ -4,11 +4,11 @@ import dev.starling.model.Evaluation;
 import java.util.Objects;
 
 /**
- * How the model of one bound came out.
+ * The evaluation of one baseline's final model.
  *
- * @param test on the test part, which is only reported
- * @param validation on the validation part, by which choices are made
- * @param fingerprint of θ: see {@link Fingerprint}
+ * @param test metrics on the test set, used only for reporting
+ * @param validation metrics on the validation set, used for model selection
+ * @param fingerprint hash of θ; see {@link Fingerprint}
  */
 public record BaselineScore(Evaluation test, Evaluation validation, long fingerprint) {
   public BaselineScore {

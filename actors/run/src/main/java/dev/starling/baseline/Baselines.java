@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What the same data, model and number of sample gradients give at the two ends of cooperation: a
- * gossiping learner should come close to {@code centralised} and leave {@code isolated} behind.
+ * The results of full cooperation and of none, with a run's data, model and gradient budget. A
+ * gossiping learner should approach {@code centralised} and beat {@code isolated}.
  *
- * @param centralised one learner that has all the data
- * @param isolated each learner on its own partition, never hearing of another, in their order
+ * @param centralised one learner trained on the pooled data
+ * @param isolated the local-only baseline: each learner trained on its own partition without
+ *     communication, in learner order
  */
 public record Baselines(BaselineScore centralised, List<BaselineScore> isolated) {
   public Baselines {

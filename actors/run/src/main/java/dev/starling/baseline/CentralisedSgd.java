@@ -8,11 +8,11 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 
 /**
- * The upper bound: plain SGD by one learner that has all the training data. It makes as many
- * updates as a learner of the run makes on average, each step on n·batch samples at once, so that
- * it computes as many sample gradients as the n learners together; step size and schedule are the
- * run's, and no objective scales them. A step takes all the data when n·batch is more than there
- * are. Immutable, for any number of threads.
+ * The centralised baseline (upper bound): plain SGD by one learner on the pooled training set. It
+ * makes the run's mean number of updates per learner with a batch size of n·batch, and so computes
+ * as many per-sample gradients as the n learners together. Learning rate and schedule are the
+ * run's, without objective scaling. The batch size is capped at the size of the training set.
+ * Immutable and thread-safe.
  */
 public final class CentralisedSgd {
   private final RunAssembly assembly;
@@ -39,7 +39,8 @@ public final class CentralisedSgd {
   }
 
   private LearnerSettings settings() {
-    // Of learner 0, without what makes learners differ: its speed and its share of the samples.
+    // Use learner 0's settings without the per-learner parts: its speed and its share of the
+    // samples.
     LearnerSettings own = assembly.settingsOf(0);
     return own.withPace(UpdatePace.NATURAL)
         .withObjective(new Objective(false, 0, own.objective().scaleCap()))

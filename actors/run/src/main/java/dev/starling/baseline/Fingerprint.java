@@ -3,9 +3,9 @@ package dev.starling.baseline;
 import dev.starling.params.ParameterVector;
 
 /**
- * A hash of every bit of some numbers: FNV-1a (Fowler, Noll and Vo) taken over 64-bit words, with
- * the length mixed in first. Two models of one length whose fingerprints are equal are equal bit
- * for bit, but for one chance in 2⁶⁴; −0 and 0 differ. Not for keeping secrets. Used by one thread.
+ * A bit-exact, non-cryptographic hash of numbers: FNV-1a (Fowler, Noll and Vo) over 64-bit words,
+ * with the length mixed in first. Two models of equal length and equal fingerprint are bitwise
+ * identical, except with probability 2⁻⁶⁴; −0 and 0 differ. Used by one thread.
  */
 public final class Fingerprint {
   private static final long OFFSET_BASIS = 0xCBF29CE484222325L;
@@ -15,12 +15,12 @@ public final class Fingerprint {
 
   Fingerprint() {}
 
-  /** Of a model. */
+  /** Returns the fingerprint of a model. */
   public static long of(ParameterVector theta) {
     return of(theta.toArray());
   }
 
-  /** Of a model that was copied out of its vector. */
+  /** Returns the fingerprint of a model given as an array. */
   public static long of(float[] theta) {
     return new Fingerprint().add(theta).value();
   }

@@ -6,11 +6,11 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 
 /**
- * The lower bound: the learners of a run, each alone. They have the seeds, the partitions, the
- * starting points, the settings and the numbers of updates of the run, but λ = 0. A learner of the
- * run that received no frame ends with the same θ, bit for bit, as long as its step size does not
- * depend on real time (that is, the cosine's horizon is in updates) and it was not stopped in the
- * middle of an update. Immutable, for any number of threads.
+ * The local-only baseline (lower bound): the run's learners trained without communication. Seeds,
+ * partitions, initial models, settings and update counts are those of the run, but the gossip rate
+ * λ is 0. A learner of the run that received no frame ends with a bitwise identical θ, provided
+ * that its learning rate does not depend on wall-clock time (the cosine horizon is in updates) and
+ * it was not stopped mid-update. Immutable and thread-safe.
  */
 public final class LocalOnlyBaseline {
   private final RunAssembly assembly;
@@ -35,7 +35,10 @@ public final class LocalOnlyBaseline {
     }
   }
 
-  /** Sample gradients of one update of one learner, small partitions taken as large ones. */
+  /**
+   * Returns the per-sample gradients in one learner's update, assuming full batches even for small
+   * partitions.
+   */
   static long gradientsPerUpdate(RunAssembly assembly) {
     return (long) assembly.description().steps().perUpdate()
         * assembly.description().steps().batch();

@@ -1,16 +1,16 @@
 package dev.starling.baseline;
 
 /**
- * Hears how far the bounds are. Called on the threads that compute them, by one at a time, at most
- * a hundred times; an exception that it throws fails the computation.
+ * Receives the progress of the baseline computation. Called on the worker threads, one at a time,
+ * at most 100 times. An exception thrown by the listener fails the computation.
  */
 @FunctionalInterface
 public interface ProgressListener {
-  /** Hears nothing. */
+  /** Ignores progress. */
   ProgressListener NONE = share -> {};
 
   /**
-   * @param share of the sample gradients that are done, in [0, 1], growing
+   * @param share fraction of the per-sample gradients computed, in [0, 1], increasing
    */
   void onProgress(double share);
 }

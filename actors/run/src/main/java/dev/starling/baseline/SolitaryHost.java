@@ -6,13 +6,13 @@ import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
 
 /**
- * The host, in virtual time, of one learner that nobody reaches: it delivers nothing but steps.
+ * Drives one isolated learner in virtual time, delivering only step events.
  *
- * <p>Natural clock: updates are spread evenly over the length of the run, since how long each took
- * in real time is not known; only a step size that decays with time can tell. Paced clock: each
- * step comes at the deadline that the learner asked for, as if the host were never late. A learner
- * that diverges stops there, as it would in a run in which no push ever comes to its rescue. Used
- * by one thread, for one learner.
+ * <p>With a natural (free-running) clock, updates are spread evenly over the run's duration,
+ * because their real timing is unknown; this affects only a learning rate that decays with time.
+ * With a paced (rate-limited) clock, each step runs exactly at the deadline that the learner
+ * requested. A learner that diverges stops, as it would in a run where no push arrives to restore
+ * it. Used by one thread, for one learner.
  */
 final class SolitaryHost implements LearnerEffects {
   private static final double NANOS = 1e9;
@@ -27,9 +27,9 @@ final class SolitaryHost implements LearnerEffects {
   }
 
   /**
-   * Starts a learner and lets it make so many updates, or fewer when it stops of itself.
+   * Starts a learner and runs it for that many updates, or until it stops by itself.
    *
-   * @param afterUpdate called after each
+   * @param afterUpdate called after each update
    */
   void train(Learner learner, long updates, Runnable afterUpdate) {
     learner.start(0, this);
@@ -44,9 +44,9 @@ final class SolitaryHost implements LearnerEffects {
   }
 
   /**
-   * Lets a learner that has been started compute its next mini-batch.
+   * Runs the next mini-batch of a started learner.
    *
-   * @param updates that it will make in all
+   * @param updates total number of updates that the learner will make
    */
   void step(Learner learner, long updates) {
     long made = learner.counters().updates();
@@ -71,11 +71,11 @@ final class SolitaryHost implements LearnerEffects {
 
   @Override
   public void record(Measure measure, double value) {
-    // A bound is judged by its model at the end.
+    // A baseline is evaluated only on its final model.
   }
 
   @Override
   public void quarantined(String reason) {
-    // The learner's state says so too, and ends its training.
+    // The learner's state also reflects the quarantine, which ends the training loop.
   }
 }

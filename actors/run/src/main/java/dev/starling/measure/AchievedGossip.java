@@ -3,22 +3,23 @@ package dev.starling.measure;
 import dev.starling.learning.Learner;
 
 /**
- * What links and lanes carry of the gossip that learners ask for, added up: over learners, and over
- * moments where a mean over time is wanted. See {@link
+ * The gossip rate that learners achieve under back-pressure from links and lanes, summed over
+ * learners and, for a time average, over samples. See {@link
  * dev.starling.gossiprate.BackPressureLimiter}. Immutable.
  *
- * @param learners that were asked
- * @param clamped of these, those whose pushes are held back
- * @param rateSum of the rates that are carried, in pushes per second
- * @param predicting learners that predict a staleness: on the complete graph, once they gossip
- * @param predictedSum of the staleness that they predict, in updates
+ * @param learners number of learners sampled
+ * @param clamped how many of them are limited by back-pressure
+ * @param rateSum sum of the achieved rates, in pushes per second
+ * @param predicting number of learners with a staleness prediction, which requires the complete
+ *     graph and gossip to have started
+ * @param predictedSum sum of their predicted staleness, in updates
  */
 public record AchievedGossip(
     long learners, long clamped, double rateSum, long predicting, double predictedSum) {
-  /** Of nobody. */
+  /** The empty sum. */
   public static final AchievedGossip NONE = new AchievedGossip(0, 0, 0, 0, 0);
 
-  /** Asks one learner more. */
+  /** Returns this sum with one more learner sampled. */
   public AchievedGossip plus(Learner learner) {
     double predicted = learner.gossip().predictedStaleness();
     boolean predicts = Double.isFinite(predicted);
@@ -30,7 +31,7 @@ public record AchievedGossip(
         predictedSum + (predicts ? predicted : 0));
   }
 
-  /** Adds what others, or the same at another moment, said. */
+  /** Returns the sum with samples of other learners, or of the same learners at another time. */
   public AchievedGossip plus(AchievedGossip more) {
     return new AchievedGossip(
         learners + more.learners,
@@ -40,17 +41,17 @@ public record AchievedGossip(
         predictedSum + more.predictedSum);
   }
 
-  /** Share of the learners whose pushes are held back; NaN of nobody. */
+  /** Returns the fraction of learners limited by back-pressure; NaN if empty. */
   public double clampedShare() {
     return (double) clamped / learners;
   }
 
-  /** λ that is carried, in the mean over learners; NaN of nobody. */
+  /** Returns the mean achieved gossip rate λ; NaN if empty. */
   public double rate() {
     return rateSum / learners;
   }
 
-  /** Mean staleness in updates that this will give; NaN where nobody can tell. */
+  /** Returns the mean predicted staleness in updates; NaN if no learner has a prediction. */
   public double predictedStaleness() {
     return predictedSum / predicting;
   }

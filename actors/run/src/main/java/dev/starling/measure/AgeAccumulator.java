@@ -1,10 +1,9 @@
 package dev.starling.measure;
 
 /**
- * Ages of information, joined row by row from the origins' {@link UpdateHistory} and summed up over
- * them. Within a row the age of a pair follows from its origin and its staleness, so pairs of equal
- * origin and staleness may be added as one; each addition costs one search in the history. Not safe
- * for use by several threads.
+ * Accumulates the age of information over grid rows, using the origins' {@link UpdateHistory}.
+ * Within a row, a pair's age is determined by its origin and its staleness, so pairs that agree in
+ * both can be added in one call; each call costs one binary search in the history. Not thread-safe.
  */
 final class AgeAccumulator {
   private final UpdateHistory history;
@@ -27,21 +26,25 @@ final class AgeAccumulator {
     rowOwnCount = 0;
   }
 
-  /** {@code holders} of the latest row know {@code version} of the origin in {@code column}. */
+  /**
+   * Records that {@code holders} learners in the latest row know {@code version} of the origin in
+   * {@code column}.
+   */
   void add(int column, long version, long holders) {
     row.add(ageNs(column, version), holders);
   }
 
-  /** The origin itself is at {@code version}. */
+  /** Records that the origin itself is at {@code version}. */
   void addOwn(int column, long version) {
     rowOwnSum += ageNs(column, version);
     rowOwnCount++;
   }
 
   /**
-   * Counts the latest row in.
+   * Adds the latest row to the totals.
    *
-   * @param share of its pairs that are held here: every node knows of all origins
+   * @param share the fraction of the row's pairs held by this node; it weights the origins' own
+   *     ages, which every node sees in full
    */
   void count(double share) {
     ages.add(row);
@@ -49,7 +52,7 @@ final class AgeAccumulator {
     ownCount += rowOwnCount * share;
   }
 
-  /** What was counted, and the latest row. */
+  /** Returns a snapshot of the totals and the latest row. */
   AgeCounts counts() {
     return new AgeCounts(
         intervalNs,

@@ -1,20 +1,20 @@
 package dev.starling.measure;
 
 /**
- * Ages of information as they were counted, to be sent, added up and summed up. Times in
- * nanoseconds. Immutable by agreement: the array is not copied.
+ * Serializable, mergeable counts of the age of information. Times are in nanoseconds. Immutable by
+ * convention: the array is not copied.
  *
- * @param intervalNs between two rows
- * @param counts of the pairs of all rows, by bucket of an {@link AgeHistogram}
- * @param sum of their ages
- * @param max of their ages
- * @param ownSum of the ages of the origins' newest updates at the origins, each row by the share of
- *     its pairs
- * @param ownCount of these, by the same share
- * @param latestSum of the ages of the pairs of the latest row
- * @param latestCount of these
+ * @param intervalNs time between two grid rows
+ * @param counts pairs over all rows, per {@link AgeHistogram} bucket
+ * @param sum sum of their ages
+ * @param max maximum of their ages
+ * @param ownSum sum of the ages of each origin's newest update at the origin itself, each row
+ *     weighted by the node's fraction of its pairs
+ * @param ownCount number of terms in {@code ownSum}, with the same weights
+ * @param latestSum sum of the ages in the latest row
+ * @param latestCount number of pairs in {@code latestSum}
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record AgeCounts(
     long intervalNs,
     long[] counts,
@@ -26,7 +26,7 @@ public record AgeCounts(
     long latestCount) {
   static final AgeCounts NONE = new AgeCounts(0, new long[0], 0, 0, 0, 0, 0, 0);
 
-  /** The picture reaches to this quantile, in so many bins at most. */
+  /** The plotted histogram extends to this quantile and has at most {@link #BINS} bins. */
   private static final double PICTURED = 0.995;
 
   private static final int BINS = 40;
@@ -45,7 +45,7 @@ public record AgeCounts(
         latestCount + other.latestCount);
   }
 
-  /** Without the latest row, which is not of today any more. */
+  /** Returns a copy without the latest row, for when that row is outdated. */
   AgeCounts withoutLatest() {
     return new AgeCounts(intervalNs, counts, sum, max, ownSum, ownCount, 0, 0);
   }
@@ -53,7 +53,7 @@ public record AgeCounts(
   AgeSummary summary() {
     AgeHistogram ages = histogram();
     double pictured = ages.quantile(PICTURED);
-    // Finer than the rows can tell, bars would show the grid.
+    // Bins finer than the sampling resolution would show artefacts of the grid.
     double finestNs = Math.min((double) intervalNs, ownSum / ownCount);
     double binNs = pictured > 0 ? roundedUp(Math.max(pictured / BINS, finestNs)) : 0;
     return new AgeSummary(
@@ -73,7 +73,7 @@ public record AgeCounts(
     return all;
   }
 
-  /** To 1, 2 or 5 times a power of ten, or the next of these. */
+  /** Rounds up to 1, 2 or 5 times a power of ten. */
   private static double roundedUp(double value) {
     double decade = StrictMath.pow(10, Math.floor(StrictMath.log10(value)));
     double digits = value / decade;

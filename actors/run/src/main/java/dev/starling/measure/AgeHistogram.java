@@ -3,12 +3,11 @@ package dev.starling.measure;
 import java.util.Arrays;
 
 /**
- * How often each age of information occurred, in nanoseconds: buckets of a thirty-second of an
- * octave at most, from about a microsecond up. Memory is constant. Not safe for use by several
- * threads.
+ * Log-linear histogram of the age of information in nanoseconds, with 32 buckets per power of two
+ * and a resolution of about a microsecond. Uses constant memory. Not thread-safe.
  */
 public final class AgeHistogram {
-  /** The finest that is told apart: 2^10 ns. */
+  /** The finest resolution is 2^10 ns. */
   private static final int UNIT_BITS = 10;
 
   private static final int SUB_BITS = 5;
@@ -20,7 +19,7 @@ public final class AgeHistogram {
   private long total;
   private long max;
 
-  /** Adds {@code times} ages of {@code ageNs}, 0 or more. */
+  /** Records the non-negative age {@code ageNs}, {@code times} times. */
   public void add(long ageNs, long times) {
     counts[bucketOf(ageNs)] += times;
     sum += (double) ageNs * times;
@@ -37,7 +36,7 @@ public final class AgeHistogram {
     max = Math.max(max, other.max);
   }
 
-  /** Adds what {@link #counts}, {@link #sum} and {@link #max} gave. */
+  /** Merges another histogram, given by its {@link #counts}, {@link #sum} and {@link #max}. */
   public void add(long[] others, double othersSum, long othersMax) {
     for (int i = 0; i < others.length; i++) {
       counts[i] += others[i];
@@ -47,7 +46,7 @@ public final class AgeHistogram {
     max = Math.max(max, othersMax);
   }
 
-  /** Values in each bucket, up to the last that has any. */
+  /** Returns the bucket counts, up to the last non-empty bucket. */
   long[] counts() {
     return Arrays.copyOf(counts, total == 0 ? 0 : bucketOf(max) + 1);
   }
@@ -67,7 +66,7 @@ public final class AgeHistogram {
     max = 0;
   }
 
-  /** NaN without values. */
+  /** Returns the mean; NaN if empty. */
   public double mean() {
     return sum / total;
   }
@@ -76,7 +75,7 @@ public final class AgeHistogram {
     return max;
   }
 
-  /** Middle of the bucket that the share {@code q} of all values reaches; NaN without values. */
+  /** Returns the midpoint of the bucket that contains the {@code q}-quantile; NaN if empty. */
   public double quantile(double q) {
     if (total == 0) {
       return Double.NaN;
@@ -93,8 +92,9 @@ public final class AgeHistogram {
   }
 
   /**
-   * How many of the values lie in each of {@code bins} equal parts of [0, {@code widthNs}·bins),
-   * those of a bucket spread evenly over it; the last part takes all that is above.
+   * Returns the fraction of the values in each of {@code bins} equal bins over [0, {@code
+   * widthNs}·bins). Values are assumed uniform within a bucket, and the last bin includes the
+   * overflow.
    */
   public double[] shares(double widthNs, int bins) {
     double[] shares = new double[bins];

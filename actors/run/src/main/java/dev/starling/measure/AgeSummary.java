@@ -1,21 +1,22 @@
 package dev.starling.measure;
 
 /**
- * Age of information over a measuring window: how long ago the newest update of origin i that
- * holder j knows was made, over the pairs in which j had heard of i. It is the time T that the news
- * took to come from i to j, and before it the time for which that update was i's own newest, which
- * is measured at i itself: mean − atOrigin = E[T], and E[T] = H(n−1)/λ on the complete graph,
- * whatever the law of the updates, for T does not depend on them. Times in nanoseconds; NaN while
- * no row is complete.
+ * Age of information over a measurement window: the time since origin i made the newest update that
+ * holder j knows of, over the pairs in which j has heard of i. The age is the propagation delay T
+ * from i to j, plus the time for which that update had been i's newest, which is measured at i.
+ * Hence mean − atOrigin = E[T]. On the complete graph E[T] = H(n−1)/λ for any distribution of
+ * update times, because T does not depend on them. Times are in nanoseconds, and NaN until a row is
+ * complete.
  *
- * @param mean over rows and pairs
+ * @param mean mean over rows and pairs
  * @param atOrigin mean age of an origin's newest update at the origin itself
  * @param p50 median over rows and pairs
- * @param p99 of rows and pairs
- * @param max over rows and pairs
+ * @param p99 99th percentile over rows and pairs
+ * @param max maximum over rows and pairs
  * @param latestMean mean of the last row
- * @param binNs width of the bins of {@code shares}; 0 when there are none
- * @param shares of the pairs whose age lies in each bin from 0 on; the last takes all above
+ * @param binNs bin width of {@code shares}; 0 if there are no bins
+ * @param shares fraction of the pairs in each age bin, starting at 0; the last bin includes the
+ *     overflow
  */
 public record AgeSummary(
     double mean,
@@ -26,12 +27,12 @@ public record AgeSummary(
     double latestMean,
     double binNs,
     double[] shares) {
-  /** Nothing was measured. */
+  /** The summary of no measurements. */
   public static final AgeSummary NONE =
       new AgeSummary(
           Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, 0, new double[0]);
 
-  /** E[T] as measured, in nanoseconds: how long news takes from its origin to a holder. */
+  /** Returns the measured E[T] in nanoseconds: the mean propagation delay from origin to holder. */
   public double travelled() {
     return mean - atOrigin;
   }

@@ -1,21 +1,21 @@
 package dev.starling.measure;
 
 /**
- * {@link RowBatches} as they stand, to be sent and added up. Immutable by agreement: the arrays are
+ * A serializable, mergeable snapshot of {@link RowBatches}. Immutable by convention: the arrays are
  * not copied.
  *
  * @param from index of the first row
- * @param span rows from there to the latest
- * @param length rows of a batch
- * @param sums over the rows of each batch, of their means over all pairs, so far as they are known
- * @param weights rows of each batch, each by the share of its pairs that is known
+ * @param span number of rows from the first to the latest
+ * @param length rows per batch
+ * @param sums per batch, the sum of its rows' means over all pairs, counting only the known pairs
+ * @param weights per batch, its number of rows, each weighted by the known fraction of its pairs
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record BatchSums(long from, long span, long length, double[] sums, double[] weights) {
-  /** No rows. */
+  /** The empty snapshot. */
   static final BatchSums NONE = new BatchSums(0, 0, 1, new double[0], new double[0]);
 
-  /** Rows, one of which not all pairs are known by their share. */
+  /** Returns the number of rows, each weighted by the known fraction of its pairs. */
   public double rows() {
     double rows = 0;
     for (double weight : weights) {
@@ -24,7 +24,7 @@ public record BatchSums(long from, long span, long length, double[] sums, double
     return rows;
   }
 
-  /** NaN without rows. */
+  /** Returns the weighted mean; NaN if there are no rows. */
   double mean() {
     double sum = 0;
     for (double batch : sums) {
@@ -33,7 +33,7 @@ public record BatchSums(long from, long span, long length, double[] sums, double
     return sum / rows();
   }
 
-  /** Of the batches that are over; NaN while there are fewer than two. */
+  /** Returns the batch-means standard error over the completed batches; NaN with fewer than two. */
   double standardError() {
     int over = 0;
     double mean = 0;
@@ -57,7 +57,7 @@ public record BatchSums(long from, long span, long length, double[] sums, double
     return Math.sqrt(squares / (over - 1) / over);
   }
 
-  /** Both together, as if one had seen all rows. */
+  /** Merges two snapshots, as if one node had seen all their rows. */
   BatchSums plus(BatchSums other) {
     if (span == 0 || other.span == 0) {
       return span == 0 ? other : this;

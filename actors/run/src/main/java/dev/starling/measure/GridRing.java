@@ -8,10 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The rows of a grid that are held open for those who are late, each in its place of a ring. At
- * most {@value #MOST_ROWS} are held, and fewer where they would take more than 64 MiB together
- * (holders × columns × 8 bytes each), but never fewer than {@value #LEAST_ROWS}. Not safe for use
- * by several threads.
+ * Ring buffer of the grid rows that are kept open for late learners. Holds at most {@value
+ * #MOST_ROWS} rows, fewer if they would exceed 64 MiB (holders × columns × 8 bytes each), and at
+ * least {@value #LEAST_ROWS}. Not thread-safe.
  */
 final class GridRing {
   static final int MOST_ROWS = 64;
@@ -26,15 +25,15 @@ final class GridRing {
     fit(holders);
   }
 
-  /** How many rows are held. */
+  /** Returns the capacity in rows. */
   int depth() {
     return rows.length;
   }
 
   /**
-   * Holds as many rows as {@code holders} have room for, of those that are there the latest.
+   * Resizes the ring for that many holders, keeping the latest rows.
    *
-   * @return the rows that it gives up
+   * @return the evicted rows
    */
   List<GridRow> fit(int holders) {
     int depth = depthFor(holders);
@@ -59,19 +58,21 @@ final class GridRing {
     return givenUp;
   }
 
-  /** Gives the memory of all holders but {@code staying} back. */
+  /** Frees the memory of all holders except {@code staying}. */
   void keepOnly(BitSet staying) {
     for (GridRow row : rows) {
       row.keepOnly(staying);
     }
   }
 
-  /** The row in the place of {@code index}: that one, an older one, or one that came after it. */
+  /**
+   * Returns the row in the ring position of {@code index}, which may be an older or a newer row.
+   */
   GridRow place(long index) {
     return rows[(int) (index % rows.length)];
   }
 
-  /** The row with {@code index}, or null when it is not held. */
+  /** Returns the row with {@code index}, or null if it is not in the ring. */
   GridRow find(long index) {
     GridRow row = index < 0 ? null : place(index);
     return row != null && row.index() == index ? row : null;

@@ -4,9 +4,9 @@ import dev.starling.version.VersionVector;
 import java.util.BitSet;
 
 /**
- * One instant of the grid, collected piece by piece: the vectors of the holders of this node, and
- * how far each tracked origin had come, wherever it lives. The vectors, holders × columns × 8
- * bytes, are taken when they are first used. Not safe for use by several threads.
+ * One sampling instant of the grid, filled incrementally: the version vectors of this node's
+ * holders, and the own version of each tracked origin on any node. The vectors, holders × columns ×
+ * 8 bytes, are allocated on first use. Not thread-safe.
  */
 final class GridRow {
   private static final long UNUSED = -1;
@@ -31,7 +31,7 @@ final class GridRow {
     newest = new long[columns];
   }
 
-  /** Begins to collect the row with this index. */
+  /** Resets this row to collect the given index. */
   void begin(long newIndex) {
     index = newIndex;
     joined = false;
@@ -44,12 +44,14 @@ final class GridRow {
     return index;
   }
 
-  /** Whether somebody is still awaited. */
+  /** Returns whether the row is still waiting for entries. */
   boolean isOpen() {
     return index != UNUSED && !joined;
   }
 
-  /** Notes what {@code holder} knew, and how far it had come if it is tracked. */
+  /**
+   * Records the version vector of {@code holder}, and its own version if it is a tracked origin.
+   */
   void put(int holder, VersionVector vector) {
     if (known.length == 0) {
       known = new long[learners][];
@@ -64,49 +66,54 @@ final class GridRow {
     }
   }
 
-  /** The same of one that waits for a model: it holds nothing that could be stale. */
+  /** Records a learner that is waiting for a model, and so holds nothing that could be stale. */
   void putAwaiting(int learner, VersionVector vector) {
     put(learner, vector);
     awaiting.set(learner);
   }
 
-  /** Those of the holders that wait for a model; not to be changed. */
+  /** Returns the holders that are waiting for a model; must not be modified. */
   BitSet awaiting() {
     return awaiting;
   }
 
-  /** Notes how far an origin had come; of one that lives twice for a while the newer counts. */
+  /**
+   * Records an origin's own version. If two instances of the origin briefly coexist, the newer
+   * version wins.
+   */
   void putNewest(int column, long version) {
     newest[column] = origins.get(column) ? Math.max(newest[column], version) : version;
     origins.set(column);
   }
 
-  /** Whether the vectors of all of {@code learners} are there. */
+  /** Returns whether the vectors of all {@code learners} have been recorded. */
   boolean hasHolders(BitSet learners) {
     return containsAll(holders, learners);
   }
 
-  /** Whether it is known of all {@code wanted} columns how far their origin had come. */
+  /**
+   * Returns whether the origins' own versions have been recorded for all {@code wanted} columns.
+   */
   boolean hasOrigins(BitSet wanted) {
     return containsAll(origins, wanted);
   }
 
-  /** Marks it as joined. */
+  /** Closes the row once it has been joined or dropped. */
   void close() {
     joined = true;
   }
 
-  /** Own version of the origin in {@code column}. */
+  /** Returns the own version of the origin in {@code column}. */
   long newest(int column) {
     return newest[column];
   }
 
-  /** What {@code holder} knew, by column. */
+  /** Returns the versions that {@code holder} knew, by column. */
   long[] known(int holder) {
     return known[holder];
   }
 
-  /** Gives the memory of all others back. */
+  /** Frees the memory of all holders except {@code staying}. */
   void keepOnly(BitSet staying) {
     for (int learner = 0; learner < known.length; learner++) {
       if (!staying.get(learner)) {

@@ -1,12 +1,12 @@
 package dev.starling.measure;
 
 /**
- * Who is behind the others at one moment of a run. The array is not copied and not to be changed.
+ * The stragglers of a run at one moment. The array is not copied and must not be modified.
  *
- * @param worst by its model
- * @param slowest by its updates
- * @param stalest as a holder
- * @param staleness of each learner as a holder, in updates; NaN where not known
+ * @param worst the learner with the worst model
+ * @param slowest the learner with the lowest update rate
+ * @param stalest the learner with the highest staleness as a holder
+ * @param staleness each learner's staleness as a holder, in updates; NaN if unknown
  */
 public record LastLearners(
     WorstModel worst, LearnerDiagnosis slowest, LearnerDiagnosis stalest, double[] staleness) {}

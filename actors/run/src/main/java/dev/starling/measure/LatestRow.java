@@ -1,16 +1,16 @@
 package dev.starling.measure;
 
 /**
- * The latest row that a node has joined, to be sent and added to those of other nodes. Immutable by
- * agreement: the array is not copied.
+ * Staleness statistics of a node's latest joined row; serializable and mergeable across nodes.
+ * Immutable by convention: the array is not copied.
  *
- * @param counts pairs by their staleness
- * @param max staleness
- * @param sum of the staleness of all pairs
- * @param pairs how many there are
+ * @param counts number of pairs per staleness value
+ * @param max maximum staleness
+ * @param sum total staleness of all pairs
+ * @param pairs number of pairs
  * @param neverHeard pairs in which the holder has never heard of the origin
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record LatestRow(long[] counts, long max, long sum, long pairs, long neverHeard) {
   static final LatestRow NONE = new LatestRow(new long[0], 0, 0, 0, 0);
 
@@ -29,7 +29,7 @@ public record LatestRow(long[] counts, long max, long sum, long pairs, long neve
     return (double) sum / pairs;
   }
 
-  /** Share of the pairs in which the holder has heard of the origin. */
+  /** Returns the fraction of pairs in which the holder has heard of the origin. */
   double coverage() {
     return 1 - (double) neverHeard / pairs;
   }

@@ -3,18 +3,19 @@ package dev.starling.measure;
 import dev.starling.learning.message.LearnerCounters;
 
 /**
- * What one learner has done so far, and how well: what {@link LearnerDiagnosis} judges by. Shares
- * are in [0, 1] and NaN where nothing is known.
+ * One learner's activity so far, the input of {@link LearnerDiagnosis}. Fractions are in [0, 1], or
+ * NaN if unknown.
  *
- * @param learner its id
- * @param seconds for which it has been there
- * @param updates made in this time
- * @param expectedUpdates what its paced clock asked for in this time; NaN with a natural clock
- * @param laneBusy share of its time that its lane worked; NaN where that says nothing
- * @param unsent share of its gossip ticks that found the last push unsent
- * @param failed share of its pushes that the transport broke off or that found nobody connected
- * @param lost share of the pushes to it that did not arrive whole
- * @param late share of its gossip ticks that ran when the following one was already due
+ * @param learner the learner's id
+ * @param seconds the learner's uptime
+ * @param updates updates made in that time
+ * @param expectedUpdates updates that its paced (rate-limited) clock scheduled in that time; NaN
+ *     with a natural (free-running) clock
+ * @param laneBusy utilization of its lane (worker thread); NaN if not meaningful
+ * @param unsent fraction of its gossip ticks at which the previous push was still unsent
+ * @param failed fraction of its pushes that the transport abandoned or that had no connected peer
+ * @param lost fraction of the pushes to it that did not arrive complete
+ * @param late fraction of its gossip ticks that ran after the next one was already due
  */
 public record LearnerActivity(
     int learner,
@@ -28,10 +29,10 @@ public record LearnerActivity(
     double late) {
 
   /**
-   * Of a learner whose host knows the rest.
+   * Combines a learner's counters with the figures that only its host knows.
    *
-   * @param counters what it has counted in {@code seconds}
-   * @param updateRate per second, of its paced clock; NaN with a natural one
+   * @param counters the learner's counters over {@code seconds}
+   * @param updateRate updates per second of a paced clock; NaN with a natural clock
    */
   public static LearnerActivity of(
       int learner,

@@ -4,22 +4,24 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One learner named, with what may be behind it: the {@link Symptom} whose share is the largest
- * multiple of its threshold, or {@link Symptom#NONE} when none reaches it. An update count is only
- * low if it is below the expected one by more than four times its own scatter, 1/√count for Poisson
- * updates. Of the stalest learner its own clock says what to expect, and the median only where it
- * has none, for a clock that is set to be slow makes nobody stale; of the slowest one the larger of
- * the two, and a slowest one that is not low by that is slowest by chance. Learners that have been
- * there for different times are compared by their rates. At 31 % of its ticks unsent and 12 % of
- * the pushes to it lost the word is "unsent", 3.1 against 1.2. A proposal of this project. Pure.
+ * A straggler and its likely cause: the {@link Symptom} whose fraction is the largest multiple of
+ * its threshold, or {@link Symptom#NONE} if none reaches its threshold. For example, with 31 % of
+ * ticks unsent and 12 % of incoming pushes lost, the symptom is "unsent", by 3.1 to 1.2.
  *
- * @param learner its id
- * @param seconds for which it was there
- * @param staleness mean over origins of what it lacks, in updates; NaN when not measured
- * @param updates that it has made
- * @param medianUpdates that a learner of the median rate makes in the time that this one was there
- * @param symptom that stands out
- * @param share of the symptom, in [0, 1]; 0 when none stands out
+ * <p>An update count is low only if it falls short of the expected count by more than four relative
+ * standard deviations, 1/√count for Poisson updates. For the stalest learner, the expected count
+ * comes from its paced clock, or from the median if it has none, because a deliberately slow clock
+ * causes no staleness. For the slowest learner it is the larger of the two, and a count that is not
+ * low is attributed to chance. Learners with different uptimes are compared by rate. The heuristic
+ * is this project's own. Pure.
+ *
+ * @param learner the learner's id
+ * @param seconds the learner's uptime
+ * @param staleness its mean staleness over origins, in updates; NaN if not measured
+ * @param updates updates that it has made
+ * @param medianUpdates updates that a learner with the median rate makes in the same uptime
+ * @param symptom the dominant symptom
+ * @param share the symptom's fraction, in [0, 1]; 0 if there is no symptom
  */
 public record LearnerDiagnosis(
     int learner,
@@ -29,24 +31,27 @@ public record LearnerDiagnosis(
     double medianUpdates,
     Symptom symptom,
     double share) {
-  /** Nobody was found. */
+  /** The result when no learner qualifies. */
   public static final LearnerDiagnosis NONE =
       new LearnerDiagnosis(-1, 0, Double.NaN, 0, Double.NaN, Symptom.NONE, 0);
 
   private static final double SCATTER = 4;
 
-  /** Who has been there for less of the longest time, as after a move, is compared with nobody. */
+  /**
+   * Learners with less than this fraction of the longest uptime, as after a migration, are not
+   * ranked.
+   */
   private static final double SHARE_OF_TIME = 0.5;
 
-  /** Whether somebody was found. */
+  /** Returns whether a learner was identified. */
   public boolean isKnown() {
     return learner >= 0;
   }
 
   /**
-   * The learner that is stalest as a holder, or {@link #NONE} when none was measured.
+   * Diagnoses the learner that is stalest as a holder; returns {@link #NONE} if none was measured.
    *
-   * @param byHolder mean staleness by learner, NaN where not known
+   * @param byHolder mean staleness by learner; NaN if unknown
    */
   public static LearnerDiagnosis stalest(List<LearnerActivity> learners, double[] byHolder) {
     LearnerActivity found = null;
@@ -65,8 +70,8 @@ public record LearnerDiagnosis(
   }
 
   /**
-   * The learner with the fewest updates per second, of those that have been there for most of the
-   * time; {@link #NONE} when nobody has been there at all.
+   * Diagnoses the learner with the fewest updates per second, among those with at least half the
+   * longest uptime; returns {@link #NONE} if no learner has run.
    */
   public static LearnerDiagnosis slowest(List<LearnerActivity> learners, double[] byHolder) {
     double medianRate = medianRate(learners);
@@ -94,7 +99,7 @@ public record LearnerDiagnosis(
     for (Symptom symptom : Symptom.values()) {
       double found = share(symptom, learner, expected);
       double ofThreshold = found / threshold(symptom, expected);
-      // At the threshold itself it counts; NaN never does.
+      // A value exactly at the threshold qualifies; NaN never does.
       if (ofThreshold >= multiple && symptom != Symptom.NONE) {
         worst = symptom;
         share = found;
@@ -138,7 +143,7 @@ public record LearnerDiagnosis(
         : symptom.threshold();
   }
 
-  /** Of those who have been there; NaN when nobody has. */
+  /** Returns the median update rate of the learners that have run; NaN if there are none. */
   private static double medianRate(List<LearnerActivity> all) {
     double[] sorted =
         all.stream()

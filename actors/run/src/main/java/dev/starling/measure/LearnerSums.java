@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * A weighted sum for each of some learners, to be sent and added up. Immutable by agreement: the
- * arrays are not copied.
+ * Sparse per-learner weighted sums; serializable and mergeable. Immutable by convention: the arrays
+ * are not copied.
  *
- * @param learners ids, rising
- * @param sums in the order of the ids
- * @param weights in the same order
+ * @param learners ids, ascending
+ * @param sums parallel to {@code learners}
+ * @param weights parallel to {@code learners}
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record LearnerSums(int[] learners, double[] sums, double[] weights) {
   static final LearnerSums NONE = new LearnerSums(new int[0], new double[0], new double[0]);
 
-  /** Of those learners that have a weight. */
+  /** Converts dense arrays, keeping the learners with a positive weight. */
   static LearnerSums of(double[] sums, double[] weights) {
     int[] learners = IntStream.range(0, sums.length).filter(i -> weights[i] > 0).toArray();
     return new LearnerSums(
@@ -33,7 +33,7 @@ public record LearnerSums(int[] learners, double[] sums, double[] weights) {
     return of(allSums, allWeights);
   }
 
-  /** Means of {@code count} learners, NaN where one has no weight. */
+  /** Returns the means of {@code count} learners; NaN for a learner without weight. */
   double[] means(int count) {
     double[] means = new double[count];
     Arrays.fill(means, Double.NaN);

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Puts the {@link LinkTable} of a run together, part by part: as long as it is not complete, ask
- * every node for its {@link StalenessGrid#linkPart} from {@link #next} on, add these up and give
- * them to {@link #add}. It holds as many rows as the table has, whatever the number of links. Used
- * by one thread.
+ * Assembles a run's {@link LinkTable} page by page. Until {@link #isComplete}, the caller fetches
+ * every node's {@link StalenessGrid#linkPart} starting at {@link #next}, merges the parts and
+ * passes the result to {@link #add}. Memory is bounded by the table's rows, whatever the number of
+ * links. Used by one thread.
  */
 public final class LinkGathering {
   private static final double NS_PER_SECOND = 1e9;
 
-  /** The first to go: the least stale, and of these the last. */
+  /** Eviction order: least stale first, then highest source and target. */
   private static final Comparator<LinkTable.Link> LEAST_STALE_FIRST =
       Comparator.comparingDouble((LinkTable.Link link) -> LinkTable.rank(link.staleness()))
           .thenComparing(
@@ -28,24 +28,24 @@ public final class LinkGathering {
   private long next;
 
   /**
-   * @param origins of the run
+   * @param origins the run's tracked origins
    */
   public LinkGathering(Origins origins) {
     this.origins = origins;
     end = LinkLog.keeps(origins) ? (long) origins.learners() * origins.count() : 0;
   }
 
-  /** Whether all links have been added; at once where none were counted. */
+  /** Returns whether all links have been added; true from the start if links were not counted. */
   public boolean isComplete() {
     return next >= end;
   }
 
-  /** The first link of the next part. */
+  /** Returns the index of the first link of the next page. */
   public long next() {
     return next;
   }
 
-  /** Adds what all nodes together know of the links from {@link #next} on. */
+  /** Adds the page that starts at {@link #next}, merged over all nodes. */
   public void add(LinkPart part) {
     if (part.from() != next || part.sent().length != lengthAt(origins, next)) {
       throw new IllegalArgumentException(
@@ -68,7 +68,7 @@ public final class LinkGathering {
     next += part.sent().length;
   }
 
-  /** What has been gathered. */
+  /** Returns the table of the links added so far. */
   public LinkTable table() {
     List<LinkTable.Link> rows =
         stalest.stream()
@@ -80,7 +80,7 @@ public final class LinkGathering {
         origins.learners(), (long) origins.count() * (origins.learners() - 1), rows);
   }
 
-  /** Links of the part that begins with {@code from}. */
+  /** Returns the number of links in the page that starts at {@code from}. */
   static int lengthAt(Origins origins, long from) {
     long left = (long) origins.learners() * origins.count() - from;
     return (int) Math.max(0, Math.min(LinkPart.MOST_LINKS, left));

@@ -6,29 +6,29 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
 /**
- * What each link, an ordered pair of learners, has carried: kept by the host, for reports alone,
- * and never seen by a learner. Links from tracked origins count, at 20 bytes each, and none where
- * that would be more than {@value PairAccumulator#MOST_PAIRS} of them.
+ * Traffic counters per link, that is, per ordered pair of learners. The host keeps them for reports
+ * only; learners never see them. Only links from tracked origins are counted, at 20 bytes each, and
+ * none if there would be more than {@value PairAccumulator#MOST_PAIRS}.
  *
- * <p>Threads: a learner's own thread notes what it sent and what it mixed, so each count has one
- * writer, except that all who push to a learner raise the total of what was sent to it, which is
- * therefore atomic. {@link #lostShare} and {@link #totals} are for any thread at any time; what is
- * told of single links is for after all have stopped.
+ * <p>Threads: each learner's own thread records what it sent and mixed, so each counter has a
+ * single writer. The exception is the total sent to a learner, which all its senders increment
+ * atomically. {@link #lostShare} and {@link #totals} may be called from any thread at any time;
+ * per-link counters may be read only after all learners have stopped.
  */
 public final class LinkLog {
   private final Origins origins;
   private final int columns;
   private final int[] sent;
 
-  /** For each link, side by side: pushes that were mixed, and when the last one was. */
+  /** Two adjacent entries per link: the number of pushes mixed, and the time of the last. */
   private final long[] heard;
 
-  /** By target, over the links to it. */
+  /** Totals per target, over its incoming links. */
   private final AtomicLongArray sentTo;
 
   private final AtomicLongArray mixedBy;
 
-  /** What other nodes have told, in the same form. */
+  /** The per-target totals reported by other nodes. */
   private final AtomicLongArray sentElsewhere;
 
   private final AtomicLongArray mixedElsewhere;
@@ -49,7 +49,7 @@ public final class LinkLog {
     return (long) origins.learners() * origins.count() <= PairAccumulator.MOST_PAIRS;
   }
 
-  /** {@code source} has handed a push to {@code target} to the transport whole. */
+  /** Records that {@code source} handed a complete push for {@code target} to the transport. */
   public void onSent(int source, int target) {
     int column = columnOf(source);
     if (column >= 0) {
@@ -59,9 +59,9 @@ public final class LinkLog {
   }
 
   /**
-   * {@code target} has mixed a push of {@code source} whole.
+   * Records that {@code target} mixed a complete push from {@code source}.
    *
-   * @param sinceStartNs run time, 0 or more
+   * @param sinceStartNs time since the start of the run, 0 or more
    */
   public void onMixed(int source, int target, long sinceStartNs) {
     int column = columnOf(source);
@@ -74,25 +74,24 @@ public final class LinkLog {
   }
 
   /**
-   * Share of the pushes to {@code target}, of those that tracked origins sent, that it has not
-   * mixed; those on their way count until they are. What other nodes have sent counts as of when
-   * they last told, so that the share is too small rather than too large. NaN when none was sent.
-   * Takes the same time for any number of links.
+   * Returns the fraction of the pushes from tracked origins that {@code target} has not mixed;
+   * pushes in flight count as lost until they are mixed. Other nodes' sends count as of their last
+   * report, so the result errs low. NaN if nothing was sent. Takes constant time.
    */
   public double lostShare(int target) {
     if (sent.length == 0) {
       return Double.NaN;
     }
-    // First, so that what is mixed meanwhile was sent before.
+    // Read the mixed count first, so that every push it includes is also in the sent count.
     long arrived = mixedBy.getAcquire(target) + mixedElsewhere.get(target);
     long all = sentTo.get(target) + sentElsewhere.get(target);
     return all == 0 ? Double.NaN : Math.max(0, (double) (all - arrived) / all);
   }
 
   /**
-   * What the nodes need to be told on which learners other than {@code hosted} live.
+   * Returns this node's totals for learners hosted elsewhere, to be reported to their nodes.
    *
-   * @param hosted learners of this node
+   * @param hosted the learners of this node
    */
   public LinkTotals totals(BitSet hosted) {
     int[] targets =
@@ -107,9 +106,10 @@ public final class LinkLog {
   }
 
   /**
-   * Another node has told its totals anew. What a node told that has gone since stays counted.
+   * Replaces another node's previous totals with its new ones. A departed node's last report stays
+   * counted.
    *
-   * @param before what it told last; {@link LinkTotals#NONE} at first
+   * @param before that node's previous report; initially {@link LinkTotals#NONE}
    */
   public void hear(LinkTotals told, LinkTotals before) {
     count(told, 1);
@@ -126,7 +126,7 @@ public final class LinkLog {
     }
   }
 
-  /** What the links from {@code from} on have carried, with what is known of their staleness. */
+  /** Returns the traffic and staleness of the page of links that starts at {@code from}. */
   LinkPart part(long from, PairAccumulator pairs) {
     LinkPart part = LinkPart.none(from, LinkGathering.lengthAt(origins, from));
     for (int i = 0; i < part.sent().length; i++) {

@@ -1,32 +1,32 @@
 package dev.starling.measure;
 
 /**
- * What one node knows of {@value #MOST_LINKS} links at most, to be sent and added to what other
- * nodes know of the same: the source's node what was sent, the target's what was mixed and how
- * stale it was, and each node that a learner has lived on its share of these. Immutable by
- * agreement: the arrays are not copied.
+ * One node's counters for a page of at most {@value #MOST_LINKS} links; serializable and mergeable
+ * across nodes. The source's node knows the pushes sent, and the target's node knows the pushes
+ * mixed and the staleness. After a migration, each node that hosted a learner contributes its
+ * share. Immutable by convention: the arrays are not copied.
  *
- * @param from the first link: links go by the source's column and then by target, and the one from
- *     a learner to itself has its place too
- * @param sent pushes by link
- * @param mixed pushes by link
- * @param heardNs run time of the last push mixed, by link; 0 where there was none
- * @param stalenessSums over rows of the grid, by link
- * @param rows of the grid, by link
+ * @param from index of the first link; links are ordered by the source's column and then by target,
+ *     self-links included
+ * @param sent pushes sent, per link
+ * @param mixed pushes mixed, per link
+ * @param heardNs run time of the last push mixed, per link; 0 if there was none
+ * @param stalenessSums staleness summed over grid rows, per link
+ * @param rows number of those grid rows, per link
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record LinkPart(
     long from, int[] sent, int[] mixed, long[] heardNs, long[] stalenessSums, int[] rows) {
-  /** What fits into a message: 28 bytes each. */
+  /** The most links that fit in one message, at 28 bytes each. */
   static final int MOST_LINKS = 1 << 12;
 
-  /** Of a node that knows nothing of these links. */
+  /** Returns a page of zero counters. */
   public static LinkPart none(long from, int links) {
     return new LinkPart(
         from, new int[links], new int[links], new long[links], new long[links], new int[links]);
   }
 
-  /** What both know. */
+  /** Merges two nodes' counters for the same page. */
   public LinkPart plus(LinkPart other) {
     if (from != other.from || sent.length != other.sent.length) {
       throw new IllegalArgumentException(
@@ -43,7 +43,7 @@ public record LinkPart(
     return both;
   }
 
-  /** In updates; NaN when not measured. */
+  /** Returns the mean staleness of link {@code i} in updates; NaN if not measured. */
   double staleness(int i) {
     return (double) stalenessSums[i] / rows[i];
   }

@@ -4,28 +4,28 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The links of a run as it ended. Immutable.
+ * Per-link traffic and staleness at the end of a run. Immutable.
  *
  * @param learners n
- * @param links how many there are between learners of the run, from tracked origins
- * @param rows one for each link, by source and target; the stalest {@value #MOST_ROWS} of them
- *     where there are more, and none where they were not counted at all
+ * @param links number of links from tracked origins to other learners
+ * @param rows one per link, sorted by source and target; only the stalest {@value #MOST_ROWS} if
+ *     there are more, and empty if links were not counted
  */
 public record LinkTable(int learners, long links, List<Link> rows) {
-  /** What fits into a file that people still open: all links of 256 learners. */
+  /** Keeps the file small enough to open; covers all links of 256 learners. */
   static final int MOST_ROWS = 1 << 16;
 
   private static final Comparator<Link> STALEST_FIRST =
       Comparator.comparingDouble((Link link) -> rank(link.staleness)).reversed();
 
   /**
-   * @param source who pushes
-   * @param target who mixes
-   * @param sent pushes handed to the transport whole
-   * @param mixed of these, mixed whole
-   * @param staleness of the target about the source, mean over the window in updates, by whatever
-   *     way it heard; NaN when not measured
-   * @param lastHeardSeconds run time of the last push mixed; NaN when none was
+   * @param source the sender
+   * @param target the receiver
+   * @param sent complete pushes handed to the transport
+   * @param mixed how many of them were mixed completely
+   * @param staleness the target's mean staleness about the source over the window, in updates,
+   *     counting indirect paths too; NaN if not measured
+   * @param lastHeardSeconds run time of the last push mixed; NaN if there was none
    */
   public record Link(
       int source, int target, long sent, long mixed, double staleness, double lastHeardSeconds) {}
@@ -35,17 +35,17 @@ public record LinkTable(int learners, long links, List<Link> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** Whether the links of every learner of the run count, with a row or without. */
+  /** Returns whether every learner is a tracked origin, even if some links have no row. */
   public boolean isOfAllOrigins() {
     return links == (long) learners * (learners - 1);
   }
 
-  /** Whether every link of the run has its row. */
+  /** Returns whether every link of the run has a row. */
   public boolean isComplete() {
     return rows.size() == (long) learners * (learners - 1);
   }
 
-  /** The links with the largest mean staleness, that first. */
+  /** Returns the links with the highest mean staleness, in descending order. */
   public List<Link> stalest(int count) {
     return rows.stream()
         .filter(link -> !Double.isNaN(link.staleness()))
@@ -54,7 +54,7 @@ public record LinkTable(int learners, long links, List<Link> rows) {
         .toList();
   }
 
-  /** What is not measured comes last. */
+  /** Returns a sort key that ranks unmeasured links as the least stale. */
   static double rank(double staleness) {
     return Double.isNaN(staleness) ? -1 : staleness;
   }

@@ -1,20 +1,20 @@
 package dev.starling.measure;
 
 /**
- * How many pushes one node has sent to learners of other nodes, and how many those learners mixed
- * while they lived there: what the nodes that they live on need to tell which share was lost.
- * Totals since the run began. Immutable by agreement: the arrays are not copied.
+ * One node's push totals, since the start of the run, for learners hosted elsewhere: the pushes it
+ * sent to them, and the pushes they mixed while it hosted them. Their current nodes need these
+ * totals to compute loss rates. Immutable by convention: the arrays are not copied.
  *
- * @param targets ids, rising
- * @param sent to each
- * @param mixed by each
+ * @param targets learner ids, ascending
+ * @param sent pushes sent to each target
+ * @param mixed pushes mixed by each target
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record LinkTotals(int[] targets, long[] sent, long[] mixed) {
-  /** Nothing was sent. */
+  /** The empty report. */
   public static final LinkTotals NONE = new LinkTotals(new int[0], new long[0], new long[0]);
 
-  /** Refuses arrays of different lengths. */
+  /** Rejects arrays of different lengths. */
   public LinkTotals {
     if (targets.length != sent.length || targets.length != mixed.length) {
       throw new IllegalArgumentException(

@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Finds the learner with the worst model, and stays with it as long as no other one is clearly
- * worse: models that learn from each other lie so close that the last one of a single evaluation is
- * another one each time. Each learner counts with the mean of its scores, in which an evaluation
- * has a weight of 1/8, and those before it the rest. Used by one thread.
+ * Finds the learner with the worst model, with hysteresis: the choice changes only when another
+ * learner is clearly worse. Gossiping models score so similarly that the worst would otherwise
+ * change at every evaluation. Each learner's score is an exponential moving average that gives the
+ * newest evaluation a weight of 1/8. Used by one thread.
  */
 public final class ModelRanking {
   private static final double WEIGHT = 0.125;
 
-  /** In standard errors of the accuracy in the middle. */
+  /** Noise margin for classification, in standard errors of the median accuracy. */
   private static final double CHANCE_OF_CLASSES = 2;
 
-  /** As a share of the loss in the middle, of whose scatter nothing is known. */
+  /** Noise margin for regression, as a fraction of the median loss, whose variance is unknown. */
   private static final double CHANCE_OF_LOSS = 0.05;
 
   private final Map<Integer, Standing> learners = new HashMap<>();
@@ -26,15 +26,15 @@ public final class ModelRanking {
   private int named = -1;
 
   /**
-   * @param error share of the samples told wrongly, or the loss
+   * @param error the misclassification rate, or the loss for regression
    */
   private record Standing(int learner, double error, long updates, boolean isDiverged) {}
 
   /**
-   * Takes up an evaluation of one learner.
+   * Records an evaluation of one learner.
    *
-   * @param accuracy NaN where there are no classes
-   * @param loss NaN when there was no model to be scored, which changes nothing
+   * @param accuracy NaN for regression
+   * @param loss NaN if there was no model to evaluate, which leaves the ranking unchanged
    */
   public void add(int learner, double accuracy, double loss, long updates, boolean isDiverged) {
     isOfClasses = !Double.isNaN(accuracy) || (isOfClasses && Double.isNaN(loss));
@@ -53,15 +53,15 @@ public final class ModelRanking {
     learners.put(learner, new Standing(learner, mean, updates, false));
   }
 
-  /** This learner is not there any more. */
+  /** Removes a learner that has left. */
   public void forget(int learner) {
     learners.remove(learner);
   }
 
   /**
-   * The learner with the worst model, a diverged one before all others.
+   * Returns the learner with the worst model; a diverged model ranks worst.
    *
-   * @param samples by which the models were judged; 0 when not known
+   * @param samples size of the evaluation set; 0 if unknown
    */
   public WorstModel worst(int samples) {
     Standing[] sound =
@@ -112,7 +112,7 @@ public final class ModelRanking {
     return isOfClasses ? error - other : error / other - 1;
   }
 
-  /** NaN of none. */
+  /** Returns the median; NaN if empty. */
   private static double median(Standing[] all, ToDoubleFunction<Standing> figure) {
     double[] sorted = Arrays.stream(all).mapToDouble(figure).sorted().toArray();
     int middle = sorted.length / 2;

@@ -1,21 +1,21 @@
 package dev.starling.measure;
 
 /**
- * How far the tracked learners of one node had come at some rows of the grid: what other nodes need
- * to tell how stale their learners are about these. Immutable by agreement: the arrays are not
- * copied.
+ * The own versions of one node's tracked learners at some grid rows. Other nodes need them to
+ * compute their learners' staleness about these origins. Immutable by convention: the arrays are
+ * not copied.
  *
- * @param rows indices of the rows, rising
- * @param learners ids, each tracked
- * @param versions own {@link dev.starling.version.Version}s, one row after the other: {@code
+ * @param rows row indices, ascending
+ * @param learners ids of tracked learners
+ * @param versions their own {@link dev.starling.version.Version}s in row-major order, {@code
  *     rows.length × learners.length}
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record OwnVersions(long[] rows, int[] learners, long[] versions) {
-  /** Nothing was recorded. */
+  /** The empty report. */
   public static final OwnVersions NONE = new OwnVersions(new long[0], new int[0], new long[0]);
 
-  /** Refuses rows that are not as many as the learners and the versions say. */
+  /** Rejects a {@code versions} array whose length is not rows × learners. */
   public OwnVersions {
     if ((long) rows.length * learners.length != versions.length) {
       throw new IllegalArgumentException(
@@ -28,7 +28,6 @@ public record OwnVersions(long[] rows, int[] learners, long[] versions) {
     }
   }
 
-  /** Whether it tells nothing. */
   public boolean isEmpty() {
     return versions.length == 0;
   }

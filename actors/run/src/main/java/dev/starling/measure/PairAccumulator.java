@@ -5,9 +5,9 @@ import dev.starling.version.Version;
 import java.util.BitSet;
 
 /**
- * Mean staleness of each pair over rows. Kept for at most {@value #MOST_PAIRS} pairs, at 12 bytes
- * each, and with more than {@value #EVERY_ROW} pairs in every so-manieth row only, so that a second
- * of measuring costs no more than with so many. Not safe for use by several threads.
+ * Accumulates each pair's mean staleness over grid rows. Enabled for at most {@value #MOST_PAIRS}
+ * pairs, at 12 bytes each. With more than {@value #EVERY_ROW} pairs, rows are subsampled so that
+ * the cost per second stays at about that of so many pairs. Not thread-safe.
  */
 final class PairAccumulator {
   static final int MOST_PAIRS = 1 << 21;
@@ -47,12 +47,12 @@ final class PairAccumulator {
     }
   }
 
-  /** Staleness summed over the rows that the two were in together; 0 where none is kept. */
+  /** Returns the staleness summed over the sampled rows that contain the pair; 0 if disabled. */
   long sum(int holder, int column) {
     return sums.length == 0 ? 0 : sums[holder * columns + column];
   }
 
-  /** How many rows these are. */
+  /** Returns the number of rows in {@link #sum}. */
   int rows(int holder, int column) {
     return rows.length == 0 ? 0 : rows[holder * columns + column];
   }

@@ -3,16 +3,16 @@ package dev.starling.measure;
 import java.util.Arrays;
 
 /**
- * Mean of a correlated series of rows, and its standard error by batch means (Law and Kelton,
- * "Simulation Modeling and Analysis", §9.5): consecutive rows are grouped into batches so long that
- * their means are nearly independent. Between {@value #LEAST_BATCHES} and twice as many batches are
- * held; when they are full, neighbours are joined and batches become twice as long, so memory is
- * constant.
+ * Mean of an autocorrelated series of rows, and its standard error by batch means (Law and Kelton,
+ * "Simulation Modeling and Analysis", §9.5): consecutive rows are grouped into batches long enough
+ * for their means to be nearly independent. Between {@value #LEAST_BATCHES} and twice as many
+ * batches are kept; when all are full, adjacent batches merge and the batch length doubles, so
+ * memory is constant.
  *
- * <p>A row has a sum and a weight. A node that holds some of the pairs of a row gives the sum over
- * these, as a share of all pairs of the row, and their share as the weight; batches go by the index
- * of the row, so those of several nodes add up to what one node with all pairs would have. Not safe
- * for use by several threads.
+ * <p>Each row has a sum and a weight. A node that holds only some of a row's pairs passes their sum
+ * divided by the row's total number of pairs, and their fraction as the weight. Batches are aligned
+ * by row index, so the batches of several nodes add up to those of a single node with all pairs.
+ * Not thread-safe.
  */
 final class RowBatches {
   private static final int LEAST_BATCHES = 20;
@@ -25,13 +25,13 @@ final class RowBatches {
   private long span;
 
   /**
-   * @param from index of the first row that may come
+   * @param from index of the first row that may be added
    */
   RowBatches(long from) {
     this.from = from;
   }
 
-  /** Adds row {@code index}, not below the first. */
+  /** Adds row {@code index}, which must be at least {@code from}. */
   void add(long index, double sum, double weight) {
     long offset = index - from;
     makeRoomFor(offset);
@@ -43,7 +43,10 @@ final class RowBatches {
     }
   }
 
-  /** Where the batches of the others begin later, they count where most of each lies. */
+  /**
+   * Merges a snapshot. If its batches start later, each goes to the batch that contains its
+   * midpoint.
+   */
   void add(BatchSums others) {
     long shift = others.from() - from;
     while (length < others.length()) {

@@ -5,19 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How stale the worst holder was about each origin, at rows of which a node holds some pairs alone:
- * the worst of all is known once every node has told of the same row. Kept of every so-manieth row,
- * {@value #MOST_ROWS} at most and fewer where there are more than 128 origins, so that they fit
- * into a message: where there are more, every other one is left out. Which rows are kept depends on
- * their index alone, so the nodes keep the same. Immutable by agreement: the arrays are not copied.
+ * The maximum staleness over holders, per origin, for rows whose pairs are spread over several
+ * nodes. The global maximum is known once every node has reported the row. To fit in a message,
+ * rows are subsampled to at most {@value #MOST_ROWS}, or fewer with more than 128 origins; on
+ * overflow the stride doubles. The sample depends only on the row index, so all nodes keep the same
+ * rows. Immutable by convention: the arrays are not copied.
  *
- * @param stride rows whose index is a multiple of it are kept
- * @param rows their indices, rising
- * @param pairs of each row that are told of
- * @param allPairs of each row
- * @param maxima one for each column, row by row; {@value #NOBODY} where there is no pair
+ * @param stride rows whose index is a multiple of the stride are kept
+ * @param rows indices of the kept rows, ascending
+ * @param pairs pairs reported, per row
+ * @param allPairs total pairs, per row
+ * @param maxima one per row and column, in row-major order; {@value #NOBODY} if there is no pair
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs, int[] maxima) {
   static final int NOBODY = -1;
   static final RowMaxima NONE = new RowMaxima(1, new long[0], new long[0], new long[0], new int[0]);
@@ -26,7 +26,9 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
   private static final int LEAST_ROWS = 2;
   private static final int MOST_MAXIMA = MOST_ROWS * 128;
 
-  /** With one more row, if it is one to be kept; {@code fresh} is kept. */
+  /**
+   * Returns a copy with the row added, if the stride selects it. Takes ownership of {@code fresh}.
+   */
   RowMaxima with(long row, long itsPairs, long itsAllPairs, int[] fresh) {
     return row % stride != 0
         ? this
@@ -35,7 +37,7 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
                 stride, new long[] {row}, new long[] {itsPairs}, new long[] {itsAllPairs}, fresh));
   }
 
-  /** What both tell. */
+  /** Merges two reports. */
   RowMaxima plus(RowMaxima other) {
     List<Row> all = new ArrayList<>();
     long wide = Math.max(stride, other.stride);
@@ -63,7 +65,7 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
     return of(wide, all);
   }
 
-  /** Mean over the rows of which all pairs are told, and over their origins; NaN without any. */
+  /** Returns the mean over fully reported rows and their origins; NaN if there are none. */
   double mean() {
     double sum = 0;
     int complete = 0;
@@ -76,7 +78,7 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
     return sum / complete;
   }
 
-  /** Mean over the origins that have a holder. */
+  /** Returns the mean over the origins that have a holder. */
   static double mean(int[] maxima) {
     long sum = 0;
     int held = 0;
@@ -112,10 +114,13 @@ public record RowMaxima(long stride, long[] rows, long[] pairs, long[] allPairs,
     return Math.max(LEAST_ROWS, Math.min(MOST_ROWS, MOST_MAXIMA / Math.max(1, columns)));
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Row(long index, long pairs, long allPairs, int[] maxima) {
 
-    /** The nodes saw who was there at different times if they do not agree on all pairs. */
+    /**
+     * Merges two reports of a row. Different pair totals mean that the nodes had different
+     * membership views, so the row can never be complete.
+     */
     Row plus(Row other) {
       int[] worst = maxima.clone();
       for (int i = 0; i < worst.length; i++) {

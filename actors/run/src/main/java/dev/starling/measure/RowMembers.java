@@ -4,17 +4,19 @@ import dev.starling.version.Origins;
 import java.util.BitSet;
 
 /**
- * Whose pairs a row joins: all live learners are origins, so far as they are tracked, and those
- * that live on this node are holders. Immutable.
+ * The membership over which a row is joined: the live tracked learners are origins, and the live
+ * learners on this node are holders. Immutable.
  *
- * @param live all learners that are there; not to be changed
- * @param holders of these, those of this node
- * @param columns of the live origins
- * @param sources of the holders, those that are tracked
+ * @param live all live learners; must not be modified
+ * @param holders the live learners on this node
+ * @param columns the columns of the live origins
+ * @param sources the holders that are also tracked origins
  */
 record RowMembers(BitSet live, BitSet holders, BitSet columns, BitSet sources) {
 
-  /** Of the learners that are {@code live} those that are {@code hosted} here. */
+  /**
+   * Derives the membership from the {@code live} learners and those {@code hosted} on this node.
+   */
   static RowMembers of(Origins origins, BitSet live, BitSet hosted) {
     BitSet all = (BitSet) live.clone();
     BitSet holders = (BitSet) live.clone();
@@ -29,12 +31,14 @@ record RowMembers(BitSet live, BitSet holders, BitSet columns, BitSet sources) {
     return new RowMembers(all, holders, columns, sources);
   }
 
-  /** Pairs of a row on all nodes together. */
+  /** Returns the number of pairs in a row, over all nodes. */
   long allPairs() {
     return (long) columns.cardinality() * (live.cardinality() - 1);
   }
 
-  /** Share of the pairs of a row whose holder lives here; 0 where there is no pair. */
+  /**
+   * Returns the fraction of a row's pairs whose holder is on this node; 0 if there are no pairs.
+   */
   double share() {
     long held = (long) columns.cardinality() * holders.cardinality() - sources.cardinality();
     return allPairs() == 0 ? 0 : (double) held / allPairs();

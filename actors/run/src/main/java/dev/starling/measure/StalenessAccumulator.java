@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Staleness joined from complete rows and summed up over them: for holder j of this node and origin
- * i ≠ j, both live, S = N_i[i] − N_j[i] at one instant. A row counts by the share of its pairs that
- * this node holds. Not safe for use by several threads.
+ * Computes staleness from complete rows and accumulates it. For a live holder j on this node and a
+ * live origin i ≠ j, S = N_i[i] − N_j[i] at one instant. A row is weighted by the fraction of its
+ * pairs that this node holds. Not thread-safe.
  */
 final class StalenessAccumulator {
-  /** Below this staleness the pairs of a row are counted by origin, which is cheap. */
+  /** Fast path: pairs below this staleness are counted per origin and added in bulk. */
   private static final int COMMON = 32;
 
   private final Origins origins;
@@ -42,9 +42,9 @@ final class StalenessAccumulator {
   private long rowUncovered;
 
   /**
-   * @param history of the origins, which outlives the window of this tally
-   * @param intervalNs between two rows
-   * @param from index of the first row that counts
+   * @param history the origins' update history, which outlives this accumulator's window
+   * @param intervalNs time between two rows
+   * @param from index of the first row in the window
    */
   StalenessAccumulator(Origins origins, UpdateHistory history, long intervalNs, long from) {
     this.origins = origins;
@@ -64,7 +64,7 @@ final class StalenessAccumulator {
     rowOriginMax = new int[origins.count()];
   }
 
-  /** Joins {@code row} over the learners that are there, as the latest row. */
+  /** Computes the staleness of all live pairs in {@code row}, which becomes the latest row. */
   void join(GridRow row, RowMembers members) {
     live.clear();
     live.or(members.live());
@@ -87,22 +87,22 @@ final class StalenessAccumulator {
     joinOrigins(row);
   }
 
-  /** Whether the latest row had pairs. */
+  /** Returns whether the latest row had any pairs. */
   boolean hasPairs() {
     return rowPairs > 0;
   }
 
-  /** Share of the pairs of the latest row that are held here. */
+  /** Returns the fraction of the latest row's pairs that this node holds. */
   double latestShare() {
     return (double) rowPairs / rowAllPairs;
   }
 
-  /** Mean of the latest row, by that share. */
+  /** Returns the latest row's mean staleness, weighted by {@link #latestShare}. */
   double latestUpdates() {
     return (double) rowSum / rowAllPairs;
   }
 
-  /** Counts {@code row}, the latest one, in, unless it had no pairs. */
+  /** Adds {@code row}, which must be the latest, to the window's totals, unless it had no pairs. */
   void count(GridRow row) {
     if (!hasPairs()) {
       return;
@@ -117,8 +117,8 @@ final class StalenessAccumulator {
   }
 
   /**
-   * @param dropped rows that somebody never completed, by their share
-   * @param sum over all rows since the start
+   * @param dropped rows that were never completed, weighted by this node's fraction of their pairs
+   * @param sum the total over all rows since the start
    */
   StalenessPart part(double dropped, StalenessSum sum) {
     return new StalenessPart(
@@ -137,7 +137,7 @@ final class StalenessAccumulator {
         sum);
   }
 
-  /** Mean staleness of each pair over the rows counted in. */
+  /** Returns the per-pair staleness over the window. */
   PairAccumulator pairs() {
     return pairs;
   }
@@ -212,7 +212,7 @@ final class StalenessAccumulator {
 
   private void countHolders() {
     for (int j = holders.nextSetBit(0); j >= 0; j = holders.nextSetBit(j + 1)) {
-      // NaN where no other origin is tracked and live.
+      // The mean is NaN if there is no other live, tracked origin.
       if (rowHolderMean[j] >= 0) {
         holderSums[j] += rowHolderMean[j];
         holderRows[j]++;

@@ -7,24 +7,25 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Exact staleness, measured by the host and never fed back to a learner. Each learner's versions
- * are recorded at the first moment after each instant {@code startNs + k·intervalNs}; when all live
- * learners of row k are there, the row is joined, so that both counts of a pair are of one instant.
- * What clocks of several machines differ, times the update rate, is the error.
+ * Measures exact staleness on a regular time grid. The host takes the measurements, and learners
+ * never see them. Row k holds each learner's version vector, recorded as soon as possible after
+ * {@code startNs + k·intervalNs}. Once all live learners have recorded the row, it is joined: each
+ * holder's knowledge of an origin is compared with that origin's own version at the same instant.
+ * The error is the clock skew between machines times the update rate.
  *
- * <p>On several nodes each node joins the pairs whose holders live there. It learns from the others
- * how far their tracked learners had come ({@link #recordOwn}), and tells them the same of its own
- * ({@link #takeOwn}), some rows at a time; its rows wait for these as they wait for a learner that
- * lags behind. {@link StalenessPart}s of the nodes add up. A message that is late, lost or comes
- * twice costs rows, but none is joined wrong: a row takes what is said of its own index alone.
+ * <p>In a cluster, each node joins the pairs whose holders it hosts. Nodes exchange the own
+ * versions of their tracked learners, several rows at a time ({@link #takeOwn}, {@link
+ * #recordOwn}), and a row waits for those as it does for a late local learner. The nodes' {@link
+ * StalenessPart}s add up. A late, lost or duplicated message may cost rows but never corrupts one,
+ * because a row accepts only data for its own index.
  *
- * <p>{@link GridRing} says how many rows are held open; a row that is overwritten before it is
- * complete is dropped and counted. So are rows that are open while learners move from node to node.
+ * <p>{@link GridRing} limits the number of open rows. A row that is overwritten before it is
+ * complete is dropped and counted, as are rows that are open while learners migrate between nodes.
  *
- * <p>Any thread may call; each learner must be recorded in rising order of the rows.
+ * <p>Thread-safe. Each learner must be recorded in ascending row order.
  */
 public final class StalenessGrid {
-  /** Of versions told to other nodes at once: 128 KiB. */
+  /** The most versions sent to other nodes in one message: 128 KiB. */
   private static final int MOST_TOLD = 1 << 14;
 
   private final Origins origins;
@@ -44,10 +45,10 @@ public final class StalenessGrid {
   private long toldUntil;
 
   /**
-   * A grid that expects all learners, here, and measures from its first row on.
+   * Creates a grid that expects all learners on this node and measures from row 0.
    *
-   * @param intervalNs between two rows, above 0
-   * @param startNs when row 0 is due
+   * @param intervalNs time between two rows, above 0
+   * @param startNs the time of row 0
    */
   public StalenessGrid(int learners, Origins origins, long intervalNs, long startNs) {
     if (learners != origins.learners()) {
@@ -68,39 +69,39 @@ public final class StalenessGrid {
     tally = new StalenessAccumulator(origins, history, intervalNs, 0);
   }
 
-  /** When row {@code gridIndex} is due. */
+  /** Returns the time at which row {@code gridIndex} is due. */
   public long timeNs(long gridIndex) {
     return startNs + gridIndex * intervalNs;
   }
 
   /**
-   * The row that a lane records first whose clocks start at {@code nowNs}: what was due before is
-   * not for it to tell.
+   * Returns the first row to be recorded by a lane whose clocks start at {@code nowNs}; the lane
+   * cannot report earlier rows.
    */
   public long firstIndexFrom(long nowNs) {
     long sinceStartNs = nowNs - startNs;
-    // Nothing has happened yet when row 0 is a little late.
+    // Row 0 may be recorded slightly late, because nothing has happened yet.
     return sinceStartNs < intervalNs ? 0 : (sinceStartNs + intervalNs - 1) / intervalNs;
   }
 
-  /** The first row for which nobody here has been recorded yet. */
+  /** Returns the first row that no local learner has recorded yet. */
   public synchronized long nextIndex() {
     return nextIndex;
   }
 
-  /** When the first row is due for which nobody here has been recorded yet. */
+  /** Returns the time at which row {@link #nextIndex()} is due. */
   public synchronized long nextNs() {
     return timeNs(nextIndex);
   }
 
-  /** For how long a row waits for those who are late, in nanoseconds. */
+  /** Returns how long a row waits for late learners, in nanoseconds. */
   public synchronized long timeoutNs() {
     return ring.depth() * intervalNs;
   }
 
   /**
-   * Records what {@code learner}, which lives here, knew at {@link #timeNs} of {@code gridIndex};
-   * joins a full row.
+   * Records the versions that the local {@code learner} knew at the {@link #timeNs} of {@code
+   * gridIndex}, and joins the row if it is now complete.
    */
   public synchronized void record(int learner, long gridIndex, VersionVector versions) {
     GridRow row = open(gridIndex);
@@ -112,8 +113,8 @@ public final class StalenessGrid {
   }
 
   /**
-   * The same of a learner that has come back and waits for a model: others are stale about it, and
-   * it holds nothing that could be.
+   * Records a restarted learner that is waiting for a model. It counts as an origin but not as a
+   * holder, because it holds nothing that could be stale.
    */
   public synchronized void recordAwaiting(int learner, long gridIndex, VersionVector versions) {
     GridRow row = open(gridIndex);
@@ -125,13 +126,13 @@ public final class StalenessGrid {
   }
 
   /**
-   * Records how far learners of another node had come; joins the rows that this completes. Rows
-   * that are held no more are passed over, and so are those further ahead of this node's own than
-   * half of the rows that it holds: a clock that is wrong must not push its rows out.
+   * Records the own versions of another node's learners and joins the rows that this completes.
+   * Ignores evicted rows, and rows more than half the ring ahead of this node, so that a skewed
+   * clock cannot evict this node's rows.
    */
   public void recordOwn(OwnVersions told) {
     for (int i = 0; i < told.rows().length; i++) {
-      // Row by row: lanes that record must not wait for all of them.
+      // Lock per row, so that recording lanes do not wait for the whole message.
       recordOwn(told, i);
     }
   }
@@ -153,9 +154,10 @@ public final class StalenessGrid {
   }
 
   /**
-   * What has been recorded since the last call, for the other nodes: of rows that all tracked
-   * learners of this node have recorded, up to {@value #MOST_TOLD} versions, the earliest first;
-   * {@link OwnVersions#NONE} when there are none. To be called again at once while it is not empty.
+   * Returns the own versions recorded since the last call, to be sent to the other nodes: the rows
+   * that all local tracked learners have recorded, earliest first, up to {@value #MOST_TOLD}
+   * versions. Returns {@link OwnVersions#NONE} if there are none. Call repeatedly until the result
+   * is empty.
    */
   public synchronized OwnVersions takeOwn() {
     int[] learners = members.sources().stream().toArray();
@@ -169,7 +171,7 @@ public final class StalenessGrid {
       GridRow row = ring.find(index);
       if (row != null && row.hasHolders(members.sources())) {
         rows.add(row);
-        // Learners record rising rows, so what is incomplete before this one stays so.
+        // Learners record in ascending order, so earlier incomplete rows will never complete.
         toldUntil = index + 1;
       }
     }
@@ -185,22 +187,22 @@ public final class StalenessGrid {
         : new OwnVersions(rows.stream().mapToLong(GridRow::index).toArray(), learners, versions);
   }
 
-  /** {@link #expect(BitSet, BitSet)} of learners that all live here. */
+  /** Calls {@link #expect(BitSet, BitSet)} with all live learners on this node. */
   public void expect(BitSet live) {
     expect(live, live);
   }
 
   /**
-   * From now on rows are complete with these learners; also those that are still open.
+   * Sets the learners that a row needs to be complete, including for rows that are already open.
    *
-   * @param live all learners that are there, on whatever node
-   * @param hosted those that live here; others than the live do not matter
+   * @param live all live learners, on any node
+   * @param hosted the learners on this node; those that are not live are ignored
    */
   public synchronized void expect(BitSet live, BitSet hosted) {
     members = RowMembers.of(origins, live, hosted);
     ring.keepOnly(members.holders());
     ring.fit(members.holders().cardinality()).forEach(this::drop);
-    // In the order of time: a row's successor lies one further in the ring.
+    // Go by row index, not ring position, so that rows are joined in time order.
     for (long index = Math.max(0, nextIndex - ring.depth()); index < nextIndex; index++) {
       GridRow row = ring.find(index);
       if (row != null) {
@@ -210,11 +212,11 @@ public final class StalenessGrid {
   }
 
   /**
-   * Measures afresh, with row {@code gridIndex} the first that counts: the end of the burn-in. Of
-   * rows before it the summary shows the latest alone.
+   * Starts a new measurement window at row {@code gridIndex}, the end of the burn-in. Earlier rows
+   * appear in the summary only as its latest row.
    */
   public void measureFrom(long gridIndex) {
-    // It takes up to 25 MB, which the lanes need not wait for.
+    // Allocate outside the lock: it takes up to 25 MB, and the lanes should not wait for that.
     StalenessAccumulator fresh = new StalenessAccumulator(origins, history, intervalNs, gridIndex);
     synchronized (this) {
       measuredFrom = gridIndex;
@@ -223,24 +225,24 @@ public final class StalenessGrid {
     }
   }
 
-  /** What has been measured so far of the pairs whose holders live here. */
+  /** Returns the measurements so far for the pairs whose holders are on this node. */
   public synchronized StalenessPart part() {
     return tally.part(dropped, sum());
   }
 
-  /** What has been measured so far, of a grid that holds all learners. */
+  /** Returns the summary so far, for a grid that hosts all learners. */
   public StalenessSummary summary() {
     return part().summary();
   }
 
-  /** Of all rows joined since the start. */
+  /** Returns the running total over all rows joined since the start. */
   public synchronized StalenessSum sum() {
     return new StalenessSum(sumRows, sumUpdates);
   }
 
   /**
-   * What each link has carried, by {@code log}, beside how stale its target has been about its
-   * source; of a grid that holds all learners.
+   * Returns each link's traffic from {@code log}, with its target's staleness about its source, for
+   * a grid that hosts all learners.
    */
   public LinkTable links(LinkLog log) {
     LinkGathering gathering = new LinkGathering(origins);
@@ -250,12 +252,12 @@ public final class StalenessGrid {
     return gathering.table();
   }
 
-  /** The same so far as this node knows, of the links that a {@link LinkGathering} asks for. */
+  /** Returns this node's share of one page of links, as requested by a {@link LinkGathering}. */
   public synchronized LinkPart linkPart(LinkLog log, long from) {
     return log.part(from, tally.pairs());
   }
 
-  /** The row with this index, begun if it is new; null when it has been dropped. */
+  /** Returns the row with this index, starting it if it is new; null if it has been evicted. */
   private GridRow open(long gridIndex) {
     GridRow row = ring.place(gridIndex);
     if (row.index() < gridIndex) {
@@ -270,7 +272,7 @@ public final class StalenessGrid {
       return;
     }
     if (row.index() < nextToJoin) {
-      // Joined after a later one it would put updates of the origins where they were not made.
+      // Joining out of order would put the origins' updates at the wrong times in the history.
       drop(row);
       return;
     }

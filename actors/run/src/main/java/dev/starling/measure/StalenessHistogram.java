@@ -3,8 +3,8 @@ package dev.starling.measure;
 import java.util.Arrays;
 
 /**
- * How often each staleness occurred, in whole updates: exact below {@value #EXACT_BELOW}, one
- * bucket for all above, of which only the largest is kept. Not safe for use by several threads.
+ * Histogram of staleness in whole updates: exact below {@value #EXACT_BELOW}, with one overflow
+ * bucket for which only the maximum is kept. Not thread-safe.
  */
 final class StalenessHistogram {
   private static final int EXACT_BELOW = 4096;
@@ -13,7 +13,7 @@ final class StalenessHistogram {
   private long total;
   private long max;
 
-  /** Adds {@code times} values of {@code staleness}; {@code times} above 0. */
+  /** Records {@code staleness} {@code times} times; {@code times} must be above 0. */
   void add(long staleness, long times) {
     counts[(int) Math.min(staleness, EXACT_BELOW)] += times;
     total += times;
@@ -28,7 +28,7 @@ final class StalenessHistogram {
     max = Math.max(max, other.max);
   }
 
-  /** Adds what {@link #counts} gave. */
+  /** Merges another histogram, given by its {@link #counts} and maximum. */
   void add(long[] others, long othersMax) {
     for (int i = 0; i < others.length; i++) {
       counts[i] += others[i];
@@ -37,7 +37,7 @@ final class StalenessHistogram {
     max = Math.max(max, othersMax);
   }
 
-  /** How often 0, 1, 2, … occurred, up to the largest that did. */
+  /** Returns the counts of 0, 1, 2, …, up to the last non-empty bucket. */
   long[] counts() {
     return Arrays.copyOf(counts, total == 0 ? 0 : (int) Math.min(max, EXACT_BELOW) + 1);
   }
@@ -53,8 +53,8 @@ final class StalenessHistogram {
   }
 
   /**
-   * Share of the values at 0, 1, 2, … updates, up to the largest that occurred, {@code most} parts
-   * at most, of which the last takes all that is above; empty without values.
+   * Returns the fraction of values at 0, 1, 2, … updates, up to the maximum, in at most {@code
+   * most} bins. The last bin includes the overflow. Empty if there are no values.
    */
   double[] shares(int most) {
     double[] shares = new double[total == 0 ? 0 : (int) Math.min(most, max + 1)];
@@ -65,9 +65,9 @@ final class StalenessHistogram {
   }
 
   /**
-   * The smallest staleness that the share {@code q} of all values does not exceed.
+   * Returns the smallest staleness that a fraction {@code q} of the values does not exceed.
    *
-   * @return NaN without values
+   * @return NaN if there are no values
    */
   double quantile(double q) {
     if (total == 0) {

@@ -1,35 +1,35 @@
 package dev.starling.measure;
 
 /**
- * What one node has measured of the exact staleness: of the pairs whose holders live there. Parts
- * of several nodes add up to the {@link StalenessSummary} that one node with all learners would
- * have, where they cover the same rows; where a node has dropped a row, the pairs of the others
- * count all the same, by their share of the row. Nodes are not independent, since they share
- * origins and rows, so the standard error is that of the rows joined over nodes, not one pooled
- * over nodes.
+ * One node's exact staleness measurements, for the pairs whose holders it hosts. If the nodes cover
+ * the same rows, their parts add up to the {@link StalenessSummary} of a single node with all
+ * learners. If one node dropped a row, the other nodes' pairs still count, weighted by their
+ * fraction of the row. Nodes share origins and rows and so are not independent; the standard error
+ * is therefore computed from the merged rows, not pooled over nodes.
  *
- * <p>One figure is not exact: {@code worstHolder} needs the maximum over the holders of all nodes,
- * row by row. Rows that a node holds alone all count; of the others those that {@link RowMaxima}
- * keeps, which are 32 to 64 spread evenly over the window, and fewer with more than 128 origins.
+ * <p>Only {@code worstHolder} is approximate, because it needs each row's maximum over the holders
+ * of all nodes. Rows held entirely by one node all count. The others are represented by the sample
+ * in {@link RowMaxima}: 32 to 64 rows spread evenly over the window, or fewer with more than 128
+ * origins.
  *
  * <p>Immutable.
  *
  * @param learners n
- * @param batches of the rows since the end of the burn-in
- * @param dropped rows since then that somebody never completed, each by the share of its pairs that
- *     the node holds
- * @param counts of rows and pairs by their staleness
- * @param max staleness of these
- * @param worstRows rows of which the node held all pairs
- * @param worstSum over these of the staleness of the worst holder, averaged over origins
- * @param worst the other rows, as far as kept
- * @param holders mean staleness of each row, summed by holder
- * @param origins mean staleness of each row, summed by origin
- * @param ages of the information
- * @param latest row joined
- * @param sum over all rows since the start
+ * @param batches batch sums of the rows since the end of the burn-in
+ * @param dropped rows since then that were never completed, weighted by the node's fraction of
+ *     their pairs
+ * @param counts histogram of staleness over rows and pairs
+ * @param max maximum staleness over rows and pairs
+ * @param worstRows number of rows whose pairs were all on this node
+ * @param worstSum sum over those rows of the worst holder's staleness, averaged over origins
+ * @param worst the sampled maxima of the other rows
+ * @param holders per holder, the sum of its mean staleness in each row
+ * @param origins per origin, the sum of its mean staleness in each row
+ * @param ages age of information
+ * @param latest the latest joined row
+ * @param sum the total over all rows since the start
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record StalenessPart(
     int learners,
     BatchSums batches,
@@ -44,7 +44,7 @@ public record StalenessPart(
     AgeCounts ages,
     LatestRow latest,
     StalenessSum sum) {
-  /** Nothing was measured. */
+  /** The part with no measurements. */
   public static final StalenessPart NONE =
       new StalenessPart(
           0,
@@ -63,7 +63,7 @@ public record StalenessPart(
 
   private static final int PICTURED = 40;
 
-  /** What both nodes have measured. */
+  /** Merges the measurements of two nodes. */
   public StalenessPart plus(StalenessPart other) {
     StalenessHistogram all = histogram();
     all.add(other.counts, other.max);
@@ -83,7 +83,7 @@ public record StalenessPart(
         sum.plus(other.sum));
   }
 
-  /** What is left of it when its node has gone: all but the latest row. */
+  /** Returns a copy without the latest row, for a node that has left. */
   public StalenessPart withoutLatest() {
     return new StalenessPart(
         learners,
@@ -101,12 +101,12 @@ public record StalenessPart(
         sum);
   }
 
-  /** Mean staleness of each learner as a holder; NaN of those that live elsewhere. */
+  /** Returns each learner's mean staleness as a holder; NaN for learners on other nodes. */
   public double[] byHolder() {
     return holders.means(learners);
   }
 
-  /** The figures of all pairs that are in it. */
+  /** Returns the summary statistics of all pairs in this part. */
   public StalenessSummary summary() {
     StalenessHistogram all = histogram();
     long rows = Math.round(batches.rows());
@@ -131,7 +131,7 @@ public record StalenessPart(
         all.shares(PICTURED));
   }
 
-  /** Each row that was kept stands for its share of those that were not held by one node. */
+  /** Combines the single-node rows with the sampled rows, which stand for all multi-node rows. */
   private double worstHolder() {
     double kept = worst.mean();
     double others = Math.max(0, batches.rows() - worstRows);

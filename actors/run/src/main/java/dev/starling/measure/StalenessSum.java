@@ -1,18 +1,20 @@
 package dev.starling.measure;
 
 /**
- * Mean staleness of the rows that a grid has joined since its start, those of the burn-in included,
- * as a sum: the difference of two gives the mean over the time between them. Sums of several nodes
- * add. Immutable.
+ * Running total of the mean staleness of all rows that a grid has joined, including the burn-in.
+ * The difference of two totals gives the mean over the time between them, and the totals of several
+ * nodes add up. Immutable.
  *
- * @param rows that were joined and had a pair, each by the share of its pairs that the node holds
- * @param updates sum over these rows of the mean over pairs, by the same share
+ * @param rows joined rows that had a pair, each weighted by the node's fraction of its pairs
+ * @param updates sum of those rows' mean staleness, with the same weights
  */
 public record StalenessSum(double rows, double updates) {
-  /** No row yet. */
+  /** The total of no rows. */
   public static final StalenessSum NONE = new StalenessSum(0, 0);
 
-  /** Mean staleness in updates of the rows since {@code earlier}; NaN without any. */
+  /**
+   * Returns the mean staleness in updates of the rows since {@code earlier}; NaN if there are none.
+   */
   public double meanSince(StalenessSum earlier) {
     return (updates - earlier.updates) / (rows - earlier.rows);
   }

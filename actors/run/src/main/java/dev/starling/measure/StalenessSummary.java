@@ -1,31 +1,32 @@
 package dev.starling.measure;
 
 /**
- * Exact staleness over a measuring window, in updates: S over ordered pairs of live learners i ≠ j,
- * with i a tracked origin. All figures are NaN (or 0 for counts) while no row is complete.
+ * Exact staleness S, in updates, over a measurement window and over the ordered pairs of live
+ * learners i ≠ j, where i is a tracked origin and j a holder. Until a row is complete, counts are 0
+ * and all other figures are NaN.
  *
- * @param rows complete rows of the grid in the window
- * @param rowsDropped rows in the window that some learner never completed; over several nodes their
- *     shares are added up
- * @param windowNs nanoseconds that the rows stand for
- * @param mean time and pair average of S
- * @param standardError of the mean, by batch means; optimistic when the window is short
+ * @param rows complete grid rows in the window
+ * @param rowsDropped rows in the window that some learner never completed; in a cluster, the sum of
+ *     the nodes' fractions
+ * @param windowNs time that the rows cover, in nanoseconds
+ * @param mean average of S over time and pairs
+ * @param standardError standard error of the mean, by batch means; optimistic for a short window
  * @param p50 median over rows and pairs
- * @param p99 of rows and pairs
- * @param max over rows and pairs
- * @param worstHolder time average of max over j of S, averaged over the origins i; over several
- *     nodes that of the rows that {@link RowMaxima} keeps
- * @param coverage share of the pairs (i, j) in which j had heard of i, in the last row; a pair in
- *     which j had not counts with all of i's updates
- * @param byHolder mean S of each learner as holder j; NaN where it was not live
- * @param byOrigin mean S of each learner as origin i; NaN where it is not tracked or not live
+ * @param p99 99th percentile over rows and pairs
+ * @param max maximum over rows and pairs
+ * @param worstHolder time average of the maximum of S over j, averaged over the origins i; in a
+ *     cluster, estimated from the rows that {@link RowMaxima} keeps
+ * @param coverage fraction of the pairs (i, j) in the last row in which j had heard of i; if j had
+ *     not, S is the number of all of i's updates
+ * @param byHolder mean S of each learner as holder j; NaN if it was not live
+ * @param byOrigin mean S of each learner as origin i; NaN if it is not tracked or not live
  * @param latestMean mean of the last row
- * @param latestP99 of the last row
- * @param latestMax of the last row
- * @param neverHeard pairs of the last row in which the holder had never heard of the origin
- * @param age of the information, over the pairs in which the holder had
- * @param shares of rows and pairs at a staleness of 0, 1, 2, …; the last takes all above; empty
- *     while no row is complete
+ * @param latestP99 99th percentile of the last row
+ * @param latestMax maximum of the last row
+ * @param neverHeard pairs in the last row in which the holder had never heard of the origin
+ * @param age age of information, over the pairs in which the holder had heard of the origin
+ * @param shares fraction of the samples with staleness 0, 1, 2, …; the last bin includes the
+ *     overflow; empty until a row is complete
  */
 public record StalenessSummary(
     long rows,

@@ -1,23 +1,26 @@
 package dev.starling.measure;
 
 /**
- * What may be wrong with a learner that is staler or slower than the others: a share between 0 and
- * 1 that is read off it, the share from which on it is worth a word, and the cause behind it.
+ * A possible reason why a learner is staler or slower than its peers. Each symptom is measured as a
+ * fraction in [0, 1], and has a reporting threshold and a cause.
  */
 public enum Symptom {
-  /** Its update rate is below what the others reach, or what its clock was set to. */
+  /** The learner's update rate is below that of its peers, or below its configured rate. */
   FEW_UPDATES(Cause.COMPUTE, 0.1),
-  /** Its lane has no time left for its clocks (paced clocks; with natural ones it never has). */
+  /**
+   * The learner's lane (worker thread) is saturated. Applies to paced clocks only, because natural
+   * clocks always saturate a lane.
+   */
   BUSY_LANE(Cause.COMPUTE, 0.9),
-  /** Its ticks find the last push unsent. */
+  /** Gossip ticks find the previous push still unsent. */
   UNSENT_PUSHES(Cause.LINK, 0.1),
-  /** Its pushes are broken off by the transport, or find nobody connected. */
+  /** The transport abandons the learner's pushes, or no peer is connected. */
   FAILED_PUSHES(Cause.LINK, 0.05),
-  /** Pushes to it do not arrive, or not whole. */
+  /** Pushes to the learner are lost or incomplete. */
   LOST_PUSHES(Cause.LINK, 0.1),
-  /** Its gossip ticks run when the following one is due already. */
+  /** Gossip ticks run after the next one is already due. */
   LATE_TICKS(Cause.QUEUE, 0.25),
-  /** Nothing stands out: somebody is always last. */
+  /** No symptom reaches its threshold; some learner is always last. */
   NONE(Cause.CHANCE, 1);
 
   private final Cause cause;
@@ -36,15 +39,15 @@ public enum Symptom {
     return threshold;
   }
 
-  /** Where to look. */
+  /** The resource that is the likely bottleneck. */
   public enum Cause {
-    /** The learner, or the core under its lane. */
+    /** The learner's computation, or the CPU core that runs its lane. */
     COMPUTE,
-    /** The way from or to the others. */
+    /** The network path from or to its peers. */
     LINK,
-    /** The lane: what is due waits for its turn. */
+    /** Queueing delay on the lane. */
     QUEUE,
-    /** Nowhere. */
+    /** No bottleneck: random variation. */
     CHANCE
   }
 }

@@ -4,14 +4,13 @@ import dev.starling.version.Version;
 import java.util.Arrays;
 
 /**
- * When origins made their latest updates, as far as rows of a grid can tell: an update that the row
- * k1 lacks and the next row k2 has was made between the two. Of several in one such gap the i-th of
- * m is placed at i/(m+1) of it, its mean place for Poisson updates. The resolution is thus the time
- * between two rows, and finer where an origin makes many updates in it.
+ * Estimates when origins made their recent updates from grid rows: an update that is absent in one
+ * row and present in the next was made in the gap between them. The i-th of m updates in a gap is
+ * placed at the fraction i/(m+1) of it, its expected position for Poisson updates. The resolution
+ * is therefore the row interval, or finer if an origin makes many updates per interval.
  *
- * <p>A row in which an origin has made no update takes no room: the latest {@value #GAPS} gaps with
- * updates are kept, hence at least as many updates. Memory: {@value #GAPS} × 24 bytes for each
- * origin. Not safe for use by several threads.
+ * <p>Gaps without updates take no space. The latest {@value #GAPS} gaps with updates are kept, and
+ * so at least that many updates. Memory: {@value #GAPS} × 24 bytes per origin. Not thread-safe.
  */
 public final class UpdateHistory {
   private static final int GAPS = 128;
@@ -34,7 +33,10 @@ public final class UpdateHistory {
     until = new long[columns * GAPS];
   }
 
-  /** The origin in {@code column} was at its {@code version} in row {@code index}; rows rise. */
+  /**
+   * Records that the origin in {@code column} was at {@code version} in row {@code index}. Rows
+   * must ascend.
+   */
   public void note(int column, long index, long version) {
     if (version > newest[column]) {
       int slot = slot(column, gaps[column]);
@@ -48,8 +50,9 @@ public final class UpdateHistory {
   }
 
   /**
-   * How long ago, in rows before the latest one noted, the origin in {@code column} made {@code
-   * version}, which it has made; at least this long where that is beyond what is kept.
+   * Returns the age, in rows before the latest one recorded, of {@code version} of the origin in
+   * {@code column}. The origin must have reached that version. For a version older than the
+   * history, the result is a lower bound.
    */
   public double age(int column, long version) {
     int gap = gaps[column] - 1;

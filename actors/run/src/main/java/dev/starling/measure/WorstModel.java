@@ -1,18 +1,18 @@
 package dev.starling.measure;
 
 /**
- * The learner whose model is worst over the last evaluations, beside the one in the middle of the
- * others.
+ * The learner with the worst model over recent evaluations, compared with the median of the other
+ * learners.
  *
- * @param learner its id; -1 when none has been scored
- * @param isDiverged whether its model is of no use any more; the rest says nothing then
- * @param isOfClasses whether models are held against each other by their accuracy, not by their
- *     loss
- * @param behind by how much it is worse: as a share of the samples, or of the loss in the middle
- * @param chance up to which difference the samples cannot tell two models apart, in the same unit
- * @param samples by which the models were judged
- * @param updates that it has made
- * @param medianUpdates what the one in the middle has made
+ * @param learner the learner's id; -1 if none has been evaluated
+ * @param isDiverged whether its model has diverged, in which case the other figures are meaningless
+ * @param isOfClasses true if models are compared by accuracy, false if by loss
+ * @param behind the gap to the median learner: a difference in accuracy, or a fraction of the
+ *     median loss
+ * @param chance the largest gap that sampling noise can explain, in the same unit
+ * @param samples size of the evaluation set
+ * @param updates updates that the learner has made
+ * @param medianUpdates median number of updates of the other learners
  */
 public record WorstModel(
     int learner,
@@ -23,15 +23,15 @@ public record WorstModel(
     int samples,
     long updates,
     double medianUpdates) {
-  /** Nobody has been scored. */
+  /** The result when no learner has been evaluated. */
   public static final WorstModel NONE = new WorstModel(-1, false, true, 0, 0, 0, 0, 0);
 
-  /** Whether there is one. */
+  /** Returns whether a learner was identified. */
   public boolean isKnown() {
     return learner >= 0;
   }
 
-  /** Whether the samples cannot tell it from the others. */
+  /** Returns whether the gap is within sampling noise. */
   public boolean isByChance() {
     return !isDiverged && behind <= chance;
   }

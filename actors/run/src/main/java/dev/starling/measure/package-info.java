@@ -1,10 +1,11 @@
 /**
- * What is measured about learners, for reports. No learner ever sees it.
+ * Measurements of learners for reports. Learners never see them.
  *
- * <p>{@link dev.starling.measure.StalenessGrid} compares the versions of all learners at the same
- * instants; on several nodes each has a grid of its own, and their {@link
- * dev.starling.measure.StalenessPart}s add up. {@link dev.starling.measure.LinkTable} adds up what
- * each link carried, and {@link dev.starling.measure.LearnerDiagnosis} names the learner that holds
- * a run back, with the likely reason.
+ * <p>{@link dev.starling.measure.StalenessGrid} compares the version vectors of all learners at
+ * common instants, called rows. Staleness is defined per pair: how many updates of an
+ * <em>origin</em> a <em>holder</em> lacks. Each tracked origin has a column in the version vectors.
+ * In a cluster each node has its own grid, and their {@link dev.starling.measure.StalenessPart}s
+ * add up. {@link dev.starling.measure.LinkTable} totals the traffic per link, and {@link
+ * dev.starling.measure.LearnerDiagnosis} identifies a run's straggler and the likely cause.
  */
 package dev.starling.measure;

@@ -3,26 +3,26 @@ package dev.starling.timeline;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
 /**
- * The text of a trace in Chrome's format, which Perfetto opens: a head, an event on each line, and
- * a tail that makes what stands before it whole. Times are microseconds with three decimals.
+ * Formats a trace in Chrome's trace event format, which Perfetto opens: a header, one event per
+ * line, and a trailer that closes the JSON. Times are in microseconds with three decimals.
  *
  * @see <a href="https://perfetto.dev/docs/getting-started/other-formats">Perfetto on the format</a>
  */
 final class ChromeTrace {
-  /** How the line begins that ends the events. */
+  /** The prefix of the line that ends the event list. */
   static final String END_OF_EVENTS = "]";
 
   private static final int NS_PER_US = 1_000;
 
-  /** Above all threads that do something. */
+  /** The pseudo-thread that shows gaps; above all real thread numbers. */
   private static final int GAPS = 1 << 30;
 
   private final long process;
   private final StringBuilder text;
 
   /**
-   * @param process number of the process, which tells the traces of several apart
-   * @param text is written to
+   * @param process the process id, which distinguishes the traces of several processes
+   * @param text the output buffer
    */
   ChromeTrace(long process, StringBuilder text) {
     this.process = process;
@@ -48,7 +48,7 @@ final class ChromeTrace {
     int learner = Span.learner(what);
     int peer = Span.peer(what);
     text.append(",\n{\"name\":\"").append(occupation.label());
-    // Perfetto chooses a colour by the name without its numbers.
+    // Perfetto picks a colour from the name, ignoring its digits.
     if (learner != Span.NOBODY) {
       text.append(' ').append(learner);
     }
@@ -71,7 +71,7 @@ final class ChromeTrace {
     text.append('}');
   }
 
-  /** So many spans of all threads were left out. */
+  /** Writes a gap in which {@code leftOut} spans, over all threads, were dropped. */
   void gap(long fromNs, long untilNs, long leftOut) {
     text.append(",\n{\"name\":\"left out\",\"ph\":\"X\"");
     place(GAPS);
@@ -82,7 +82,10 @@ final class ChromeTrace {
     text.append(",\"args\":{\"spans\":").append(leftOut).append("}}");
   }
 
-  /** Never shorter than one of fewer spans, so that it covers that where it was written over it. */
+  /**
+   * Writes the trailer. It never gets shorter as the counts grow, so it fully overwrites the
+   * previous one.
+   */
   void tail(long spans, long leftOut) {
     text.append("\n").append(END_OF_EVENTS).append(",\"otherData\":{\"spans\":").append(spans);
     text.append(",\"left_out\":").append(leftOut).append("}}\n");
@@ -96,7 +99,10 @@ final class ChromeTrace {
     text.append("\"}}");
   }
 
-  /** Perfetto takes thread 0 for a processor's idle one. */
+  /**
+   * Writes pid and tid. The tid is offset by 1, because Perfetto treats thread 0 as a CPU's idle
+   * thread.
+   */
   private void place(int thread) {
     text.append(",\"pid\":").append(process).append(",\"tid\":").append(thread + 1);
   }

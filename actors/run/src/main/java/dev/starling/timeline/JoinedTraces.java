@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Makes one trace of those that several processes of one machine have written: their clocks have
- * one beginning, and their numbers tell them apart.
+ * Merges the traces of several processes on one machine. Their clocks share an origin, and their
+ * process ids distinguish them.
  */
 public final class JoinedTraces {
   private JoinedTraces() {}
 
   /**
-   * Writes {@code whole} and removes {@code parts}; one that is not there had nothing to tell.
+   * Writes the merged trace to {@code whole} and deletes {@code parts}. A missing part counts as
+   * empty.
    *
-   * @param parts as {@link TraceFile} writes them
+   * @param parts files written by {@link TraceFile}
    */
   public static void join(List<Path> parts, Path whole) {
     List<Path> written = parts.stream().filter(Files::exists).toList();
@@ -37,7 +38,7 @@ public final class JoinedTraces {
     written.forEach(JoinedTraces::remove);
   }
 
-  /** Each event is a line, between one that begins the file and one that ends it. */
+  /** Copies the event lines, which lie between the header line and the trailer line. */
   private static void copyEvents(Path part, BufferedWriter into) throws IOException {
     try (BufferedReader lines = Files.newBufferedReader(part)) {
       lines.readLine();
@@ -55,7 +56,7 @@ public final class JoinedTraces {
     try {
       Files.delete(part);
     } catch (IOException stays) {
-      // It is in the whole, and harms nobody.
+      // The leftover file is harmless: its events are in the merged trace.
     }
   }
 }

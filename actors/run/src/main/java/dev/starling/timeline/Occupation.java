@@ -1,24 +1,24 @@
 package dev.starling.timeline;
 
-/** What a thread of a run can be busy with. */
+/** The activities that a trace distinguishes on a run's threads. */
 public enum Occupation {
-  /** A learner makes a mini-batch. */
+  /** Training a learner on a mini-batch. */
   STEP("step"),
-  /** A model that has arrived is mixed. */
+  /** Mixing a received model. */
   MIX("mix"),
-  /** A learner's model is handed to the transport. */
+  /** Handing a learner's model to the transport. */
   SEND("send"),
-  /** A learner's model is tried on data that it has not seen. */
+  /** Evaluating a learner's model on held-out data. */
   EVALUATE("evaluate"),
-  /** A learner's checkpoint is taken. */
+  /** Taking a learner's checkpoint. */
   SAVE("save"),
-  /** There is nothing to do. */
+  /** Idle. */
   WAIT("wait"),
-  /** There is nothing to do but a push that the transport does not take yet. */
+  /** Idle, with a push blocked by the transport's back-pressure. */
   HELD_BACK("held back"),
-  /** The media driver is run, where it has no thread of its own. */
+  /** Running the Aeron media driver, if it has no thread of its own. */
   DRIVE("driver"),
-  /** All else. */
+  /** Any other work. */
   OTHER("other");
 
   private final String label;
@@ -27,7 +27,7 @@ public enum Occupation {
     this.label = label;
   }
 
-  /** The word for it in a trace. */
+  /** Returns the activity's name in a trace. */
   public String label() {
     return label;
   }

@@ -1,14 +1,14 @@
 package dev.starling.timeline;
 
 /**
- * What is done in a span of time, in one number, so that lanes can tell it without allocating: the
- * occupation, the learner and the other learner.
+ * Packs a span's activity, learner and peer into one long, so that lanes (worker threads) can
+ * report spans without allocating.
  */
 public final class Span {
-  /** Nobody says what is done. */
+  /** No activity has been reported. */
   public static final long UNTOLD = 0;
 
-  /** In place of a learner where there is none. */
+  /** Marks an absent learner or peer. */
   public static final int NOBODY = -1;
 
   private static final int LEARNER_BITS = 28;
@@ -18,16 +18,17 @@ public final class Span {
 
   private Span() {}
 
-  /** Of no learner in particular. */
+  /** Encodes an activity that belongs to no learner. */
   public static long of(Occupation occupation) {
     return of(occupation, NOBODY, NOBODY);
   }
 
   /**
    * @param learner below 2²⁸ − 1, or {@link #NOBODY}
-   * @param peer whose model is mixed, or who is sent one; as {@code learner}
+   * @param peer the source of a mixed model or the target of a sent one; same range as {@code
+   *     learner}
    */
-  @SuppressWarnings("EnumOrdinal") // The inverse of the look-up in OCCUPATIONS.
+  @SuppressWarnings("EnumOrdinal") // The inverse of the lookup in OCCUPATIONS.
   public static long of(Occupation occupation, int learner, int peer) {
     return (occupation.ordinal() + 1L) << OCCUPATION_SHIFT
         | (learner + 1L) << LEARNER_BITS

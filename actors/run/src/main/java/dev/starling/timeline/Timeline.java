@@ -1,8 +1,8 @@
 package dev.starling.timeline;
 
-/** Takes what the threads of a run did, on these threads. */
+/** A sink for the spans of a run's threads. Each thread calls it directly. */
 public interface Timeline {
-  /** Takes nothing, and costs nothing. */
+  /** Discards all spans, at no cost. */
   Timeline NONE =
       new Timeline() {
         @Override
@@ -12,14 +12,14 @@ public interface Timeline {
         public void add(int thread, long what, long fromNs, long untilNs) {}
       };
 
-  /** What follows is of this run, and what was before it is of no interest any more. */
+  /** Starts the trace of a new run and discards earlier spans. */
   void begin(long run);
 
   /**
-   * A thread has done something.
+   * Records a finished span.
    *
-   * @param thread number of the lane
-   * @param what as {@link Span} has it
+   * @param thread the lane's index
+   * @param what the activity, encoded by {@link Span}
    */
   void add(int thread, long what, long fromNs, long untilNs);
 }

@@ -12,14 +12,14 @@ import java.util.BitSet;
 import java.util.function.IntFunction;
 
 /**
- * A trace on disk. Each block is written with the end of the file behind it, and the next one over
- * that end, so that a process may stop at any moment and leave valid JSON. Used by one thread.
+ * A trace on disk. Each block is written with a JSON trailer, which the next block overwrites, so
+ * the file is valid JSON whenever the process stops. Used by one thread.
  *
- * <p>A quick lane makes 200,000 spans a second, and a run takes hours. So the file has the
- * beginning of a run, until it is half full, and then stretches of {@value #STRETCH_SPANS} spans:
- * one in each second at first, later one in each fifth of the time so far. What is between them,
- * and whatever goes beyond {@value #MAX_SPANS} spans, is counted, and shown as a span on a thread
- * of its own.
+ * <p>A fast lane produces 200,000 spans per second, and a run takes hours, so the trace is sampled.
+ * The file records the start of the run until it is half full, and then bursts of {@value
+ * #STRETCH_SPANS} spans, spaced by one second or a quarter of the elapsed time, whichever is
+ * longer. Spans between bursts, and those beyond {@value #MAX_SPANS}, are counted and shown as gaps
+ * on a separate thread.
  */
 public final class TraceFile implements Timeline, AutoCloseable {
   /** About 120 MB, which Perfetto opens in a browser. */
@@ -28,7 +28,7 @@ public final class TraceFile implements Timeline, AutoCloseable {
   private static final int STRETCH_SPANS = 10_000;
   static final long LEAST_PAUSE_NS = 1_000_000_000;
 
-  /** As long as the beginning is. */
+  /** The length of the unsampled start, in bursts. */
   private static final int STRETCHES = 50;
 
   private static final int PAUSES_SO_FAR = 4;
@@ -45,10 +45,10 @@ public final class TraceFile implements Timeline, AutoCloseable {
   private long spans;
   private long leftOut;
 
-  /** Of the first span. */
+  /** The start time of the first span. */
   private long startNs;
 
-  /** Spans that there is room for before {@link #nextStretchNs}. */
+  /** The remaining span budget until {@link #nextStretchNs}. */
   private int room;
 
   private long nextStretchNs;
@@ -68,17 +68,17 @@ public final class TraceFile implements Timeline, AutoCloseable {
   }
 
   /**
-   * Makes the file, or writes over the one that is there, and makes the directory that it is in.
+   * Creates or truncates the file, creating its directory if needed.
    *
    * @param process name of the process
    * @param threads name of each thread
-   * @throws UncheckedIOException when it cannot be written
+   * @throws UncheckedIOException if the file cannot be written
    */
   public static TraceFile create(Path path, String process, IntFunction<String> threads) {
     return create(path, process, threads, STRETCH_SPANS);
   }
 
-  /** With stretches of so many spans. */
+  /** Creates the file with a custom burst length, in spans. */
   static TraceFile create(
       Path path, String process, IntFunction<String> threads, int stretchSpans) {
     try {
@@ -150,27 +150,27 @@ public final class TraceFile implements Timeline, AutoCloseable {
     return room > 0 && spans < MAX_SPANS && fault == null;
   }
 
-  /** So many spans never came here. */
+  /** Counts spans that were dropped before they reached this file. */
   void leaveOut(long more) {
     leftOut += more;
   }
 
-  /** Spans in the file, once it is closed. */
+  /** Returns the number of spans that the file contains once it is closed. */
   public long spans() {
     return spans;
   }
 
-  /** Spans that are not in the file. */
+  /** Returns the number of dropped spans. */
   public long leftOut() {
     return leftOut;
   }
 
-  /** Why the disk took no more; null as long as it does. */
+  /** Returns the I/O error that stopped writing; null if there was none. */
   public IOException fault() {
     return fault;
   }
 
-  /** Writes what it was given so far. */
+  /** Writes the buffered spans to disk. */
   public void flush() {
     if (fault != null) {
       return;

@@ -16,18 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what lanes did to a file, by a thread of its own. What finds no room in the queue is left
- * out and counted. To be closed when no lane runs any more.
+ * Passes the lanes' spans to a {@link TraceFile} through a ring buffer and a writer thread. Spans
+ * that do not fit in the buffer are dropped and counted. Close only after all lanes have stopped.
  */
 public final class TraceQueue implements Timeline, Agent, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TraceQueue.class);
 
-  /** Some 100,000 spans, which is more than lanes make while the thread sleeps. */
+  /** Holds about 100,000 spans, more than the lanes produce while the writer sleeps. */
   private static final int QUEUE_BYTES = 1 << 22;
 
   private static final int PAUSE_MS = 20;
 
-  /** Once a second. */
+  /** Flushes once per second. */
   private static final int PASSES_PER_FLUSH = 50;
 
   private static final int SPAN = 1;
@@ -61,7 +61,7 @@ public final class TraceQueue implements Timeline, Agent, AutoCloseable {
             this);
   }
 
-  /** Closes {@code file} when it is closed. */
+  /** Starts the writer thread. Takes ownership of {@code file} and closes it on close. */
   public static TraceQueue start(TraceFile file) {
     TraceQueue started = new TraceQueue(file);
     AgentRunner.startOnThread(started.runner);
@@ -98,13 +98,13 @@ public final class TraceQueue implements Timeline, Agent, AutoCloseable {
       int thread = buffer.getInt(index + THREAD);
       file.add(thread, what, buffer.getLong(index + FROM), buffer.getLong(index + UNTIL));
     } else if (what != run) {
-      // Each lane says so; the first has it begin.
+      // Every lane announces a new run; only the first announcement restarts the file.
       run = what;
       file.begin(run);
     }
   }
 
-  /** Says that there is no more to do, so that the thread rests before it looks again. */
+  /** Drains the queue. Always reports no work, so that the idle strategy sleeps between passes. */
   @Override
   public int doWork() {
     drain();
@@ -124,7 +124,7 @@ public final class TraceQueue implements Timeline, Agent, AutoCloseable {
   @Override
   public void onClose() {
     while (drain() > 0) {
-      // What the lanes said last is of interest too.
+      // Drain the lanes' last spans.
     }
     file.close();
   }
@@ -134,7 +134,7 @@ public final class TraceQueue implements Timeline, Agent, AutoCloseable {
     return "timeline";
   }
 
-  /** Returns when all is written. */
+  /** Blocks until all queued spans are written. */
   @Override
   public void close() {
     CloseHelper.close(runner);

@@ -3,12 +3,12 @@ package dev.starling.timeline;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Turns what a thread says of itself into spans that follow each other and never overlap. What goes
- * on without a pause is one span, however often it is said: an idle thread says so 10,000 times a
- * second. Where nobody listens a call is one comparison. Used by that thread.
+ * Turns one thread's activity reports into consecutive, non-overlapping spans. Repeated reports of
+ * the same activity are coalesced, because an idle thread reports 10,000 times per second. With
+ * tracing off, a call costs one comparison. Used only by that thread.
  */
 public final class Track {
-  /** A pause shorter than this is none, and a remainder shorter than this is left blank. */
+  /** Shorter pauses do not split a span, and shorter unattributed intervals are left blank. */
   static final long SHORTEST_NS = 2_000;
 
   private final Timeline timeline;
@@ -16,10 +16,10 @@ public final class Track {
   private final int thread;
   private final NanoClock clock;
 
-  /** What the thread has said that it does now. */
+  /** The thread's current activity. */
   private long doing = Span.UNTOLD;
 
-  /** Up to when it is known what it did. */
+  /** The time up to which the thread's activity is accounted for. */
   private long toldNs;
 
   private long last = Span.UNTOLD;
@@ -33,23 +33,23 @@ public final class Track {
     this.clock = clock;
   }
 
-  /** A run begins for this thread. */
+  /** Announces the start of a run on this thread. */
   public void begin(long run) {
     if (on) {
       timeline.begin(run);
     }
   }
 
-  /** Of the time before {@code nowNs} nothing is told. */
+  /** Starts accounting at {@code nowNs}; earlier time is not reported. */
   public void start(long nowNs) {
     toldNs = nowNs;
   }
 
   /**
-   * From now on the thread does {@code occupation}.
+   * Switches the thread to {@code occupation}.
    *
    * @param learner and {@code peer} as for {@link Span#of}
-   * @return what it did before, for {@link #turnBack}
+   * @return the previous activity, for {@link #turnBack}
    */
   public long turnTo(Occupation occupation, int learner, int peer) {
     if (!on) {
@@ -61,7 +61,7 @@ public final class Track {
     return before;
   }
 
-  /** What was begun last is over, and the thread goes on with what it did before. */
+  /** Ends the current activity and resumes the previous one. */
   public void turnBack(long before) {
     if (on) {
       tell(doing, clock.nanoTime());
@@ -69,14 +69,14 @@ public final class Track {
     }
   }
 
-  /** What is not told otherwise of the time up to {@code nowNs} went into {@code occupation}. */
+  /** Attributes the unaccounted time up to {@code nowNs} to {@code occupation}. */
   public void fill(Occupation occupation, long nowNs) {
     if (on && doing == Span.UNTOLD) {
       tell(nowNs - toldNs < SHORTEST_NS ? Span.UNTOLD : Span.of(occupation), nowNs);
     }
   }
 
-  /** Hands on what may go on still. */
+  /** Emits the pending span, which was held back for coalescing. */
   public void flush() {
     if (last != Span.UNTOLD) {
       timeline.add(thread, last, lastFromNs, lastUntilNs);

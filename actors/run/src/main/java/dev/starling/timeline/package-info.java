@@ -1,9 +1,9 @@
 /**
- * What the threads of a run do, moment by moment, as a file for Perfetto and Chrome.
+ * Execution traces of a run's threads, in a file format that Perfetto and Chrome open.
  *
- * <p>A {@link dev.starling.timeline.Track} turns what one thread says into {@link
- * dev.starling.timeline.Span spans} that follow each other. A {@link
- * dev.starling.timeline.TraceFile} takes them; between lanes and it stands a {@link
- * dev.starling.timeline.TraceQueue}, so that no lane waits for a disk.
+ * <p>A {@link dev.starling.timeline.Track} turns one thread's activity reports into consecutive
+ * {@link dev.starling.timeline.Span spans}, and a {@link dev.starling.timeline.TraceFile} writes
+ * them. A {@link dev.starling.timeline.TraceQueue} between the two keeps lanes (worker threads)
+ * from blocking on disk I/O.
  */
 package dev.starling.timeline;

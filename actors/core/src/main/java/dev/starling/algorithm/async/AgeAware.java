@@ -4,15 +4,15 @@ import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 
 /**
- * Epidemic gossip in which old models count for less:
+ * Epidemic learning with weights that decay with a model's age:
  *
  * <pre>  x_i ← x_i + Σ_j v_j·(x_j − x_i) / (1 + Σ_j v_j)      v_j = e^(−a_j/T)</pre>
  *
- * <p>over the models that have come since the last update. a_j is the age of a model in updates: as
- * many as its learner is known to have made since, by way of others too. T is {@code
- * algorithm.age-scale}; without end it would be {@link WaitFreeEpidemic}. Source: arXiv 2606.10774,
- * where ages are in seconds, which take clocks that agree, and where a model of which only a part
- * has come is mixed with a lower weight; here it comes whole or not at all.
+ * <p>The sums run over the models received since the last update. The age a_j is the number of
+ * updates that the sender is known, directly or through others, to have made since. T is {@code
+ * algorithm.age-scale}; T → ∞ gives {@link WaitFreeEpidemic}. Source: arXiv 2606.10774. The paper
+ * measures age in seconds, which needs synchronized clocks, and down-weights partially received
+ * models; here a model is delivered whole or not at all.
  */
 public final class AgeAware extends AsyncAlgorithm {
   public static final Setting AGE_SCALE =

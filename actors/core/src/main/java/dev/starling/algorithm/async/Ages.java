@@ -1,13 +1,13 @@
 package dev.starling.algorithm.async;
 
-/** What a learner knows of how old a model is. */
+/** A learner's estimate of the staleness of a received model. */
 @FunctionalInterface
 public interface Ages {
   /**
-   * Updates that {@code learner} has made since, as far as they have been heard of; 0 where nobody
-   * keeps count of that learner.
+   * Returns the number of updates that {@code learner} is known to have made since {@code version};
+   * 0 if that learner is not tracked.
    *
-   * @param version as its message had it
+   * @param version the version in the learner's message
    */
   long updatesSince(int learner, long version);
 }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An algorithm on clocks of its own: what one learner decides without waiting for anybody. A
- * subclass says what it does with what comes ({@link #take}), to whom it sends ({@link #targets})
- * and what ({@link #write}), and how it steps ({@link #begin}, {@link #move}, {@link #finish}). As
- * it stands, this class sends the model to neighbours after each update.
+ * Base class of asynchronous (wait-free) algorithms. A subclass defines how a learner handles a
+ * received message ({@link #take}), to whom it sends ({@link #targets}), what it sends ({@link
+ * #write}), and how it steps ({@link #begin}, {@link #move}, {@link #finish}). By default the model
+ * is sent to neighbours after each update.
  *
- * <p>Messages may be lost, and may overtake each other: of one sender and kind an older message is
- * never taken after a newer one, and none twice. One object a learner; used by one thread.
+ * <p>Messages may be lost or reordered in transit. For each sender and kind, a message is delivered
+ * at most once and never after a newer one. One instance per learner; used by one thread.
  */
 public abstract class AsyncAlgorithm extends LocalAlgorithm {
   public static final Setting FANOUT_FRACTION =
@@ -51,46 +51,52 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     copies =
         Compressors.parse(setup.settings().compression())
             .map(compressor -> new SentCopies(compressor, setup.parameters()))
-            // A tiny model takes no less room that way.
+            // Compression does not shrink a tiny model.
             .filter(smaller -> smaller.words() < setup.parameters())
             .map(this::saved);
   }
 
-  /** How many kinds of messages there are: 0 to before this. Each kind is numbered by itself. */
+  /**
+   * Returns the number of message kinds, which are indexed from 0. Each kind has its own sequence
+   * numbers.
+   */
   public int kinds() {
     return 1;
   }
 
-  /** The first parameter that a message of {@code kind} carries. */
+  /** Returns the index of the first parameter in a message of {@code kind}. */
   public int firstOf(int kind) {
     return 0;
   }
 
-  /** The parameter before which it ends; of a packed message, the word. */
+  /**
+   * Returns the exclusive end of that range: a parameter index, or a word index if the message is
+   * compressed.
+   */
   public int endOf(int kind) {
     return copies.map(SentCopies::words).orElse(parameters());
   }
 
-  /** Whether messages of {@code kind} are pushes of the gossip clock. */
+  /** Returns whether messages of {@code kind} are pushes triggered by the gossip clock. */
   public boolean isPush(int kind) {
     return false;
   }
 
-  /** Whether messages of {@code kind} leave packed. */
+  /** Returns whether messages of {@code kind} are sent compressed. */
   public boolean isPacked(int kind) {
     return copies.isPresent();
   }
 
-  /** Puts what {@link #fill} has written into fewer words. */
+  /** Compresses, in place, the message that {@link #fill} has written. */
   public void pack(int target, Contents message) {
     copies.ifPresent(each -> each.pack(target, message));
   }
 
   /**
-   * Turns a packed message back into what was written.
+   * Decompresses a message in place.
    *
-   * @param out for an answer
-   * @return whether there is something to be taken
+   * @param out accepts a reply
+   * @return whether the message should be passed on to {@link #take}
    */
   public boolean unpack(int source, ParameterVector theta, Contents message, Outbox out) {
     copies.ifPresent(each -> each.unpack(source, theta, message));
@@ -98,9 +104,10 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
   }
 
   /**
-   * An update is made: what is to leave now. By default, messages of kind 0 to {@link #targets}.
+   * Queues the messages to send after an update; by default, one of kind 0 to each of the {@link
+   * #targets}.
    *
-   * @param update how many the learner has made
+   * @param update number of updates that the learner has made
    */
   protected void share(long update, Outbox out) {
     for (int target : targets(update)) {
@@ -108,123 +115,131 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     }
   }
 
-  /** {@link #fanOut} neighbours, drawn anew for each update. */
+  /** Samples {@link #fanOut} neighbours, independently for each update. */
   protected int[] targets(long update) {
     return drawn(update, fanOut());
   }
 
-  /** {@code algorithm.fanout-fraction} of the neighbours, at least one if there is any. */
+  /**
+   * Returns {@code algorithm.fanout-fraction} of the degree; at least 1 if there is a neighbour.
+   */
   protected final int fanOut() {
     int degree = topology.degree(self);
     return (int) Math.min(degree, Math.max(1, Math.round(share * degree)));
   }
 
-  /** {@code count} neighbours, drawn anew for each {@code draw}. */
+  /** Samples {@code count} neighbours, independently for each {@code draw}. */
   protected final int[] drawn(long draw, int count) {
     return NeighbourDraw.of(topology, self, seed, draw, count);
   }
 
-  /** Puts what {@code target} is to get into {@code message}, which leaves now; θ may change. */
+  /**
+   * Writes the payload for {@code target} into {@code message} just before it is sent. May modify
+   * θ.
+   */
   protected void write(int target, ParameterVector theta, Contents message) {
     message.vector().copyFrom(theta);
   }
 
   /**
-   * A message has come whole from {@code source}; it is borrowed for the length of this call.
+   * Handles a complete message from {@code source}. The message is valid only during this call.
    *
-   * @param out for an answer
+   * @param out accepts a reply
    */
   protected abstract void take(ParameterVector theta, int source, Contents message, Outbox out);
 
-  /** What leaves for {@code target}: {@link #write}, unless this learner leads others astray. */
+  /**
+   * Builds the message for {@code target}: calls {@link #write}, then applies the learner's
+   * Byzantine attack, if any.
+   */
   public final void fill(int target, ParameterVector theta, Contents message) {
     write(target, theta, message);
     attack().alter(message.vector());
   }
 
-  /** As {@link #take}, which it calls. */
+  /** Lets the attack, if any, observe the message, then calls {@link #take}. */
   public final void receive(ParameterVector theta, int source, Contents message, Outbox out) {
     attack().hear(message.from(), message.part());
     take(theta, source, message, out);
   }
 
   /**
-   * Where messages of {@code kind} tell sums, {@link #take} gets what is new in them; null where
-   * they do not.
+   * Returns the receiver's state if messages of {@code kind} carry cumulative sums, in which case
+   * {@link #take} gets only the increment; null otherwise.
    */
   public CumulativeSums sumsOf(int kind) {
     return null;
   }
 
-  /** The {@code update}-th update is made, and what comes of it has not been sent yet. */
+  /** Called after the {@code update}-th update, before its messages are sent. */
   protected void finish(ParameterVector theta, long update) {}
 
-  /** {@code learner} has gone. */
+  /** Called when {@code learner} has left the run. */
   public void forget(int learner) {}
 
   /**
-   * This learner has come back from a state that may be old: it no longer knows all that it has
-   * sent and taken.
+   * Called when this learner has resumed from a possibly outdated state, and so may have sent and
+   * received more than it remembers.
    */
   public void onReturned() {}
 
   /**
-   * Whether a learner that makes more updates than others counts for no more by itself. Elsewhere
-   * the steps of fast learners are made shorter.
+   * Returns whether the algorithm gives fast learners no extra weight. If false, the learning rate
+   * of fast learners is scaled down to compensate.
    */
   public boolean isFairToSpeeds() {
     return false;
   }
 
-  /** An update is made: see {@link #finish}. */
+  /** Completes an update: calls {@link #finish}, then queues the outgoing messages. */
   public final void onUpdate(ParameterVector theta, long update, Outbox out) {
     finish(theta, update);
     endUpdate();
     share(update, out);
   }
 
-  /** Updates that {@code learner} is known to have made since {@code version}. */
+  /**
+   * Returns the number of updates that {@code learner} is known to have made since {@code version}.
+   */
   protected final long updatesSince(int learner, long version) {
     return ages.updatesSince(learner, version);
   }
 
-  /** A vector and a number for each peer. */
+  /** Creates per-peer storage that is saved and freed with the algorithm. */
   protected final PeerVectors peerVectors() {
     return saved(new PeerVectors(parameters()));
   }
 
-  /** {@code part} is saved and given back with the algorithm. */
+  /** Registers {@code part} to be saved, restored and freed with the algorithm. */
   final <T extends SavedPart> T saved(T part) {
     parts.add(part);
     return part;
   }
 
   /**
-   * Whether what comes is kept for later, and {@link #mixed} then tells when θ contains it. If not,
-   * it does as soon as it was taken.
+   * Returns whether received models are buffered, in which case {@link #mixed} reports when θ
+   * includes them. If false, a model counts as mixed when {@link #take} returns.
    */
   public boolean keepsForLater() {
     return false;
   }
 
-  /** θ now contains what was taken from {@code source} last. */
+  /** Reports that θ now includes the latest message from {@code source}. */
   protected final void mixed(int source) {
     mixed.set(source);
   }
 
-  /**
-   * A learner for which {@link #mixed} was called, and which is then forgotten; below 0 for none.
-   */
+  /** Removes and returns a learner reported by {@link #mixed}; negative if there is none. */
   public final int nextMixed() {
     return next(mixed);
   }
 
-  /** What was taken from {@code source} last, and kept for later, is never mixed. */
+  /** Reports that the latest buffered message from {@code source} will never be mixed. */
   protected final void dropped(int source) {
     dropped.set(source);
   }
 
-  /** As {@link #nextMixed}, for {@link #dropped}. */
+  /** Removes and returns a learner reported by {@link #dropped}; negative if there is none. */
   public final int nextDropped() {
     return next(dropped);
   }

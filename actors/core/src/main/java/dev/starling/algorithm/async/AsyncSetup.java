@@ -6,15 +6,14 @@ import dev.starling.algorithm.compress.Compressors;
 import dev.starling.topology.Topology;
 
 /**
- * What an algorithm on own clocks is made with.
+ * The arguments for creating one learner's instance of an asynchronous algorithm.
  *
- * @param settings what the user chose
- * @param local the learner's optimizer; becomes the algorithm's
+ * @param local the learner's optimizer; the algorithm takes ownership
  * @param parameters length of θ
- * @param seed of the run, the same for all learners
- * @param self which learner of {@code topology} it is for
- * @param incarnation above 0 for a learner that has come back
- * @param ages of what comes from others
+ * @param seed the run's seed, the same for all learners
+ * @param self the learner's index in {@code topology}
+ * @param incarnation above 0 for a learner that has restarted
+ * @param ages estimates the staleness of received models
  */
 public record AsyncSetup(
     AlgorithmSettings settings,
@@ -25,7 +24,7 @@ public record AsyncSetup(
     int incarnation,
     Topology topology,
     Ages ages) {
-  /** The same for an algorithm that does its own packing. */
+  /** Returns a copy without compression, for an algorithm that compresses its own messages. */
   AsyncSetup unpacked() {
     return new AsyncSetup(
         settings.packedBy(Compressors.NONE),

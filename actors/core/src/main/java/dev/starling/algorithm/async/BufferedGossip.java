@@ -7,14 +7,14 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Buffered gossip: models are kept, the newest of each sender, until K of them are there.
+ * Buffered gossip: keeps the newest model of each sender and mixes once K models are buffered.
  *
  * <pre>  x_i ← (x_i + Σ_j s_j·x_j) / (1 + Σ_j s_j)      s_j = 1/√(1 + a_j)</pre>
  *
- * <p>a_j is the age of a model in updates of its learner. K is {@code algorithm.buffer-size}; at K
- * = 1 each model is mixed as it comes, with weight ½ if it is fresh. Fewer passes over θ are bought
- * with staleness. Once something has waited for {@value #LONGEST_WAIT} own updates all is mixed,
- * however little is there. After FedBuff, which has a server; the rule is ours. Memory: K models.
+ * <p>a_j is a model's staleness, in updates of its sender. K is {@code algorithm.buffer-size}; at K
+ * = 1 each model is mixed on arrival, with weight ½ if it is fresh. A larger K trades staleness for
+ * fewer passes over θ. A partly filled buffer is flushed after {@value #LONGEST_WAIT} local
+ * updates. Modelled on FedBuff, which has a server; the update rule is ours. Memory: K models.
  */
 public final class BufferedGossip extends AsyncAlgorithm {
   public static final Setting BUFFER_SIZE =
@@ -27,12 +27,12 @@ public final class BufferedGossip extends AsyncAlgorithm {
 
   private final int slots;
 
-  /** Own updates since something was there that is not mixed. */
+  /** Local updates since the buffer became non-empty. */
   private int waited;
 
   public BufferedGossip(AsyncSetup setup) {
     super(setup);
-    // Of each neighbour one model is kept: more slots would never be full.
+    // The buffer holds one model per neighbour, so a larger one would never fill.
     slots = Math.min(setup.settings().getInt(BUFFER_SIZE), Math.max(1, topology().degree(self())));
   }
 

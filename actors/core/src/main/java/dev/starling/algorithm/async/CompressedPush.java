@@ -12,19 +12,20 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Pushes as compressed differences. Both ends of a link keep a copy x̂ of the model that is sent
- * over it, at first the model that the run began with:
+ * Push gossip with compressed model differences. Both ends of a link keep a copy x̂ of the sender's
+ * model, initialized to the run's initial model:
  *
  * <pre>  q = C(θ_p − x̂),   x̂ ← x̂ + q,   θ ← (1 − w)·θ + w·x̂,   w = √b / 2</pre>
  *
- * <p>b is the boldness of the compressor, and 1 for a whole model: the error of a coarse copy is
- * mixed in too, and comes back in the next differences. Two learners hear from each other too
- * seldom for copies to heal by and by, as {@link SentCopies} do. So a push names the copy that it
- * belongs to by a hash; who has another mixes nothing and says so, and gets a whole model next.
- * That mends losses, restarts and starts from different models alike, and no copy has to be saved.
+ * <p>b is {@link Compressor#boldness()}, or 1 for a full model, because the quantization error of a
+ * copy is mixed in too and reappears in later differences. A given pair of learners communicates
+ * too rarely for gradual resynchronization as in {@link SentCopies}. Instead, a push identifies its
+ * base copy by a hash. On a mismatch the receiver mixes nothing and replies with a NAK, and the
+ * next push is a full model. This one mechanism recovers from message loss, restarts and different
+ * initial models, so copies need no checkpointing.
  *
- * <p>Kinds of messages: whole models, one for each compressor, and that complaint. Memory: two
- * models for each neighbour. A proposal of this project.
+ * <p>Message kinds: full model, one kind per compressor, and the NAK ({@code complaint}). Memory:
+ * two models per neighbour. The scheme is this project's own.
  */
 public final class CompressedPush extends AsyncAlgorithm {
   private static final int WHOLE = 0;
@@ -45,7 +46,7 @@ public final class CompressedPush extends AsyncAlgorithm {
     isAdaptive = setup.settings().compression().equals(Compressors.ADAPTIVE);
     compressors =
         Compressors.choices(setup.settings().compression()).stream()
-            // A tiny model takes no less room that way.
+            // Compression does not shrink a tiny model.
             .filter(each -> 1 + each.words(length) < length)
             .toList();
     complaint = compressors.size() + 1;
@@ -60,9 +61,11 @@ public final class CompressedPush extends AsyncAlgorithm {
   }
 
   /**
+   * Validates a compression setting for push gossip on the given graph.
+   *
    * @return {@code compression}
-   * @throws IllegalArgumentException when there is none of that name, or learners have too many
-   *     neighbours to keep copies for each
+   * @throws IllegalArgumentException if the compression is unknown or unsuitable for gossip, or
+   *     learners have too many neighbours to keep copies for each
    */
   public static String requireFits(Topology graph, String compression) {
     if (!Compressors.choices(compression).isEmpty()) {
@@ -77,34 +80,40 @@ public final class CompressedPush extends AsyncAlgorithm {
     return compression;
   }
 
-  /** Before all else: the model that the run began with. */
+  /** Sets the run's initial model. Must be called before any message is handled. */
   public void beginWith(ParameterVector theta) {
     theta.copyTo(0, first, 0, first.length);
   }
 
-  /** Whether the link decides how much is sent. */
+  /** Returns whether the compression level adapts to the link. */
   public boolean isAdaptive() {
     return isAdaptive;
   }
 
-  /** The kinds that a push may have, those with more words first. */
+  /** Returns the message kinds available for a push, largest first. */
   public int[] choices() {
     return IntStream.range(isAdaptive ? WHOLE : complaint - 1, complaint).toArray();
   }
 
-  /** Of the next push: {@code wanted}, unless {@code peer} could not read that. */
+  /**
+   * Returns the kind of the next push: {@code wanted}, or a full model if {@code peer} lacks the
+   * base copy.
+   */
   public int takeKind(int peer, int wanted) {
     int kind = lackCopy.get(peer) ? WHOLE : wanted;
     lackCopy.clear(peer);
     return kind;
   }
 
-  /** To how many this learner may push. */
+  /** Returns the number of peers that this learner may push to. */
   public int neighbours() {
     return topology().degree(self());
   }
 
-  /** What was packed for {@code peer} has not left. */
+  /**
+   * Records that a message compressed for {@code peer} was not sent, so the next must be a full
+   * model.
+   */
   public void onUnsent(int peer) {
     lackCopy.set(peer);
   }
@@ -182,7 +191,9 @@ public final class CompressedPush extends AsyncAlgorithm {
     Kernels.mix(theta, 0, message.part(), (float) (Math.sqrt(boldness) / 2));
   }
 
-  /** What was sent before θ diverged may be far from the model that takes its place. */
+  /**
+   * Forces full models next, because copies sent before θ diverged may be far from its replacement.
+   */
   @Override
   public void reset() {
     super.reset();
@@ -200,7 +211,10 @@ public final class CompressedPush extends AsyncAlgorithm {
     return compressors.get(kind - 1);
   }
 
-  /** The same on both ends; the words begin with the hash before. Leaves the copy in the values. */
+  /**
+   * Applies a compressed difference to a copy, identically on both ends. The first word is the
+   * copy's previous hash. Leaves the updated copy in {@link #values}.
+   */
   private void update(PeerVectors.Kept copy, int kind) {
     int[] words = wordsByKind[kind];
     copy.vector.copyTo(0, values, 0, values.length);

@@ -4,8 +4,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
 /**
- * What is in a message: a vector as long as the model, or a part of one, and a number. Used again
- * for message after message; used by one thread.
+ * The payload of a message: a model-sized vector, or a range of one, and a scalar. Reused across
+ * messages; used by one thread.
  */
 public final class Contents implements AutoCloseable {
   private final ParameterVector vector;
@@ -17,12 +17,12 @@ public final class Contents implements AutoCloseable {
   private long version;
   private int life;
 
-  /** Of a model of so many parameters. */
+  /** Allocates a payload for a model with that many parameters. */
   public Contents(int parameters) {
     vector = ParameterVector.allocate(parameters);
   }
 
-  /** Begins a message of {@code newKind}, with the number 0. */
+  /** Starts a new message of {@code newKind} and resets its scalar to 0. */
   public void begin(int newKind, int newFrom, int newTo) {
     kind = newKind;
     from = newFrom;
@@ -32,17 +32,20 @@ public final class Contents implements AutoCloseable {
     life = 0;
   }
 
-  /** One of those that the algorithm has; see {@link AsyncAlgorithm#kinds}. */
+  /** Returns the algorithm-specific message kind; see {@link AsyncAlgorithm#kinds}. */
   public int kind() {
     return kind;
   }
 
-  /** Only the elements from {@link #from()} to before {@link #to()} mean anything. */
+  /**
+   * Returns the vector, which is valid only from {@link #from()} (inclusive) to {@link #to()}
+   * (exclusive).
+   */
   public ParameterVector vector() {
     return vector;
   }
 
-  /** Those elements; aimed anew with each call. */
+  /** Returns a view of the valid range. Each call reuses the same view object. */
   ParameterView part() {
     return part.wrap(vector, from, to - from);
   }
@@ -55,7 +58,7 @@ public final class Contents implements AutoCloseable {
     return to;
   }
 
-  /** The vector now holds words, which stand for a model. */
+  /** Replaces the vector's contents with a compressed model. */
   void putWords(int[] words) {
     vector.copyBitsFrom(words);
     from = 0;
@@ -66,14 +69,14 @@ public final class Contents implements AutoCloseable {
     vector.copyBitsTo(words);
   }
 
-  /** The vector holds a whole model again. */
+  /** Replaces the vector's contents with a full, decompressed model. */
   void putModel(float[] values) {
     vector.copyFrom(values);
     from = 0;
     to = values.length;
   }
 
-  /** What goes with the vector, at least 0; 0 unless told otherwise. */
+  /** Returns the scalar sent with the vector: at least 0, and 0 by default. */
   public double number() {
     return number;
   }
@@ -82,12 +85,12 @@ public final class Contents implements AutoCloseable {
     number = changed;
   }
 
-  /** How far its sender was; see {@link Ages}. */
+  /** Returns the version of the sender's model; see {@link Ages}. */
   public long version() {
     return version;
   }
 
-  /** In which of its lives its sender was: one more each time that it has come back. */
+  /** Returns the sender's incarnation, which grows by one with each restart. */
   public int life() {
     return life;
   }

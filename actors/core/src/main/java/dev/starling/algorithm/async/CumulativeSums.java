@@ -5,17 +5,17 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * What each source says that it has given this learner so far, in place of what it gives now: so a
- * message makes up for those that were lost before it. A sum begins at 0 with each life of its
- * source, and with each {@value #SPAN} of the number that goes with it. Used by one thread.
+ * Receiver state for messages that carry a sender's cumulative sum instead of an increment, so that
+ * each message makes up for any lost before it. A sum restarts at 0 with each incarnation of its
+ * sender, and whenever its scalar reaches a multiple of {@value #SPAN}. Used by one thread.
  */
 public final class CumulativeSums implements SavedPart {
   static final double SPAN = 1 << 16;
 
-  /** The number of a sum of which a former life of this learner may have taken more. */
+  /** Marks a sum of which an earlier incarnation of this learner may have consumed more. */
   private static final double UNSURE = -1;
 
-  /** Up to this number the source of a sum may have come back as late as this learner. */
+  /** Up to this scalar value, the sender may have restarted as recently as this learner. */
   private static final double YOUNG = 4;
 
   private final PeerVectors sums;
@@ -27,9 +27,9 @@ public final class CumulativeSums implements SavedPart {
   }
 
   /**
-   * Leaves in {@code message}, which tells a sum, what is new in it.
+   * Replaces the cumulative sum in {@code message} with its increment since the previous message.
    *
-   * @return false where nobody can tell what that is; from the next message on one can
+   * @return false if the increment cannot be determined; it can be from the next message on
    */
   public boolean open(int source, Contents message) {
     boolean isFirst = isBack && !sums.has(source);
@@ -58,7 +58,10 @@ public final class CumulativeSums implements SavedPart {
     return true;
   }
 
-  /** This learner has come back, and may have taken more than it remembers. */
+  /**
+   * Marks all sums as unsure after a restart: this learner may have consumed more than it
+   * remembers.
+   */
   void doubt() {
     sums.all().forEach(each -> each.number = UNSURE);
   }

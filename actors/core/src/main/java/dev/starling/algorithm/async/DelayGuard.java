@@ -6,26 +6,27 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Keeps steps short enough for how late they are applied. Along a direction of curvature λ,
+ * Caps the learning rate to keep delayed gradient steps stable. Along a direction of curvature λ,
  *
  * <pre>  x_{k+1} = x_k − γ·λ·x_{k−τ}   is stable for   0 &lt; γ·λ &lt; 2·sin(π / (2·(2τ + 1)))
  * </pre>
  *
- * <p>so a delay of τ = 8 steps allows a tenth of the step that is stable without one. λ is measured
- * along the way of the model, which turns to the steepest direction by itself when steps are too
- * long:
+ * <p>so a delay of τ = 8 steps allows a tenth of the undelayed learning rate. λ is a secant
+ * estimate along the model's trajectory, which aligns with the direction of highest curvature when
+ * the learning rate is too high:
  *
  * <pre>  λ = Σ (g_k − g_{k−1})·(x_k − x_{k−1}) / Σ ‖x_k − x_{k−1}‖²</pre>
  *
- * <p>over the last steps. Late gradients were not taken where the model is now, so their noise
- * falls out of it. Source: the model of Yu, Chen and Poor, arXiv 2406.11159; the formulas are those
- * of equations with delay. Memory: two vectors. Used by one thread.
+ * <p>The sums decay exponentially over recent steps. The model moves by delayed gradients, so the
+ * noise of the current ones averages out of the estimate. Source: the model of Yu, Chen and Poor,
+ * arXiv 2406.11159; the formulas are standard for delay difference equations. Memory: two vectors.
+ * Used by one thread.
  */
 final class DelayGuard implements SavedPart {
-  /** Share of the longest stable step that is taken. */
+  /** Safety factor: the fraction of the largest stable learning rate that is used. */
   static final double CAUTION = 0.5;
 
-  /** What a sum keeps with each step. */
+  /** Decay factor of the sums per step. */
   private static final double MEMORY = 0.95;
 
   private final ParameterVector model;
@@ -39,14 +40,16 @@ final class DelayGuard implements SavedPart {
     gradient = ParameterVector.allocate(parameters);
   }
 
-  /** The longest stable step where the curvature is 1 and steps are {@code delay} steps late. */
+  /**
+   * Returns the largest stable learning rate for curvature 1 and a delay of {@code delay} steps.
+   */
   static double limit(double delay) {
     return 2 * StrictMath.sin(Math.PI / (2 * (2 * delay + 1)));
   }
 
-  /** {@code slope} is the gradient at {@code theta}. */
+  /** Updates the curvature estimate with the gradient {@code slope} at {@code theta}. */
   void look(ParameterVector theta, ParameterVector slope) {
-    // What was becomes what has changed since, with the sign turned.
+    // Turn the previous values into negated differences, in place.
     Kernels.axpy(-1, theta, model);
     Kernels.axpy(-1, slope, gradient);
     if (hasLooked) {
@@ -59,13 +62,13 @@ final class DelayGuard implements SavedPart {
     hasLooked = true;
   }
 
-  /** {@code size}, or less where that would be too long for so late a step. */
+  /** Returns the learning rate {@code size}, capped to be stable at the given delay in steps. */
   double bound(double size, int delay) {
     boolean isCurved = delay > 0 && change > 0 && way > 0;
     return isCurved ? Math.min(size, CAUTION * limit(delay) * way / change) : size;
   }
 
-  /** Begins anew. */
+  /** Discards the curvature estimate. */
   void reset() {
     change = 0;
     way = 0;

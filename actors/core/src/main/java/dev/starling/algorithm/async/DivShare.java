@@ -8,17 +8,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * DivShare: after each update the model leaves in F parts, each to J neighbours drawn for it alone,
- * so that a slow link still carries something new to many.
+ * DivShare: after each update the model is sent in F fragments, each to J independently sampled
+ * neighbours, so that even a slow link carries something new to many peers.
  *
  * <pre>  x_i[c] ← (x_i[c] + Σ_{j∈R(c)} x_j[c]) / (1 + |R(c)|)</pre>
  *
- * <p>for each parameter c, over the parts with c that have come since the last update. F is {@code
- * algorithm.fragments}, and J {@code algorithm.fanout-fraction} of the neighbours. What has not
- * left when the next update is made is not sent. Of whom a part has come counts as known.
+ * <p>R(c) are the fragments that contain parameter c and were received since the last update. F is
+ * {@code algorithm.fragments}, and J is {@code algorithm.fanout-fraction} of the neighbours.
+ * Fragments still queued at the next update are discarded. Receiving any one fragment counts as
+ * having heard from its sender.
  *
  * <p>Source: sacs-epfl/divshare, async-dp/src/asyncNodes/node/DivShare.py; arXiv 2410.12918. There,
- * parts are drawn parameter by parameter; here one is a stretch of the model.
+ * a fragment's parameters are sampled individually; here a fragment is a contiguous range.
  */
 public final class DivShare extends AsyncAlgorithm {
   public static final Setting FRAGMENTS =
@@ -53,7 +54,7 @@ public final class DivShare extends AsyncAlgorithm {
     return firstOf(part + 1);
   }
 
-  /** In an order drawn anew each time: the link may be too slow for the last ones. */
+  /** Queues the fragments in random order, because a slow link may never send the last ones. */
   @Override
   protected void share(long update, Outbox out) {
     out.discard();

@@ -7,18 +7,18 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * DRACO: learners send what they have learnt since they sent last, and not their models.
+ * DRACO: learners send their local updates Δ since the previous send instead of their models.
  *
  * <pre>  x_i ← x_i + (1/m)·Σ_j Δ_j</pre>
  *
- * <p>over the first m messages since the last update, of which at most Ψ are taken: as many as a
- * learner sends, {@code algorithm.fanout-fraction} of its neighbours. So x_i is where it began,
- * with its own steps and the weighted Δ that it took. A Δ reaches neighbours alone. So after every
- * H updates, {@code algorithm.broadcast-period}, one learner sends its model, and those who get it
- * take it for theirs; each has its turn.
+ * <p>The sum runs over the first m ≤ Ψ messages since the last update, where Ψ is the learner's own
+ * fan-out, {@code algorithm.fanout-fraction} of its neighbours. x_i is thus the initial model plus
+ * the local steps and the weighted Δ received. A Δ reaches only direct neighbours, so every H =
+ * {@code algorithm.broadcast-period} updates one learner, chosen round-robin, sends its model, and
+ * the receivers adopt it.
  *
- * <p>Where data differ much this ends well below algorithms that mix models. After the abstract
- * (OJCOMS 2025); the rule is ours. Memory: four vectors.
+ * <p>With strongly non-IID data the result is much worse than with model averaging. Based on the
+ * paper's abstract (OJCOMS 2025); the update rule is ours. Memory: four vectors.
  */
 public final class Draco extends AsyncAlgorithm {
   public static final Setting BROADCAST_PERIOD =
@@ -29,7 +29,7 @@ public final class Draco extends AsyncAlgorithm {
               "Updates after which one learner sends its model, which the receivers adopt.")
           .withAlias("every");
 
-  /** The other kind, 0, are steps. */
+  /** The message kind of a full model; kind 0 carries a Δ. */
   private static final int MODEL = 1;
 
   private final ParameterVector before = vector();

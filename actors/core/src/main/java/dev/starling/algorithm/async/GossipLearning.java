@@ -6,13 +6,13 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Gossip learning as simulators of the field have it: a learner sends its model to one neighbour
- * after each update, keeps the newest model that has come, and merges it before the next one.
+ * Classic gossip learning, as in the field's simulators: a learner sends its model to one neighbour
+ * after each update, buffers the newest model received, and merges it before the next update.
  *
  * <pre>  x_i ← (t_i·x_i + t_j·x_j) / (t_i + t_j)      t_i ← max(t_i, t_j)</pre>
  *
- * <p>t counts the updates that a model was made with, along the longest way. Source: DASKLearn,
- * simulation/gossip; makgyver/gossipy. Memory: one model.
+ * <p>t is the model's age: the number of updates on the longest path of its history. Source:
+ * DASKLearn, simulation/gossip; makgyver/gossipy. Memory: one model.
  */
 public final class GossipLearning extends AsyncAlgorithm {
   private final PeerVectors pending = peerVectors();

@@ -14,8 +14,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The newest model of each neighbour, and the weights w_ij of the graph. The weight of a neighbour
- * of which there is none goes to the own model. Used by one thread.
+ * Buffer of each neighbour's newest model, with the graph's weights w_ij. The weight of a missing
+ * neighbour goes to the local model. Used by one thread.
  */
 final class NeighbourModels implements SavedPart {
   private final MixingRow row;
@@ -41,9 +41,9 @@ final class NeighbourModels implements SavedPart {
   }
 
   /**
-   * θ ← w_ii·θ + Σ_j w_ij·x̂_j, or what a robust rule makes of them.
+   * Sets θ ← w_ii·θ + Σ_j w_ij·x̂_j, or applies the robust aggregation rule if there is one.
    *
-   * @param mixed is told of each neighbour whose model θ has a part of now
+   * @param mixed called for each neighbour whose model contributed to θ
    */
   void mixInto(ParameterVector theta, IntConsumer mixed) {
     int[] present = IntStream.range(0, row.degree()).filter(this::isPresent).toArray();

@@ -10,21 +10,22 @@ import dev.starling.random.RandomStream;
 import java.util.Locale;
 
 /**
- * NoLoCo: after every H-th update two learners take the mean of their models, and each carries its
- * own common model φ on towards it, with momentum.
+ * NoLoCo: every H updates learners pair up, and each takes an outer momentum step of its own slow
+ * weights φ towards the pair's average model.
  *
  * <pre>  m_i ← β·m_i + γ·((y_i + y_j)/2 − φ_i)      φ_i ← φ_i + m_i      x_i ← φ_i + (x_i − y_i)
  * </pre>
  *
- * <p>y_i is x_i as it was sent: what was learnt since is kept. γ and β are {@code
- * algorithm.outer-lr} and {@code algorithm.outer-momentum}, H is {@code algorithm.sync-period}. Who
- * is with whom the seed decides for each H updates. A learner to which no model has come by the
- * next time goes on alone, and one that comes too early is kept. Where learners are in step the
- * mean of all φ goes the way of {@code diloco} with plain momentum. Differences between learners
- * die out only while γ &lt; 2·(1 − β²) (our derivation). Memory: four models.
+ * <p>y_i is x_i at the time of sending, so later local progress is kept. γ is {@code
+ * algorithm.outer-lr}, β is {@code algorithm.outer-momentum}, and H is {@code
+ * algorithm.sync-period}. The shared seed determines each period's pairs. A learner that has
+ * received no model by the next period steps alone; a model that arrives early is buffered. If
+ * learners run in lockstep, the mean of all φ follows {@code diloco} with heavy-ball momentum.
+ * Differences between learners decay only if γ &lt; 2·(1 − β²) (our derivation). Memory: four
+ * models.
  *
- * <p>Source: gensyn-ai/noloco, sparse_optimizer_c.py. There, φ travels as well; it cancels out
- * where its weight is γ, as it is there.
+ * <p>Source: gensyn-ai/noloco, sparse_optimizer_c.py. That code also sends φ, but φ cancels out
+ * when its weight is γ, as it is there.
  */
 public final class NoLoCo extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =
@@ -53,7 +54,7 @@ public final class NoLoCo extends AsyncAlgorithm {
   private boolean isStarted;
   private boolean isOpen;
 
-  /** Whether there is something to be sent. */
+  /** Whether {@link #sent} holds a model to send. */
   private boolean hasSent;
 
   public NoLoCo(AsyncSetup setup) {
@@ -64,7 +65,7 @@ public final class NoLoCo extends AsyncAlgorithm {
     seed = setup.seed();
   }
 
-  /** Refuses an outer step with which the differences between learners would grow. */
+  /** Rejects outer-step settings with which the differences between learners would grow. */
   public static void requireStable(AlgorithmSettings settings) {
     double size = settings.getDouble(OUTER_LR);
     double kept = settings.getDouble(OUTER_MOMENTUM);
@@ -166,7 +167,10 @@ public final class NoLoCo extends AsyncAlgorithm {
     hasSent = (flags & 4) != 0;
   }
 
-  /** Each is the partner of its partner: both add up to the same number, modulo n. */
+  /**
+   * Returns this period's partner. Partners' indices sum to a shared random number modulo n, so the
+   * pairing is symmetric.
+   */
   private int partner(long update) {
     int learners = topology().size();
     int sum = RandomStream.named(seed, "pairs", update / every).nextInt(learners);

@@ -1,14 +1,14 @@
 package dev.starling.algorithm.async;
 
-/** Where a learner on its own clock leaves word of what is to be sent. */
+/** The send queue of an asynchronous learner. */
 public interface Outbox {
   /**
-   * {@code target} is to get a message of {@code kind}, which is written as it leaves. On a slow
-   * link one that is asked for again before it has left goes once. For one who is gone nothing is
-   * sent.
+   * Queues a message of {@code kind} for {@code target}; its payload is written at send time. A
+   * request that is already queued, as on a slow link, is coalesced. Nothing is sent to a learner
+   * that has left.
    */
   void add(int target, int kind);
 
-  /** Nothing is sent of what was added and still waits. */
+  /** Drops all queued messages. */
   void discard();
 }

@@ -6,20 +6,20 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * AD-PSGD: after an update a learner i draws one neighbour j, and both take the mean of their
- * models, while both train on.
+ * AD-PSGD: after an update, learner i samples a neighbour j, and the two average their models while
+ * both keep training.
  *
  * <pre>  e = (x_i − x_j)/2      x_j ← x_j + e      x_i ← x_i − e</pre>
  *
- * <p>i sends its model, and j answers with e. All that is added to one model is taken from another,
- * so the sum of all stays what it is, whatever steps either makes meanwhile. So that it does when
- * messages are lost, too, j tells the sum of all e that i ever had from it, and i takes what is new
- * to it. A learner has one question open at a time, or models would swing over slow links. It gives
- * up waiting after {@value #LONGEST_WAIT} updates, and takes the answer whenever it comes.
+ * <p>i sends its model, and j replies with e. Whatever is added to one model is subtracted from the
+ * other, so the sum of all models is preserved regardless of concurrent steps. To survive message
+ * loss, j sends the cumulative sum of all its e for i, and i applies the increment. A learner has
+ * one outstanding request at a time, or models would oscillate over slow links. A request times out
+ * after {@value #LONGEST_WAIT} updates, but a late reply is still applied.
  *
- * <p>Source: facebookresearch/stochastic_gradient_push, gossip/ad_psgd.py. There both lock their
- * models, on a graph of two colours so that none waits in a circle. Memory: two vectors for each
- * neighbour that was met.
+ * <p>Source: facebookresearch/stochastic_gradient_push, gossip/ad_psgd.py. There, both learners
+ * lock their models, and a bipartite graph prevents deadlock. Memory: two vectors per neighbour
+ * contacted.
  */
 public final class PairAveraging extends AsyncAlgorithm {
   static final int LONGEST_WAIT = 8;
@@ -30,7 +30,7 @@ public final class PairAveraging extends AsyncAlgorithm {
   private final PeerVectors owed = peerVectors();
   private final CumulativeSums paid;
 
-  /** Updates for which an answer may still come before another is asked; 0 if none is open. */
+  /** Updates left until the outstanding request times out; 0 if there is none. */
   private int patience;
 
   public PairAveraging(AsyncSetup setup) {
@@ -69,7 +69,8 @@ public final class PairAveraging extends AsyncAlgorithm {
     if (message.kind() == MODEL) {
       PeerVectors.Kept sum = owed.of(source);
       meet(theta, message.vector(), sum.vector);
-      // How often they have met tells how old the sum is; it never begins anew.
+      // The exchange count gives the sum's age. It saturates below SPAN, so the sum never
+      // restarts.
       sum.number = Math.min(sum.number + 1, CumulativeSums.SPAN - 1);
       out.add(source, DIFFERENCES);
       return;
@@ -83,7 +84,7 @@ public final class PairAveraging extends AsyncAlgorithm {
     return kind == DIFFERENCES ? paid : null;
   }
 
-  /** Whoever comes back owes nothing that it knows of. */
+  /** Clears the outgoing sums, which may be outdated after a restart. */
   @Override
   public void onReturned() {
     patience = 0;
@@ -103,11 +104,11 @@ public final class PairAveraging extends AsyncAlgorithm {
     patience = in.getInt();
   }
 
-  /** θ ← θ + e and {@code sum} ← {@code sum} + e; {@code other} is of no use afterwards. */
+  /** Sets θ ← θ + e and {@code sum} ← {@code sum} + e. Overwrites {@code other}. */
   private static void meet(ParameterVector theta, ParameterVector other, ParameterVector sum) {
     Kernels.axpy(-1, theta, other);
     Kernels.scale(0.5f, other);
-    // The larger a sum, the coarser is float32: what it grows by is what is added.
+    // float32 rounding grows with the sum, so add to θ exactly what the sum grew by.
     Kernels.axpy(1, sum, other);
     Kernels.axpy(-1, other, sum);
     Kernels.axpy(-1, sum, theta);

@@ -10,16 +10,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What a learner keeps of each of its peers: a vector as long as the model, and a number, from the
- * first use on. Used by one thread.
+ * Per-peer state: a model-sized vector and a scalar, allocated on first use. Used by one thread.
  */
 final class PeerVectors implements SavedPart {
   private final int parameters;
 
-  /** In the order of the learners: sums of float32 depend on it. */
+  /** Sorted by learner, because float32 sums depend on the order. */
   private final NavigableMap<Integer, Kept> all = new TreeMap<>();
 
-  /** Of those that were forgotten: to take memory outside the heap costs more than to mix it. */
+  /** Pool of released vectors: an off-heap allocation costs more than mixing the vector. */
   private final Deque<ParameterVector> spare = new ArrayDeque<>();
 
   PeerVectors(int parameters) {
@@ -30,7 +29,7 @@ final class PeerVectors implements SavedPart {
     return all.containsKey(learner);
   }
 
-  /** What is kept of {@code learner}; zeros at first. */
+  /** Returns the state for {@code learner}, initially zeros. */
   Kept of(int learner) {
     return all.computeIfAbsent(learner, first -> new Kept(first, zeros()));
   }
@@ -78,7 +77,7 @@ final class PeerVectors implements SavedPart {
     }
   }
 
-  /** Forgets all. */
+  /** Removes all peers and pools their vectors. */
   void clear() {
     all.values().forEach(each -> spare.push(each.vector));
     all.clear();
@@ -91,16 +90,16 @@ final class PeerVectors implements SavedPart {
     spare.clear();
   }
 
-  /** What is kept of one learner. */
+  /** The state for one peer. */
   static final class Kept {
     final int learner;
     final ParameterVector vector;
     double number;
 
-    /** How far the learner was; see {@link Ages}. */
+    /** The version of the peer's model; see {@link Ages}. */
     long version;
 
-    /** In which of its lives. */
+    /** The peer's incarnation. */
     int life;
 
     private Kept(int learner, ParameterVector vector) {
@@ -108,7 +107,7 @@ final class PeerVectors implements SavedPart {
       this.vector = vector;
     }
 
-    /** Takes over all that a message says. */
+    /** Copies the vector, scalar, version and incarnation from a message. */
     void set(Contents message) {
       vector.copyFrom(message.vector());
       number = message.number();

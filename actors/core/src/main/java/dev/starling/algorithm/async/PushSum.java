@@ -6,37 +6,43 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Stochastic Gradient Push: learners give away parts of their model and of a weight, so that the
- * mean is kept on graphs of one-way edges, too.
+ * Stochastic Gradient Push: learners push shares of their model and of a push-sum weight, which
+ * preserves the average even on directed graphs.
  *
  * <pre>
- *   z_i = x_i/w_i      x_i ← x_i − γ·g_i(z_i)      of both x_i and w_i, each target gets a share
+ *   z_i = x_i/w_i      x_i ← x_i − γ·g_i(z_i)      each target gets a share of both x_i and w_i
  * </pre>
  *
- * <p>w begins at 1. With s targets a share is 1/(s + 1), and what comes is added. θ is z, on which
- * giving has no effect: z_i ← z_i − (γ/w_i)·g_i(z_i), and with what comes z_i ← (w_i·z_i + x)/(w_i
- * + w). The sums of all x and all w stay what they are, with what is on its way: a message tells
- * all that its sender has given to that target so far, and the target takes what is new to it, so
- * that a lost message comes with the next one: see {@link CumulativeSums}. What a learner holds is
- * lost with it.
+ * <p>w starts at 1. With s targets each share is 1/(s + 1), and received shares are added. θ stores
+ * the de-biased model z, which sending leaves unchanged: a step is z_i ← z_i − (γ/w_i)·g_i(z_i),
+ * and receiving (x, w) gives z_i ← (w_i·z_i + x)/(w_i + w). The totals of x and w are conserved,
+ * counting mass in transit. A message carries the cumulative sum sent to its target, and the target
+ * applies the increment, so the next message makes up for a lost one: see {@link CumulativeSums}.
+ * The mass of a learner that leaves is lost.
  *
  * <p>Source: facebookresearch/stochastic_gradient_push, gossip/gossiper.py. There, learners send in
- * step, and w stays near 1. Here one that trains faster than others would give nearly all away, and
- * then make huge steps: it keeps {@value #LEAST_WEIGHT} at least. Memory: two vectors for each
- * neighbour that was sent to or heard.
+ * lockstep and w stays near 1. Here a fast learner would push away nearly all its weight and then
+ * take huge steps, so it keeps at least {@value #LEAST_WEIGHT}. Memory: two vectors per neighbour
+ * sent to or heard from.
  */
 public final class PushSum extends AsyncAlgorithm {
   static final double LEAST_WEIGHT = 0.25;
 
   private static final double POOR = 0.5;
 
-  /** Updates after which one that is poor has 1 again, once somebody has gone with what it held. */
+  /**
+   * If mass may have been lost, a weight that stays below {@link #POOR} for this many updates is
+   * reset to 1.
+   */
   static final int LONGEST_POOR = 32;
 
-  /** The weight that was given to one target when its sum begins anew, before float32 is coarse. */
+  /**
+   * The cumulative weight sent to one target at which its sum restarts, before float32 loses
+   * precision.
+   */
   static final double FULL = 256;
 
-  /** Messages that tell a full sum and give nothing: one of them will arrive. */
+  /** How often a full sum is resent unchanged before it restarts, so that one copy gets through. */
   static final int REPEATS = 16;
 
   private final PeerVectors given = peerVectors();
@@ -45,7 +51,7 @@ public final class PushSum extends AsyncAlgorithm {
   private double gift;
   private int poorFor;
 
-  /** Whether weight may have been lost, with a learner that has gone or come back. */
+  /** Whether mass may have been lost because a learner left or restarted. */
   private boolean isLossy;
 
   public PushSum(AsyncSetup setup) {
@@ -54,17 +60,17 @@ public final class PushSum extends AsyncAlgorithm {
     isLossy = setup.incarnation() > 0;
   }
 
-  /** w. */
+  /** Returns the push-sum weight w. */
   double weight() {
     return weight;
   }
 
-  /** What each neighbour was ever given. */
+  /** Returns the cumulative sums sent to each neighbour. */
   PeerVectors given() {
     return given;
   }
 
-  /** What was ever taken from each. */
+  /** Returns the cumulative sums received from each neighbour. */
   PeerVectors taken() {
     return taken.all();
   }
@@ -143,12 +149,12 @@ public final class PushSum extends AsyncAlgorithm {
     isLossy = in.getInt() == 1;
   }
 
-  /** Moves a part of model and weight into {@code sum}; {@code scratch} is as long as θ. */
+  /** Moves a share of the model and weight into {@code sum}; {@code scratch} is as long as θ. */
   private void give(ParameterVector theta, PeerVectors.Kept sum, ParameterVector scratch) {
     double before = weight;
     weight -= Math.max(0, Math.min(gift, weight - LEAST_WEIGHT));
     sum.number += before - weight;
-    // The larger a sum, the coarser is float32: what was added is what is gone from here.
+    // float32 rounding grows with the sum, so subtract exactly what the sum grew by.
     scratch.copyFrom(sum.vector);
     Kernels.axpy((float) (before - weight), theta, sum.vector);
     Kernels.axpy(-1, sum.vector, scratch);

@@ -6,21 +6,21 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * The weighted mean of a model and of those that come, in which the model's own weight is 1, taken
- * as they come: nothing is kept but the sum of weights. Used by one thread.
+ * Online weighted mean of the local model, with weight 1, and the models received. The mean lives
+ * in θ, so only the sum of weights is stored. Used by one thread.
  */
 final class RunningMean implements SavedPart {
   private double weights = 1;
 
   /**
-   * θ becomes the mean of all since the last {@link #reset}, {@code message} with {@code weight}.
+   * Adds {@code message} with {@code weight}, so that θ is the mean since the last {@link #reset}.
    */
   void add(Contents message, double weight, ParameterVector theta) {
     weights += weight;
     Kernels.mix(theta, message.from(), message.part(), (float) (weight / weights));
   }
 
-  /** The mean so far is now the model. */
+  /** Starts a new mean, in which the current θ has weight 1. */
   void reset() {
     weights = 1;
   }

@@ -3,7 +3,7 @@ package dev.starling.algorithm.async;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
-/** State of an algorithm that is saved, restored and given back with it. */
+/** State that is saved, restored and freed with its algorithm. */
 interface SavedPart extends AutoCloseable {
   void save(StateWriter out);
 

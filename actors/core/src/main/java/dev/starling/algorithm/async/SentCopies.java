@@ -6,19 +6,19 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * Models as compressed differences. Both ends of a link keep a copy x̂ of the model that is sent
- * over it; a message has what the compressor makes of the difference, and both add that to their
- * copy:
+ * Delta compression of models. Both ends of a link keep a copy x̂ of the sender's model. A message
+ * carries the compressed difference, which both ends add to their copy:
  *
  * <pre>  q = C(x − x̂),   x̂ ← x̂ + q</pre>
  *
- * <p>What C leaves out is in the next difference, which is error feedback. Messages may get lost,
- * so each also has one part in {@value #TURNS} of the model as it is, in turn: after so many
- * messages both copies are alike again, whatever they began with. So there is nothing to agree on
- * and nobody to ask. A copy begins as the own model of whoever keeps it.
+ * <p>The residual of C goes into the next difference (error feedback). Messages may be lost, so
+ * each one also carries 1/{@value #TURNS} of the model uncompressed, round-robin. After that many
+ * messages both copies agree again, whatever their initial state, so no handshake or retransmission
+ * is needed. Each end initializes its copy from its own model.
  *
- * <p>Memory: two models for each neighbour. The first word of a message is its number. Differences
- * after CHOCO-SGD (Koloskova, Stich and Jaggi), whose messages are never lost. Used by one thread.
+ * <p>Memory: two models per neighbour. The first word of a message is its sequence number. The
+ * differences follow CHOCO-SGD (Koloskova, Stich and Jaggi), which assumes reliable delivery. Used
+ * by one thread.
  */
 final class SentCopies implements SavedPart {
   static final int TURNS = 64;
@@ -41,12 +41,12 @@ final class SentCopies implements SavedPart {
     copied = new float[parameters];
   }
 
-  /** Words of a message. */
+  /** Returns the size of a message in 32-bit words. */
   int words() {
     return words.length;
   }
 
-  /** Puts the model in {@code message} into words. */
+  /** Compresses the model in {@code message} in place. */
   void pack(int target, Contents message) {
     PeerVectors.Kept copy = copyOf(sent, target, message.vector());
     int number = (int) copy.number;
@@ -68,9 +68,9 @@ final class SentCopies implements SavedPart {
   }
 
   /**
-   * Puts the model that is meant into {@code message}, which has words.
+   * Replaces the compressed words in {@code message} with the reconstructed model.
    *
-   * @param own θ of the receiver
+   * @param own the receiver's θ, which initializes a new copy
    */
   void unpack(int source, ParameterVector own, Contents message) {
     PeerVectors.Kept copy = copyOf(heard, source, own);
@@ -84,7 +84,10 @@ final class SentCopies implements SavedPart {
     message.putModel(copied);
   }
 
-  /** Adds what was packed to {@link #copied}, the same on both sides, and keeps it. */
+  /**
+   * Adds the decompressed difference to {@link #copied}, identically on both ends, and stores the
+   * result in {@code copy}.
+   */
   private void update(ParameterVector copy) {
     compressor.unpack(words, 1 + part, words[0], copied);
     copy.copyFrom(copied);

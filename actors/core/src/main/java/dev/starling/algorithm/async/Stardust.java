@@ -10,21 +10,23 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * STARDUST as summarised: shorter steps where neighbours move in different directions, momentum,
- * and steps that are applied a little later. Between steps it mixes as {@link FreshGradient} does.
+ * STARDUST, reconstructed from a summary: momentum, delayed steps, and a learning rate that is
+ * damped when neighbours move in different directions. Mixes between steps like {@link
+ * FreshGradient}.
  *
  * <pre>
  *   v_i ← mean over j of ‖u_j − ū‖² / (ε + ‖ū‖²)      m_i ← β·m_i + (1 − β)·g_i
  *   x_i ← x_i − γ·m_i / (1 + κ·v_i), Δ steps later</pre>
  *
- * <p>u_j is how the newest model of neighbour j differs from the one before, and ū the mean of
- * those; v_i is smoothed. κ and β are {@code algorithm.damping} and {@code algorithm.momentum}, and
- * Δ is {@code algorithm.pipeline-depth} − 1. A {@link DelayGuard} keeps late steps short enough.
- * With κ near 0 it ends where {@link FreshGradient} does; else those whose neighbours disagree
- * count for less. Memory: two models of each neighbour, and Δ + 3 vectors.
+ * <p>u_j is the difference between the last two models of neighbour j, and ū is the mean of those
+ * differences; v_i is exponentially smoothed. κ is {@code algorithm.damping}, β is {@code
+ * algorithm.momentum}, and Δ is {@code algorithm.pipeline-depth} − 1. A {@link DelayGuard} keeps
+ * the delayed steps stable. With κ near 0 the fixed point is that of {@link FreshGradient};
+ * otherwise learners whose neighbours disagree get less weight. Memory: two models per neighbour,
+ * and Δ + 3 vectors.
  *
- * <p>A summary that a machine wrote of the work of Mitra and Ulukus speaks of such a method. They
- * have not published one: the rule is ours, and nothing that it does speaks for or against them.
+ * <p>A machine-generated summary of the work of Mitra and Ulukus describes such a method, but they
+ * have not published one. The update rule is ours, and its results say nothing about their work.
  */
 public final class Stardust extends AsyncAlgorithm {
   public static final Setting PIPELINE_DEPTH =
@@ -154,7 +156,7 @@ public final class Stardust extends AsyncAlgorithm {
     }
   }
 
-  /** 0 where fewer than two neighbours have moved. */
+  /** Returns the relative variance of the neighbours' moves; 0 if fewer than two have moved. */
   private double varianceOfMoves() {
     Collection<PeerVectors.Kept> all = moves.all();
     if (all.size() < 2) {
@@ -166,7 +168,7 @@ public final class Stardust extends AsyncAlgorithm {
       Kernels.axpy(1f / all.size(), each.vector, mean);
       squares += square(Kernels.norm(each.vector)) / all.size();
     }
-    // The mean of ‖u_j − ū‖² is that of ‖u_j‖² less ‖ū‖².
+    // mean ‖u_j − ū‖² = mean ‖u_j‖² − ‖ū‖².
     double common = square(Kernels.norm(mean));
     return Math.max(0, squares - common) / (EPSILON + common);
   }

@@ -4,19 +4,18 @@ import dev.starling.algorithm.Setting;
 import dev.starling.params.ParameterVector;
 
 /**
- * SWIFT: a learner sends its model to all neighbours after each update, and after every H-th mixes
- * it with the newest of theirs.
+ * SWIFT: a learner sends its model to all neighbours after each update, and mixes in their newest
+ * models every H updates.
  *
  * <pre>  x_i ← w_ii·x_i + Σ_j w_ij·x̂_j</pre>
  *
- * <p>over the neighbours that have sent something since it mixed last; the weight of the others
- * goes to x_i, so that where nothing has come nothing changes. H is {@code algorithm.sync-period}.
- * As a matrix W keeps the mean, and so do events of learners that are equally fast, on average;
- * fast ones count for more. Memory: a model of each neighbour.
+ * <p>The sum runs over the neighbours heard from since the last mixing step. The other neighbours'
+ * weights go to x_i, so the model is unchanged if nothing has arrived. H is {@code
+ * algorithm.sync-period}. W is doubly stochastic, so learners of equal speed preserve the average
+ * in expectation; faster learners get more weight. Memory: one model per neighbour.
  *
- * <p>Source: umd-huang-lab/SWIFT, Communicators/AsyncCommunicator.py, in its variant that keeps no
- * old models. The weights there are worked out between neighbours; here they are those of the
- * graph.
+ * <p>Source: umd-huang-lab/SWIFT, Communicators/AsyncCommunicator.py, in the variant that keeps no
+ * old models. There, neighbours negotiate the weights; here the graph defines them.
  */
 public final class Swift extends AsyncAlgorithm {
   public static final Setting SYNC_PERIOD =

@@ -3,15 +3,15 @@ package dev.starling.algorithm.async;
 import dev.starling.params.ParameterVector;
 
 /**
- * Epidemic Learning without rounds: a learner sends its model to s others, which it draws anew
- * after each update, and takes the mean of its own and those that have come since its last update.
+ * Asynchronous Epidemic Learning: after each update a learner sends its model to s randomly sampled
+ * peers. It averages its own model with those received since its last update.
  *
  * <pre>  x_i ← (x_i + Σ_{j∈R} x_j) / (1 + |R|)</pre>
  *
- * <p>s is {@code algorithm.fanout-fraction} of the neighbours, and at least 1. The mean is taken as
- * models come, so none is kept: the m-th has the weight 1/(m + 1). Some learners get more models
- * than others, so that the mean of all stays where it is only in expectation. Source: arXiv
- * 2310.01972, whose local form tells everybody whether a model will come, and waits for all.
+ * <p>s is {@code algorithm.fanout-fraction} of the neighbours, at least 1. The average is computed
+ * online, without buffering: the m-th model gets weight 1/(m + 1). In-degrees vary, so the average
+ * model is preserved only in expectation. Source: arXiv 2310.01972, whose local variant tells every
+ * peer whether to expect a model and waits for all of them.
  */
 public final class WaitFreeEpidemic extends AsyncAlgorithm {
   private final RunningMean mean = saved(new RunningMean());

@@ -1,8 +1,7 @@
 /**
- * Algorithms on clocks of their own: every learner trains, sends and mixes when it is ready, and
- * waits for nobody. One is a class that extends {@link
- * dev.starling.algorithm.async.AsyncAlgorithm}, and an entry in {@code registry.BuiltInAlgorithms}.
- * Push gossip and the difference exchange, which mix models frame by frame as they come, are in
- * {@code dev.starling.learning}.
+ * Asynchronous (wait-free) algorithms: each learner trains, sends and mixes at its own pace. To add
+ * one, extend {@link dev.starling.algorithm.async.AsyncAlgorithm} and add an entry to {@code
+ * registry.BuiltInAlgorithms}. Push gossip and the difference exchange, which mix models frame by
+ * frame on arrival, are in {@code dev.starling.learning}.
  */
 package dev.starling.algorithm.async;

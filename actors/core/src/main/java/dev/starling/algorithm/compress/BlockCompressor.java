@@ -4,8 +4,8 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Few bits for each value, and a scale for each block of {@value #BLOCK}: the smaller a block, the
- * nearer are its values to each other.
+ * Block-wise quantizer: a few bits per value and one scale per block of {@value #BLOCK} values.
+ * Smaller blocks have a narrower range of values.
  */
 abstract class BlockCompressor implements Compressor {
   static final int BLOCK = 256;
@@ -18,13 +18,13 @@ abstract class BlockCompressor implements Compressor {
     perWord = Integer.SIZE / bits;
   }
 
-  /** Of values that are not all 0. */
+  /** Returns the scale of a block. A block whose scale is 0 is not encoded and decodes as zeros. */
   abstract float scaleOf(float[] block, int count);
 
-  /** The code of {@code value}, which has been divided by the scale. */
+  /** Quantizes {@code value}, which has already been divided by the scale. */
   abstract int encode(float value, RandomStream random);
 
-  /** What {@code code} stands for, in scales. */
+  /** Dequantizes {@code code}, in units of the scale. */
   abstract float decode(int code);
 
   @Override

@@ -1,28 +1,32 @@
 package dev.starling.algorithm.compress;
 
 /**
- * Puts most of a vector into fewer words: what comes out is nearer to the vector than 0 is, at
- * least on average, so that what is left gets less with each message. Stateless.
+ * A lossy compression operator C that encodes a vector in 32-bit words. C must be contractive,
+ * E‖C(x) − x‖² &lt; ‖x‖², so that the residual shrinks with each message. Stateless.
  */
 public interface Compressor {
-  /** How many words it makes of so many values. */
+  /** Returns the compressed size, in 32-bit words, of that many values. */
   int words(int values);
 
   /**
-   * Writes {@code values} to {@code words}, from {@code at} on.
+   * Compresses {@code values} into {@code words}, starting at index {@code at}.
    *
-   * @param draw decides what is drawn; known to both sides
+   * @param draw the random seed, known to sender and receiver
    */
   void pack(float[] values, int draw, int[] words, int at);
 
   /**
-   * How far models may be drawn towards copies that it keeps up to date, as {@link
-   * dev.starling.algorithm.ChocoSgd} does, without overshooting; measured. In (0, 1].
+   * Returns the consensus step size, in (0, 1], with which models can move towards copies
+   * maintained by this compressor without overshooting, as in {@link
+   * dev.starling.algorithm.ChocoSgd}. The values are empirical.
    */
   default double boldness() {
     return 1;
   }
 
-  /** Adds what was packed to {@code values}. Words may be anything, and then so is the sum. */
+  /**
+   * Decompresses {@code words} and adds the result to {@code values}. Must accept arbitrary words,
+   * for which the sum is arbitrary too.
+   */
   void unpack(int[] words, int at, int draw, float[] values);
 }

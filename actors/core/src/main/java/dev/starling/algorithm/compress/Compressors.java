@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The compressors by name. One more is one more line here, and its class. */
+/** Creates compressors by name. To add one, write its class and register it here. */
 public final class Compressors {
-  /** The name of none: vectors are sent as they are. */
+  /** No compression. */
   public static final String NONE = "none";
 
-  /** The name of none in particular: pushes take as few bits as their link asks for. */
+  /** Adaptive compression: each push is quantized to as few bits as its link requires. */
   public static final String ADAPTIVE = "adaptive";
 
   private static final Pattern NAMED = Pattern.compile("([a-z-]+)(?::([0-9]+(?:\\.[0-9]+)?))?");
@@ -21,10 +21,11 @@ public final class Compressors {
   private Compressors() {}
 
   /**
-   * The compressor that {@code text} names; empty for {@value #NONE}. {@code top-k:S} and {@code
-   * random-k:S} send a share S of the values, {@code qsgd:B} and {@code rotated:B} B bits of each.
+   * Parses a compressor name; returns empty for {@value #NONE}. {@code top-k:S} and {@code
+   * random-k:S} send a fraction S of the values; {@code qsgd:B} and {@code rotated:B} quantize each
+   * value to B bits.
    *
-   * @throws IllegalArgumentException when there is none
+   * @throws IllegalArgumentException if the name is unknown or its argument is invalid
    */
   public static Optional<Compressor> parse(String text) {
     if (text.equals(NONE)) {
@@ -52,7 +53,8 @@ public final class Compressors {
   }
 
   /**
-   * As {@link #parse}; of {@value #ADAPTIVE} all that it chooses from, those with more words first.
+   * Parses like {@link #parse}, but expands {@value #ADAPTIVE} to all its candidates, largest
+   * output first.
    */
   public static List<Compressor> choices(String text) {
     return text.equals(ADAPTIVE)

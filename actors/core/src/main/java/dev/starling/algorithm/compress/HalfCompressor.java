@@ -2,7 +2,7 @@ package dev.starling.algorithm.compress;
 
 import dev.starling.random.RandomStream;
 
-/** Each value to 8 bits of precision, in 16 bits: bfloat16, the upper half of a float32. */
+/** Rounds each value to bfloat16, the upper half of a float32, which has 8 bits of precision. */
 final class HalfCompressor extends BlockCompressor {
   private static final int HALF = 16;
 

@@ -3,20 +3,20 @@ package dev.starling.algorithm.compress;
 import dev.starling.random.RandomStream;
 
 /**
- * QSGD: each value becomes a level between 0 and the norm of its block, the one above or below it
- * by chance, so that it is right on average.
+ * QSGD: quantizes each value to a level between 0 and the norm of its block, with unbiased
+ * stochastic rounding.
  *
  * <pre>  C(x)_i = ‖x‖·sign(x_i)·ζ_i / s / (1 + v),   v = min(n/s², √n/s)</pre>
  *
- * <p>ζ_i is s·|x_i|/‖x‖ rounded by chance, s = 2^(bits − 1) − 1 and n the length of a block. v
- * bounds the variance; divided by 1 + v, errors that are sent later get less. Source: Alistarh et
- * al., "QSGD".
+ * <p>ζ_i is s·|x_i|/‖x‖ rounded stochastically, s = 2^(bits − 1) − 1, and n is the block length. v
+ * bounds the variance; dividing by 1 + v makes C contractive, so the residual shrinks under error
+ * feedback. Source: Alistarh et al., "QSGD".
  */
 final class LevelCompressor extends BlockCompressor {
   private final int levels;
   private final double damping;
 
-  /** By code: to work it out takes two divisions and a branch that cannot be foreseen. */
+  /** Dequantization table; computing an entry takes two divisions and an unpredictable branch. */
   private final float[] meanings;
 
   LevelCompressor(int bits) {

@@ -3,9 +3,10 @@ package dev.starling.algorithm.compress;
 import dev.starling.random.RandomStream;
 
 /**
- * k values at places that both sides draw alike, so that no place is sent: each value has the
- * chance k/d, and E‖C(x) − x‖² = (1 − k/d)·‖x‖². 4·k bytes. The places are evenly spaced around the
- * vector, from a start and by a step that are drawn anew each time.
+ * Random-k sparsification. Sender and receiver derive the k indices from a shared seed, so only the
+ * values are sent: 4·k bytes. Each value is chosen with probability k/d, and E‖C(x) − x‖² = (1 −
+ * k/d)·‖x‖². The indices form an arithmetic progression modulo d, with a new random start and
+ * stride for each message.
  */
 final class RandomK implements Compressor {
   private final double share;
@@ -47,7 +48,7 @@ final class RandomK implements Compressor {
     }
   }
 
-  /** All places once, in an order that {@code draw} decides. */
+  /** A permutation of the indices, seeded by {@code draw}. */
   private static final class Places {
     private final int length;
     private final int step;

@@ -4,22 +4,25 @@ import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
 /**
- * Very few bits that are right on average. A block is turned by a random rotation R, which makes
- * its values nearly normal whatever they were; each is rounded to one of 2^bits even levels:
+ * Unbiased low-bit quantizer. A random rotation R makes the values of any block nearly Gaussian;
+ * each value is then rounded to one of 2^bits uniform levels:
  *
  * <pre>  y = R·x,   q = round(y),   C(x) = Rᵀ·q·‖y‖² / ⟨y, q⟩</pre>
  *
- * <p>So C(x) goes as far along x as x does, and copies that it keeps up to date do not lag, as they
- * do with the others. The squared error is 0.57, 0.135, 0.039 and 0.012 of ‖x‖² with 1 to 4 bits. R
- * is Hadamard's matrix after signs that both sides draw alike. After Vargaftik et al., "DRIVE" and
- * "EDEN", whose levels are not even.
+ * <p>The scale makes ⟨C(x), x⟩ = ‖x‖², so copies maintained by this compressor do not lag, as they
+ * do with the other compressors. The squared error is 0.57, 0.135, 0.039 and 0.012 of ‖x‖² with 1
+ * to 4 bits. R is a randomized Hadamard transform whose signs come from the shared seed. Based on
+ * Vargaftik et al., "DRIVE" and "EDEN", which use non-uniform levels.
  */
 final class RotatedCompressor implements Compressor {
   static final int MOST_BITS = 4;
 
   private static final int BLOCK = 256;
 
-  /** By bits: the best distance of even levels for a normal law, in deviations (Max, 1960). */
+  /**
+   * Optimal step of a uniform quantizer for a Gaussian, in standard deviations, indexed by bit
+   * width (Max, 1960).
+   */
   private static final float[] SPACING = {Float.NaN, 1.596f, 0.9957f, 0.586f, 0.3352f};
 
   private final int bits;
@@ -96,7 +99,10 @@ final class RotatedCompressor implements Compressor {
     words[first] = Float.floatToRawIntBits((float) (squares / along));
   }
 
-  /** A block is its scale, then the lowest bit of all its levels, then the next. */
+  /**
+   * Returns the index of the word that holds a bit. A block is stored as its scale followed by its
+   * bit planes, lowest first.
+   */
   private static int wordOf(int first, int bit, int index) {
     return first + 1 + (bit * BLOCK + index) / Integer.SIZE;
   }
@@ -110,7 +116,10 @@ final class RotatedCompressor implements Compressor {
     }
   }
 
-  /** Done twice, it multiplies by the length of a block. Two of its eight passes at a time. */
+  /**
+   * Applies the unnormalized fast Walsh-Hadamard transform, two of its eight passes at a time.
+   * Applying it twice multiplies by the block length.
+   */
   private static void hadamard(float[] block) {
     for (int gap = 1; gap < BLOCK; gap *= 4) {
       for (int group = 0; group < BLOCK / 4; group++) {

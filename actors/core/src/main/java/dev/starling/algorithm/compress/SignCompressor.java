@@ -3,8 +3,8 @@ package dev.starling.algorithm.compress;
 import dev.starling.random.RandomStream;
 
 /**
- * The sign of each value, times the mean size of its block: C(x) = ‖x‖₁/d · sign(x), with ‖C(x) −
- * x‖² = ‖x‖² − ‖x‖₁²/d. 1 bit a value. Source: Karimireddy et al., "Error feedback fixes SignSGD".
+ * Scaled sign compression, 1 bit per value. Per block, C(x) = ‖x‖₁/d · sign(x), with ‖C(x) − x‖² =
+ * ‖x‖² − ‖x‖₁²/d. Source: Karimireddy et al., "Error feedback fixes SignSGD".
  */
 final class SignCompressor extends BlockCompressor {
   SignCompressor() {

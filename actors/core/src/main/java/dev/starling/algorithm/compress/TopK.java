@@ -1,8 +1,8 @@
 package dev.starling.algorithm.compress;
 
 /**
- * The k values that are farthest from 0, each with its place: ‖C(x) − x‖² ≤ (1 − k/d)·‖x‖². 8·k
- * bytes. Source: Stich, Cordonnier and Jaggi, "Sparsified SGD with memory".
+ * Top-k sparsification: sends the k values of largest magnitude with their indices, 8·k bytes.
+ * ‖C(x) − x‖² ≤ (1 − k/d)·‖x‖². Source: Stich, Cordonnier and Jaggi, "Sparsified SGD with memory".
  */
 final class TopK implements Compressor {
   private final double share;
@@ -29,7 +29,7 @@ final class TopK implements Compressor {
     int count = RandomK.count(share, values.length);
     float least = leastOfLargest(values, count);
     int next = at;
-    // Those above the least first: of several that equal it, not all may have room.
+    // Values above the threshold go first, because not all ties may fit.
     for (int i = 0; i < values.length; i++) {
       next = Math.abs(values[i]) > least ? put(i, values[i], words, next) : next;
     }
@@ -53,7 +53,7 @@ final class TopK implements Compressor {
     return at + 2;
   }
 
-  /** The {@code count}-th largest of all |x|, by Hoare's quickselect. */
+  /** Returns the {@code count}-th largest magnitude, by Hoare's quickselect. */
   private static float leastOfLargest(float[] values, int count) {
     float[] sizes = new float[values.length];
     for (int i = 0; i < sizes.length; i++) {

@@ -1,6 +1,7 @@
 /**
- * Vectors in fewer bytes: a {@link dev.starling.algorithm.compress.Compressor} loses a part of
- * each, and whoever uses it sends the rest with what comes next. {@link
- * dev.starling.algorithm.compress.Compressors} lists them.
+ * Lossy vector compression by quantization and sparsification. A {@link
+ * dev.starling.algorithm.compress.Compressor} drops part of each vector, and its caller carries the
+ * residual into the next message (error feedback). {@link
+ * dev.starling.algorithm.compress.Compressors} lists the compressors.
  */
 package dev.starling.algorithm.compress;

@@ -6,17 +6,17 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * What a learner sends in place of its model, to lead others astray. It trains and mixes as any
- * other does. As it stands, it is an honest one. Used by one thread.
+ * A Byzantine attack: alters the models that a learner sends. The attacker otherwise trains and
+ * mixes normally. Used by one thread.
  */
 public interface Attack extends AutoCloseable {
-  /** Sends models as they are. */
+  /** Honest behaviour: sends models unchanged. */
   Attack NONE = vector -> {};
 
-  /** Puts into {@code sent}, which holds the model, what is sent instead. */
+  /** Overwrites {@code sent}, which holds the true model, with the vector to send instead. */
   void alter(ParameterVector sent);
 
-  /** A part of another's model has come: the parameters from {@code offset} on. */
+  /** Observes a chunk of a peer's model that starts at parameter {@code offset}. */
   default void hear(int offset, ParameterView received) {}
 
   default void save(StateWriter out) {}

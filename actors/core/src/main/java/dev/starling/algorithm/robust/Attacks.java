@@ -5,9 +5,9 @@ import dev.starling.params.ParameterVector;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The attacks by name. */
+/** Creates Byzantine attacks by name. */
 public final class Attacks {
-  /** The name of no attack. */
+  /** The attack name of an honest learner. */
   public static final String NONE = "";
 
   private static final Pattern NAMED = Pattern.compile("([a-z-]+)(?::(\\d{1,6}(?:\\.\\d{1,6})?))?");
@@ -15,13 +15,13 @@ public final class Attacks {
   private Attacks() {}
 
   /**
-   * The attack that {@code text} names, with its number after a colon: {@code sign-flip} or {@code
-   * sign-flip:S} sends −S times the model, {@code noise:D} adds noise of deviation D, and {@code
-   * alie:Z} is "a little is enough". The number is 1 unless told.
+   * Parses an attack name with an optional argument, which defaults to 1. {@code sign-flip:S} sends
+   * −S times the model, {@code noise:D} adds Gaussian noise with standard deviation D, and {@code
+   * alie:Z} is "a little is enough".
    *
    * @param parameters length of θ
-   * @param seed of what it draws
-   * @throws IllegalArgumentException when there is none
+   * @param seed seeds the attack's random numbers
+   * @throws IllegalArgumentException if the attack is unknown
    */
   public static Attack parse(String text, int parameters, long seed) {
     if (text.equals(NONE)) {

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Self-centred clipping: no other model moves the own one by more than its weight times τ.
+ * Self-centred clipping: a neighbour moves the local model by at most its weight times τ.
  *
  * <pre>  x_i ← x_i + Σ_j w_ij·(x_j − x_i)·min(1, τ / ‖x_j − x_i‖)</pre>
  *
- * <p>τ is the distance of the farthest model but {@code liars}, so that with nobody to leave out it
- * is plain mixing. Source: He, Karimireddy and Jaggi, "Byzantine-robust decentralized learning via
- * ClippedGossip".
+ * <p>The clipping radius τ is the largest distance left after dropping the f = {@code liars}
+ * largest, so f = 0 is plain mixing. Source: He, Karimireddy and Jaggi, "Byzantine-robust
+ * decentralized learning via ClippedGossip".
  */
 final class ClippedMixing extends WeighedMixing {
   private final int liars;

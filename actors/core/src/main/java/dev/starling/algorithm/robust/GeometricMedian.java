@@ -4,22 +4,22 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The point with the least sum of distances to all models, the own one too, by smoothed Weiszfeld
- * steps from their mean until it settles:
+ * Geometric median: the point that minimizes the sum of distances to all models, including the
+ * local one. Computed by smoothed Weiszfeld iterations from the mean until convergence:
  *
  * <pre>  z ← Σ_j β_j·x_j / Σ_j β_j,   β_j = 1 / max(ν, ‖z − x_j‖)</pre>
  *
- * <p>z is a weighted mean of the models all along, so its distances follow from theirs, and no
- * model is touched before the last step: with weights a of sum 1, ‖z − x_k‖² = Σ_j a_j·D_jk −
- * ½·Σ_ij a_i·a_j·D_ij, where D are squared distances. Source: Pillutla, Kakade and Harchaoui,
- * "Robust aggregation for federated learning".
+ * <p>z is always a weighted mean of the models, so the iterations need only the pairwise squared
+ * distances D: for weights a that sum to 1, ‖z − x_k‖² = Σ_j a_j·D_jk − ½·Σ_ij a_i·a_j·D_ij. The
+ * models are combined once, at the end. Source: Pillutla, Kakade and Harchaoui, "Robust aggregation
+ * for federated learning".
  */
 final class GeometricMedian extends WeighedMixing {
   private static final double SMOOTHING = 0.1;
 
   /**
-   * By which share a weight may still change. The weight of a model that is far off halves with
-   * each step until the model does no harm.
+   * Convergence tolerance on the relative change of each weight. A distant outlier's weight halves
+   * with each iteration until the outlier is harmless.
    */
   private static final double SETTLED = 1e-3;
 

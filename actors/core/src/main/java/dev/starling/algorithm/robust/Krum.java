@@ -3,11 +3,11 @@ package dev.starling.algorithm.robust;
 import java.util.stream.IntStream;
 
 /**
- * Takes the one model that lies nearest to others: the least sum of squared distances to the m − f
- * − 2 next to it, of m models in all, the own one too, of which f lie.
+ * Krum: selects the model with the smallest sum of squared distances to its m − f − 2 nearest
+ * neighbours, among m models (including the local one) of which f may be Byzantine.
  *
- * <p>That takes 2·f + 3 models. With fewer, fewer are held to be wrong, and below three the own one
- * stays. Source: Blanchard et al., "Machine learning with adversaries".
+ * <p>Krum needs 2·f + 3 models. With fewer, f is reduced; with fewer than three, the local model is
+ * kept. Source: Blanchard et al., "Machine learning with adversaries".
  */
 final class Krum extends WeighedMixing {
   private static final int FEWEST = 3;
@@ -30,7 +30,7 @@ final class Krum extends WeighedMixing {
     return weights;
   }
 
-  /** One for each model; none where there are too few. */
+  /** Returns each model's Krum score; empty for fewer than three models. */
   double[] scores(ModelDistances models) {
     int count = models.count();
     if (count < FEWEST) {

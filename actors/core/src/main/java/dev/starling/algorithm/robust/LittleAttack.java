@@ -6,12 +6,12 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
 /**
- * "A little is enough": sends μ − z·σ, parameter by parameter, which lies among the models of the
- * others and all the same draws their mean aside. Source: Baruch, Baruch and Goldberg, NeurIPS
+ * The "a little is enough" (ALIE) attack: sends μ − z·σ per parameter, which stays within the
+ * spread of the honest models yet biases their mean. Source: Baruch, Baruch and Goldberg, NeurIPS
  * 2019.
  *
- * <p>μ and σ are of the models that this learner has heard, the last {@value #MEMORY} or so: it
- * knows no more than any other.
+ * <p>The attacker is not omniscient: μ and σ are moving estimates over roughly the last {@value
+ * #MEMORY} models that it received.
  */
 final class LittleAttack implements Attack {
   private static final int MEMORY = 8;
@@ -22,7 +22,7 @@ final class LittleAttack implements Attack {
   private final ParameterVector heard;
 
   /**
-   * @param deviations z
+   * @param deviations z, in standard deviations
    */
   LittleAttack(double deviations, int parameters) {
     this.deviations = deviations;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** How far models lie apart, worked out where it is asked for. Used by one thread. */
+/** Pairwise squared distances between models, computed lazily and cached. Used by one thread. */
 final class ModelDistances {
   private static final int BLOCK = 4096;
 
@@ -14,7 +14,7 @@ final class ModelDistances {
   private final float[] left = new float[BLOCK];
   private final float[] right = new float[BLOCK];
 
-  /** Of {@code own}, which is number 0, and {@code others}, from 1 on. */
+  /** Indexes {@code own} as 0 and {@code others} from 1. */
   ModelDistances(ParameterVector own, List<ParameterVector> others) {
     models.add(own);
     models.addAll(others);
@@ -28,7 +28,7 @@ final class ModelDistances {
     return models.size();
   }
 
-  /** ‖x_a − x_b‖². */
+  /** Returns ‖x_a − x_b‖². */
   double squared(int a, int b) {
     if (Double.isNaN(squared[a][b])) {
       squared[a][b] = a == b ? 0 : between(models.get(a), models.get(b));

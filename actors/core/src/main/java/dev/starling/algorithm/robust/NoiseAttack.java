@@ -5,7 +5,7 @@ import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
 
-/** Adds normal noise to each parameter. */
+/** Adds Gaussian noise to each parameter. */
 final class NoiseAttack implements Attack {
   private final double deviation;
   private RandomStream random;

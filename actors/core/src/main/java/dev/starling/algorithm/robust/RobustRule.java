@@ -4,14 +4,17 @@ import dev.starling.params.ParameterVector;
 import java.util.BitSet;
 import java.util.List;
 
-/** Mixes a model with those of others, of which a few may be anything. Used by one thread. */
+/**
+ * An aggregation rule for a local model and its peers' models, a few of which may be Byzantine.
+ * Used by one thread.
+ */
 public interface RobustRule {
   /**
-   * θ becomes what the rule makes of it and the others.
+   * Replaces θ with the aggregate of θ and {@code others}.
    *
-   * @param others each as long as {@code theta}, in any order; only read
-   * @param weights w_ij that the graph gives to each of them, for rules that ask for it
-   * @return which of the others θ has a part of now
+   * @param others the peers' models, each as long as {@code theta}, in any order; only read
+   * @param weights the graph's weight w_ij of each peer, for rules that use it
+   * @return the indices in {@code others} of the models that contributed to θ
    */
   BitSet mix(ParameterVector theta, List<ParameterVector> others, double[] weights);
 }

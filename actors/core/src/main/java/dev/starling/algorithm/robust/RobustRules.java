@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** The rules of mixing by name. One more is one more line here, and its class. */
+/** Creates aggregation rules by name. To add a rule, write its class and register it here. */
 public final class RobustRules {
-  /** Plain mixing, by the weights of the graph. */
+  /** Plain averaging with the graph's weights. */
   public static final String NONE = "mean";
 
-  /** The one rule that trusts all models. */
+  /** The only registered rule that is not Byzantine-robust. */
   private static final String TRUSTING = "same-spread";
 
   private static final Map<String, IntFunction<RobustRule>> ALL = new LinkedHashMap<>();
@@ -27,17 +27,17 @@ public final class RobustRules {
 
   private RobustRules() {}
 
-  /** Whether the rule that {@code text} names leaves out what looks wrong. */
+  /** Returns whether {@code text} names a Byzantine-robust rule. */
   public static boolean isWary(String text) {
     return !text.equals(NONE) && !text.equals(TRUSTING);
   }
 
   /**
-   * The rule that {@code text} names, such as {@code median} or {@code trimmed:2}; the number is
-   * how many models may be wrong at a time, 1 unless told. Where no more than that have come, θ
-   * stays as it is. Empty for {@value #NONE}.
+   * Parses a rule such as {@code median} or {@code trimmed:2}. The number f is how many Byzantine
+   * neighbours the rule tolerates (default 1). With at most f peer models, the rule leaves θ
+   * unchanged. Returns empty for {@value #NONE}.
    *
-   * @throws IllegalArgumentException when there is none
+   * @throws IllegalArgumentException if the rule is unknown or its argument is invalid
    */
   public static Optional<RobustRule> parse(String text) {
     if (text.equals(NONE)) {

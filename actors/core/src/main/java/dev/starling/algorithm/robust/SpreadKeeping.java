@@ -5,17 +5,17 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Variance-corrected averaging: the mean x̄ of models by the weights of the graph, whose parameters
- * then get back the spread that they have in a single model.
+ * Variance-corrected averaging: takes the graph-weighted mean x̄ of the models, then rescales its
+ * parameters to the variance of a single model.
  *
  * <pre>  x_i ← m + (x̄ − m)·√(s² / Var(x̄))</pre>
  *
- * <p>m and Var(x̄) are over the parameters of a layer, and s² is the mean variance there in the
- * models that are mixed. The mean of k models that began apart has a k-th of their variance, too
- * little to learn from. Once models are alike the root is near 1: below {@value #LEAST_FACTOR}
- * nothing is corrected, or the noise of steps would never average out. What is a layer nobody says
- * here, so it is each {@value #BLOCK} parameters in a row. Source: Tian, Al-Ars, Kitsak and
- * Hofstee, arXiv 2404.04616.
+ * <p>m and Var(x̄) are taken over the parameters of a layer, and s² is the mean of that layer's
+ * variance in the input models. The mean of k independently initialized models has 1/k of their
+ * variance, too little to train from. Once models agree the factor is near 1; below {@value
+ * #LEAST_FACTOR} no correction is applied, or gradient noise would never average out. Layer
+ * boundaries are unknown here, so each block of {@value #BLOCK} consecutive parameters counts as a
+ * layer. Source: Tian, Al-Ars, Kitsak and Hofstee, arXiv 2404.04616.
  */
 final class SpreadKeeping implements RobustRule {
   static final double LEAST_FACTOR = 1.1;
@@ -46,7 +46,7 @@ final class SpreadKeeping implements RobustRule {
     return used;
   }
 
-  /** Adds a model to the weighted mean, and returns what it adds to the mean variance. */
+  /** Adds a model to the weighted mean and returns its contribution to the mean variance. */
   private static double add(double weight, float[] model, double[] mean) {
     double sum = 0;
     double squares = 0;

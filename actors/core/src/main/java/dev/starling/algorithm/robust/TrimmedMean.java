@@ -5,10 +5,10 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * For each parameter, the mean of what the models have there, the own one too, without the {@code
- * liars} largest and as many of the smallest. Where that would leave nothing, it is the median: the
- * value in the middle, or the mean of the two there. Source: Yin et al., "Byzantine-robust
- * distributed learning: towards optimal statistical rates".
+ * Coordinate-wise trimmed mean of all models, including the local one: drops the f = {@code liars}
+ * largest and f smallest values of each parameter. If nothing would remain, the result is the
+ * coordinate-wise median. Source: Yin et al., "Byzantine-robust distributed learning: towards
+ * optimal statistical rates".
  */
 final class TrimmedMean implements RobustRule {
   private static final int BLOCK = 1024;
@@ -42,13 +42,13 @@ final class TrimmedMean implements RobustRule {
       }
       theta.copyFrom(from, blocks[0], 0, count);
     }
-    // Of each model, some parameters may well be in it.
+    // Any model may have contributed to some coordinates.
     BitSet used = new BitSet();
     used.set(0, others.size());
     return used;
   }
 
-  /** Puts {@code value} among the first {@code count}, which are sorted. */
+  /** Inserts {@code value} into the sorted prefix of length {@code count}. */
   private static void insert(float[] values, int count, float value) {
     int at = count;
     for (; at > 0 && values[at - 1] > value; at--) {

@@ -6,16 +6,16 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A rule that takes a weighted sum of the models, with weights that follow from how far they lie
- * apart.
+ * Base class of rules that take a weighted sum of the models, with weights derived from their
+ * pairwise distances.
  */
 abstract class WeighedMixing implements RobustRule {
 
   /**
-   * The weights of the mix, whose sum is 1: that of the own model, then those of the others.
+   * Returns weights that sum to 1: first the local model's, then the peers'.
    *
-   * @param models counted in that way too
-   * @param graph weights of the others alone, from the graph
+   * @param models pairwise distances, indexed in the same order
+   * @param graph the graph's weights of the peers only
    */
   abstract double[] weigh(ModelDistances models, double[] graph);
 

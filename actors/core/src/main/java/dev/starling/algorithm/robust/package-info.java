@@ -1,9 +1,9 @@
 /**
- * Ways to mix a model with those of others of which some may be wrong on purpose, and what such
- * learners send: {@link dev.starling.algorithm.robust.RobustRules} and {@link
- * dev.starling.algorithm.robust.Attacks} list them. None of the rules keeps the mean of all models.
+ * Byzantine-robust aggregation rules and Byzantine attacks, listed in {@link
+ * dev.starling.algorithm.robust.RobustRules} and {@link dev.starling.algorithm.robust.Attacks}.
+ * None of the rules preserves the average model.
  *
- * <p>Formulas after epfml/byzantine-robust-decentralized-optimizer, codes/aggregator.py and
+ * <p>The formulas follow epfml/byzantine-robust-decentralized-optimizer, codes/aggregator.py and
  * attacks.py.
  */
 package dev.starling.algorithm.robust;
