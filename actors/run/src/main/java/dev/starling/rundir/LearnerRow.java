@@ -3,15 +3,15 @@ package dev.starling.rundir;
 import dev.starling.summary.Finite;
 
 /**
- * One learner at the end of a run. Null numbers are not known. Immutable.
+ * Final results of one learner. A null number is unknown. Immutable.
  *
- * @param learner its id
- * @param samples training samples in its partition; null when only its node knows
- * @param updates that it made
+ * @param learner the learner's id
+ * @param samples training samples in its partition; null if only its node knows
+ * @param updates number of updates it made
  * @param validationAccuracy 0 to 1; null for regression
  * @param testAccuracy 0 to 1; null for regression
  * @param testLoss mean loss per test sample
- * @param stalenessAsHolder time mean of its staleness over origins, in updates
+ * @param stalenessAsHolder its staleness in updates, averaged over time and origins
  * @param state its state in one word, such as {@code finished} or {@code quarantined}
  */
 public record LearnerRow(
@@ -23,7 +23,7 @@ public record LearnerRow(
     Double testLoss,
     Double stalenessAsHolder,
     String state) {
-  /** Drops what is not finite. */
+  /** Replaces non-finite values with null. */
   public LearnerRow {
     validationAccuracy = Finite.orNull(validationAccuracy);
     testAccuracy = Finite.orNull(testAccuracy);

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.measure.LinkTable;
 
 /**
- * The tables of staleness as CSV: {@code links.csv}, a row per link, and {@code staleness.csv}, the
- * bars of the pictures. An empty cell is not known. Stateless.
+ * Formats the staleness tables as CSV: {@code links.csv} has one row per link, and {@code
+ * staleness.csv} has the histogram bins of the plots. An empty cell means unknown. Stateless.
  */
 final class LinkFiles {
   private LinkFiles() {}
@@ -22,7 +22,7 @@ final class LinkFiles {
     return csv.toString();
   }
 
-  /** What the columns of {@link #links} mean: name, unit, meaning. */
+  /** Returns the data dictionary of {@link #links}: name, unit and meaning of each column. */
   static String linksDictionary(LinkTable table) {
     String rows = table.rows().size() == table.links() ? "all" : "the " + table.rows().size();
     String share = rows.equals("all") ? " " : " stalest of ";

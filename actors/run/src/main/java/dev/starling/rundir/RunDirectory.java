@@ -25,10 +25,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The directory that a run leaves, and the names in it. Each file but {@code metrics.csv} is
- * written beside its place and renamed into it, so that a reader finds the whole file or none, and
- * all but the models of single learners are forced to disk before; {@code metrics.csv} grows row by
- * row. Used by one thread.
+ * The output directory of a run, and the names of its files. Every file but {@code metrics.csv},
+ * which is appended to row by row, is written atomically (temporary file, then rename), so a reader
+ * sees the whole file or none. All of these but the per-learner models are forced to disk before
+ * the rename. Used by one thread.
  */
 public final class RunDirectory {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
@@ -40,10 +40,11 @@ public final class RunDirectory {
   }
 
   /**
-   * Makes the directory {@code runs/id}, and those above it.
+   * Creates the directory {@code runs/id}, including missing parents.
    *
-   * @param runs where the directories of runs are kept
-   * @param id letters, digits, dot, hyphen and underscore, 100 at most, a letter or digit first
+   * @param runs the parent directory of all run directories
+   * @param id at most 100 letters, digits, dots, hyphens and underscores, starting with a letter or
+   *     digit
    */
   public static RunDirectory create(Path runs, String id) {
     if (!ID.matcher(id).matches()) {
@@ -57,10 +58,10 @@ public final class RunDirectory {
   }
 
   /**
-   * Makes the directory, and those above it, or takes one that is there and empty.
+   * Creates the directory, including missing parents, or accepts an existing empty one.
    *
-   * @throws IllegalArgumentException when there is something in it: results are never overwritten
-   * @throws UncheckedIOException when it cannot be made
+   * @throws IllegalArgumentException if it is not empty: results are never overwritten
+   * @throws UncheckedIOException if it cannot be created
    */
   public static RunDirectory create(Path directory) {
     try {
@@ -74,9 +75,9 @@ public final class RunDirectory {
   }
 
   /**
-   * The directory of a run that is over.
+   * Opens the directory of a finished run.
    *
-   * @throws IllegalArgumentException when there is no summary in it
+   * @throws IllegalArgumentException if it has no summary
    */
   public static RunDirectory open(Path directory) {
     RunDirectory run = new RunDirectory(directory);
@@ -88,9 +89,9 @@ public final class RunDirectory {
   }
 
   /**
-   * The directory of a run that was stopped and can go on.
+   * Opens the directory of a stopped run that can be resumed.
    *
-   * @throws IllegalArgumentException when there is nothing in it to go on from
+   * @throws IllegalArgumentException if the files needed to resume are missing
    */
   public static RunDirectory ofStopped(Path directory) {
     RunDirectory run = new RunDirectory(directory);
@@ -105,128 +106,129 @@ public final class RunDirectory {
     return run;
   }
 
-  /** The directory of a run that may have begun, be over, or neither. */
+  /** Wraps a path without checking it: the run may be unstarted, running or finished. */
   public static RunDirectory at(Path directory) {
     return new RunDirectory(directory);
   }
 
-  /** The directory itself. */
   public Path root() {
     return root;
   }
 
-  /** The configuration as the run resolved it. */
+  /** Returns the path of the run's resolved configuration. */
   public Path config() {
     return root.resolve("config.conf");
   }
 
-  /** What a run that is stopped goes on with. */
+  /** Returns the path of the configuration with which a stopped run resumes. */
   public Path resume() {
     return root.resolve("resume.conf");
   }
 
-  /** See {@link RunLock}. */
+  /** Returns the path of the lock file; see {@link RunLock}. */
   public Path lock() {
     return root.resolve("run.lock");
   }
 
-  /** Whether the run came to an end of any kind, and its results are here. */
+  /** Returns true if the run has ended, for any reason, and its results are written. */
   public boolean hasSummary() {
     return Files.isRegularFile(summary());
   }
 
-  /** Versions of Starling, Java and the libraries, and the seed. */
+  /** Returns the path of the file with the seed and the Starling, Java and library versions. */
   public Path versions() {
     return root.resolve("versions.txt");
   }
 
-  /** The rows of the run. */
+  /** Returns the path of the metrics time series. */
   public Path metrics() {
     return root.resolve("metrics.csv");
   }
 
-  /** What the columns of {@link #metrics} mean. */
+  /** Returns the path of the data dictionary for {@link #metrics}. */
   public Path metricsColumns() {
     return root.resolve("metrics-columns.csv");
   }
 
-  /** What each link carried. */
+  /** Returns the path of the per-link traffic table. */
   public Path links() {
     return root.resolve("links.csv");
   }
 
-  /** What the columns of {@link #links} mean. */
+  /** Returns the path of the data dictionary for {@link #links}. */
   public Path linksColumns() {
     return root.resolve("links-columns.csv");
   }
 
-  /** Shares of the pairs by staleness and by age of information. */
+  /** Returns the path of the histograms of staleness and age of information over learner pairs. */
   public Path shares() {
     return root.resolve("staleness.csv");
   }
 
-  /** The documented keys. */
+  /** Returns the path of the run summary, whose JSON keys are documented. */
   public Path summary() {
     return root.resolve("summary.json");
   }
 
-  /** The page for people. */
+  /** Returns the path of the HTML report. */
   public Path report() {
     return root.resolve("report.html");
   }
 
-  /** The split as a small table. */
+  /** Returns the path of the table that shows how the data is partitioned among learners. */
   public Path split() {
     return root.resolve("split.txt");
   }
 
-  /** The model of median validation accuracy, or the one named average. */
+  /** Returns the path of the model with the median validation accuracy. */
   public Path model() {
     return root.resolve("model.npy");
   }
 
-  /** What {@link #model()} and the models of all learners mean. */
+  /**
+   * Returns the path of the metadata that describes {@link #model()} and the per-learner models.
+   */
   public Path modelDescription() {
     return root.resolve("model.json");
   }
 
-  /** {@link #model()} for other programs, in the ONNX format. */
+  /** Returns the path of the ONNX export of {@link #model()}. */
   public Path onnx() {
     return root.resolve("model.onnx");
   }
 
-  /** {@link #model()} for programs with DL4J, whose network it is. */
+  /** Returns the path of the DL4J export of {@link #model()}, written for DL4J networks. */
   public Path dl4j() {
     return root.resolve("model.dl4j.zip");
   }
 
-  /** The model of one learner. */
+  /** Returns the path of one learner's model. */
   public Path model(int learner) {
     return root.resolve("models").resolve(learner + ".npy");
   }
 
-  /** All inputs of one learner, where they were recorded. */
+  /** Returns the path of the recording of a learner's inputs, if they were recorded. */
   public Path inputs(int learner) {
     return recordings().resolve(learner + ".log");
   }
 
-  /** Where {@link #inputs} are. */
+  /** Returns the directory that holds the {@link #inputs} files. */
   public Path recordings() {
     return root.resolve("inputs");
   }
 
-  /** A plot, such as {@code ("loss", "svg")}. */
+  /** Returns the path of a plot, such as {@code ("loss", "svg")}. */
   public Path plot(String name, String extension) {
     return root.resolve("plots").resolve(name + "." + extension);
   }
 
-  /** Starts {@link #metrics} and puts the column dictionary beside it. */
+  /** Creates {@link #metrics} and writes its data dictionary. */
   public MetricsCsv openMetrics() {
     write(metricsColumns(), MetricsCsv.dictionary());
     return MetricsCsv.create(metrics());
   }
 
-  /** Goes on with {@link #metrics}, without the rows from {@code seconds} on. */
+  /** Reopens {@link #metrics} for appending, and drops the rows from {@code seconds} on. */
   public MetricsCsv resumeMetrics(double seconds) {
     return Files.isRegularFile(metrics()) ? MetricsCsv.resume(metrics(), seconds) : openMetrics();
   }
@@ -238,7 +240,7 @@ public final class RunDirectory {
     write(shares(), LinkFiles.shares(detail));
   }
 
-  /** The rows written so far. */
+  /** Reads the metrics rows written so far. */
   public List<MetricsRow> readMetrics() {
     return MetricsCsv.read(metrics());
   }
@@ -251,7 +253,7 @@ public final class RunDirectory {
   /**
    * Reads {@link #summary}.
    *
-   * @throws IllegalArgumentException when it is none; the message names the file
+   * @throws IllegalArgumentException if it is not a valid summary; the message names the file
    */
   public RunSummary readSummary() {
     try {
@@ -273,14 +275,14 @@ public final class RunDirectory {
         file,
         unfinished -> {
           NpyFile.write(unfinished, parameters);
-          // Its bytes must not be younger than its name.
+          // The contents must be on disk before the rename makes the file visible.
           force(unfinished);
         });
   }
 
   /**
-   * Writes {@link #model(int)}, whole or not at all for readers, but not forced to disk: of a
-   * hundred thousand learners each would wait some 10 ms for it.
+   * Writes {@link #model(int)} atomically, but does not force it to disk: that takes about 10 ms
+   * per file, and a run may have 100,000 learners.
    */
   public void writeLearner(int learner, float[] parameters) {
     FloatBuffer values = FloatBuffer.wrap(parameters);
@@ -288,8 +290,8 @@ public final class RunDirectory {
   }
 
   /**
-   * Makes one model of its stages, which learners {@code first} and the next ones have left: it
-   * takes the place of the first, and the others go.
+   * Concatenates the pipeline stages saved by {@code stages} consecutive learners into one model.
+   * The result replaces the file of learner {@code first}, and the other files are deleted.
    */
   public void joinStages(int first, int stages) {
     List<Path> parts = IntStream.range(first, first + stages).mapToObj(this::model).toList();
@@ -305,17 +307,17 @@ public final class RunDirectory {
     }
   }
 
-  /** As {@link #writeModel(Path, FloatBuffer)}. */
+  /** Writes a model from an array; see {@link #writeModel(Path, FloatBuffer)}. */
   public void writeModel(Path file, float[] parameters) {
     writeModel(file, FloatBuffer.wrap(parameters));
   }
 
-  /** Writes a text as UTF-8. */
+  /** Writes text atomically, as UTF-8. */
   public void write(Path file, String text) {
     write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes bytes. */
+  /** Writes bytes atomically. */
   public void write(Path file, byte[] bytes) {
     inPlace(file, unfinished -> force(unfinished, bytes));
   }
@@ -339,7 +341,8 @@ public final class RunDirectory {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {
-      // Some network file systems: still never a half file under the final name on our own side.
+      // Fallback for some network file systems. This process still never writes a partial file
+      // under the final name.
       Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }

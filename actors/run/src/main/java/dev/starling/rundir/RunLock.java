@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Shows other processes that this one writes into the directory of a run. The system lets go of it
- * when the process ends, however it ends: a file that is left behind means nothing. Two can have it
- * at once, since a process may take over the run that another follows. Where the file system knows
- * no locks, nobody has it. Used by one thread.
+ * Advisory file lock that tells other processes that this one is writing to a run directory. The
+ * operating system releases the lock however the process ends, so a leftover lock file means
+ * nothing. The lock is shared, because one process may take over a run that another is following.
+ * On a file system without locks it is never reported as held. Used by one thread.
  */
 public final class RunLock implements AutoCloseable {
   private final Path file;
@@ -25,9 +25,9 @@ public final class RunLock implements AutoCloseable {
   }
 
   /**
-   * Takes it.
+   * Acquires the shared lock.
    *
-   * @throws UncheckedIOException when its file cannot be made
+   * @throws UncheckedIOException if the lock file cannot be created
    */
   public static RunLock take(RunDirectory directory) {
     Path file = directory.lock();
@@ -42,7 +42,7 @@ public final class RunLock implements AutoCloseable {
     }
   }
 
-  /** Whether a process writes into this directory now. */
+  /** Returns true if a process is currently writing to the directory. */
   public static boolean isHeld(RunDirectory directory) {
     return isHeld(directory.lock());
   }
@@ -61,7 +61,7 @@ public final class RunLock implements AutoCloseable {
   /**
    * Locks the file for as long as the channel is open.
    *
-   * @return false when somebody else has it
+   * @return false if a conflicting lock is held
    */
   private static boolean lock(FileChannel channel, boolean isShared) {
     try {
@@ -73,7 +73,7 @@ public final class RunLock implements AutoCloseable {
     }
   }
 
-  /** Lets go of it, and takes its file away unless another process has it. */
+  /** Releases the lock, and deletes the lock file unless another process holds it. */
   @Override
   public void close() {
     try {
@@ -82,7 +82,7 @@ public final class RunLock implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException left) {
-      // The file means nothing without a process that holds it.
+      // A leftover lock file is harmless when no process holds it.
     }
   }
 }

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * Which learner has how many training samples of which class. Regression data have one column, all
- * samples. Immutable.
+ * Training-sample counts per learner and class, which show how the data is partitioned. For
+ * regression there is a single column with all samples. Immutable.
  */
 public final class SplitTable {
   private final String spec;
@@ -15,8 +15,8 @@ public final class SplitTable {
   private final int[][] samples;
 
   /**
-   * @param spec specification of the partitioner, as a caption says it
-   * @param classes names of the columns
+   * @param spec the partitioner's specification, as shown in captions
+   * @param classes the column names
    * @param samples one row per learner, one count per class; copied
    */
   public SplitTable(String spec, List<String> classes, int[][] samples) {
@@ -32,38 +32,38 @@ public final class SplitTable {
     }
   }
 
-  /** A table with the classes named 0, 1, 2 and so on. */
+  /** Creates a table whose classes are named 0, 1, 2 and so on. */
   public static SplitTable ofClasses(String spec, int classes, int[][] samples) {
     return new SplitTable(
         spec, IntStream.range(0, classes).mapToObj(Integer::toString).toList(), samples);
   }
 
-  /** Specification of the partitioner. */
+  /** Returns the partitioner's specification. */
   public String spec() {
     return spec;
   }
 
-  /** Names of the columns. */
+  /** Returns the column names. */
   public List<String> classes() {
     return classes;
   }
 
-  /** Number of rows. */
+  /** Returns the number of rows. */
   public int learners() {
     return samples.length;
   }
 
-  /** Samples of one class that a learner has. */
+  /** Returns a learner's sample count for one class. */
   public int samples(int learner, int classIndex) {
     return samples[learner][classIndex];
   }
 
-  /** All samples of a learner. */
+  /** Returns a learner's sample count over all classes. */
   public long total(int learner) {
     return Arrays.stream(samples[learner]).asLongStream().sum();
   }
 
-  /** The largest single count. */
+  /** Returns the largest count in any cell. */
   public int largest() {
     return Arrays.stream(samples).flatMapToInt(Arrays::stream).max().orElse(0);
   }

@@ -7,26 +7,28 @@ import dev.starling.run.RunDescription;
 import java.util.List;
 
 /**
- * What the pictures of staleness are drawn from. Immutable, if its arrays are left alone.
+ * Data behind the staleness plots. Immutable as long as callers do not modify the arrays.
  *
- * @param shares of pairs and time at a staleness of 0, 1, 2, … updates; the last takes all above
- * @param law the same by theory, as long as {@code shares}; empty where there is none
- * @param ageBinMs width of the bins of {@code ages} in milliseconds
- * @param ages shares of pairs and time whose information is that old; the last takes all above
- * @param links what each has carried
+ * @param shares staleness histogram: fraction of pairs and time at 0, 1, 2, … updates; the last bin
+ *     includes all larger values
+ * @param law analytical prediction of {@code shares}, of the same length; empty if there is none
+ * @param ageBinMs bin width of {@code ages} in milliseconds
+ * @param ages age-of-information histogram, as fractions of pairs and time; the last bin includes
+ *     all larger values
+ * @param links traffic per link
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record StalenessDetail(
     double[] shares, double[] law, double ageBinMs, double[] ages, LinkTable links) {
   private static final double NS_PER_MS = 1e6;
   private static final double[] NONE = {};
 
   /**
-   * Of a run. There is a law for the shares where updates are Poisson and equal and the graph is
-   * complete: elsewhere only the mean is known.
+   * Builds the data for a run. The distribution has an analytical prediction only for Poisson
+   * updates at equal rates on a complete graph; otherwise only the mean is known.
    *
-   * @param updateRate r achieved
-   * @param gossipRate λ achieved
+   * @param updateRate the achieved update rate r
+   * @param gossipRate the achieved gossip rate λ
    */
   public static StalenessDetail of(
       RunDescription run,
@@ -54,7 +56,7 @@ public record StalenessDetail(
         links);
   }
 
-  /** All that is above goes into the last, as it does in what was measured. */
+  /** Folds the tail into the last bin, to match the measured histogram. */
   private static double[] capped(double[] law) {
     double below = 0;
     for (int s = 0; s < law.length - 1; s++) {

@@ -17,15 +17,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * What {@code --help} says of each command, written down by the build: the start script shows it
- * without starting a Java. Stateless.
+ * Writes each command's {@code --help} text at build time, so that the start script can show it
+ * without starting a JVM. Stateless.
  */
 public final class HelpPages {
   private HelpPages() {}
 
   /**
-   * @param args the folder of the pages, each of which gets the name of its command, such as {@code
-   *     starling runs show}
+   * Writes one file per command, named after the command, such as {@code starling runs show}.
+   *
+   * @param args the output directory
    */
   public static void main(String[] args) throws IOException {
     Path folder = Files.createDirectories(Path.of(args[0]));
@@ -34,11 +35,11 @@ public final class HelpPages {
     }
   }
 
-  /** The pages by the names of their commands; where no colours are wanted, their codes go. */
+  /** Returns the pages by command name, with ANSI codes that are stripped for plain output. */
   static Map<String, String> inColours() {
     Map<String, String> pages = new TreeMap<>();
     PrintStream none = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-    // Who types this command needs all others whole.
+    // The completion command makes every subcommand load with all of its options.
     Set<String> words = Set.of(CompletionCommand.NAME);
     add(Starling.commandLine(new Console(none, none, 0), Interruption.none(), words), pages);
     return pages;

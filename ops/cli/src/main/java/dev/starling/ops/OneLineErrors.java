@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what is wrong in one line on standard error, and chooses the exit code. */
+/** Picocli exception handler that prints one line on standard error and picks the exit code. */
 final class OneLineErrors implements IParameterExceptionHandler, IExecutionExceptionHandler {
   private static final String PREFIX = "starling: ";
   private static final Pattern CHOICES =
@@ -23,7 +23,7 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
   private final Subcommands subcommands;
 
   /**
-   * @param subcommands whose options are suggested for those that another command does not have
+   * @param subcommands searched for suggestions when a command does not know an option
    */
   OneLineErrors(Subcommands subcommands) {
     this.subcommands = subcommands;
@@ -47,7 +47,7 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
     return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** The choices as people type them. */
+  /** Converts the enum choices in a picocli message to lower case, as users type them. */
   private static String withoutShouting(String text) {
     return CHOICES
         .matcher(text)
@@ -76,9 +76,9 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
   }
 
   /**
-   * Prints the line.
+   * Prints the error as one line.
    *
-   * @param debug whether the stack is printed too
+   * @param debug whether to print the stack trace too
    * @return the exit code
    */
   static int report(Throwable fault, PrintWriter err, boolean debug) {

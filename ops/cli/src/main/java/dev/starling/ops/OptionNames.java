@@ -4,8 +4,8 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Replaces keys of the configuration in messages by the options that set them, for commands that
- * take options alone. Stateless.
+ * Replaces configuration keys in error messages with the options that set them, for commands that
+ * take only options. Stateless.
  */
 final class OptionNames {
   private static final String ANY_KEY = "--set";
@@ -26,7 +26,7 @@ final class OptionNames {
 
   private OptionNames() {}
 
-  /** {@code line} with the options of {@code command} in place of the keys that they set. */
+  /** Returns {@code line} with each key replaced by the option of {@code command} that sets it. */
   static String in(String line, CommandSpec command) {
     boolean takesKeys = command.findOption(ANY_KEY) != null;
     String said = line;
@@ -39,7 +39,7 @@ final class OptionNames {
       if (!takesKeys) {
         said = said.replace(key, option);
       } else if (key.startsWith(TLS)) {
-        // Either may have been typed.
+        // Name both, because the user may have given either the option or the key.
         said = said.replace(key, option + " (" + key + ")");
       }
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The command {@code starling}, and the process that it runs in. */
+/** Entry point and root command of the {@code starling} CLI. */
 @Command(
     name = "starling",
     header = "Asynchronous gossip learning: learners that train together without a server.",
@@ -60,7 +60,7 @@ public final class Starling implements Runnable {
     this.console = console;
   }
 
-  /** Runs one command and ends the process, whatever happens. */
+  /** Runs one command and always exits the JVM afterwards. */
   public static void main(String[] args) {
     DnsCache.shorten();
     PrintStream out = utf8(FileDescriptor.out);
@@ -77,16 +77,16 @@ public final class Starling implements Runnable {
     } finally {
       out.flush();
       err.flush();
-      // Threads of a library that a fault left behind must not keep the process.
+      // Library threads left running after a failure must not keep the JVM alive.
       System.exit(heap.leave(code));
     }
   }
 
   /**
-   * Runs one command inside this program.
+   * Runs one command in the calling JVM, without exiting it.
    *
-   * @param out receives the outcome
-   * @param err receives everything else
+   * @param out receives the results
+   * @param err receives all other output
    * @return the exit code
    */
   public static int run(String[] args, PrintStream out, PrintStream err) {
@@ -132,7 +132,7 @@ public final class Starling implements Runnable {
     return new CommandLine.RunLast().execute(parsed);
   }
 
-  /** Without a command there is only help to give. */
+  /** Prints the usage help; called when no subcommand is given. */
   @Override
   public void run() {
     commandLine(console, Interruption.none(), Set.of()).usage(console.result());
@@ -142,7 +142,7 @@ public final class Starling implements Runnable {
     return debug;
   }
 
-  /** Output is UTF-8 wherever it goes: the locale of a bare container knows no λ. */
+  /** Always encodes as UTF-8, because a bare container's locale cannot encode λ. */
   private static PrintStream utf8(FileDescriptor descriptor) {
     return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }

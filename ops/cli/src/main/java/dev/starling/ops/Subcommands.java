@@ -31,12 +31,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The commands of {@code starling}. To read the options of all of them by reflection takes longer
- * than everything else at the start, so a command that nobody has typed is an outline: a name and a
- * header, for the list in the help and for suggestions.
+ * Registry of the subcommands of {@code starling}. Reading all their options by reflection would
+ * dominate start-up time, so a command that is not on the command line is registered as a stub (an
+ * outline): only a name and a header, for the help's command list and for suggestions.
  */
 final class Subcommands {
-  /** Words may come from a file so named, of which nothing is known yet. */
+  /** Prefix of an argument file, which has not been read yet and may name any command. */
   private static final String WORDS_OF_FILE = "@";
 
   private final List<Subcommand> all;
@@ -65,7 +65,7 @@ final class Subcommands {
   }
 
   /**
-   * @param makesRuns whether the options that stand for keys of a run belong to it
+   * @param makesRuns whether the command takes the options that set a run's configuration keys
    */
   private record Subcommand(Class<?> type, boolean makesRuns, Supplier<?> command) {
 
@@ -93,9 +93,9 @@ final class Subcommands {
   }
 
   /**
-   * Adds them all, those whole that {@code words} may mean.
+   * Registers all subcommands: in full those that {@code words} may invoke, the others as stubs.
    *
-   * @param words as they were typed
+   * @param words the command-line arguments
    */
   void addTo(CommandLine starling, Set<String> words) {
     boolean mayMeanAny =
@@ -108,11 +108,11 @@ final class Subcommands {
   }
 
   /**
-   * An option that {@code typed} may have been meant to be: one of the command that was typed, or
-   * else of another, which is then named.
+   * Suggests a correction for an unknown option: the closest option of {@code command}, or else one
+   * of another command, together with that command's name.
    *
-   * @param typed begins with dashes; {@code =} and a value may follow
-   * @return empty when none is near
+   * @param typed starts with dashes; may end in {@code =} and a value
+   * @return empty if no option is close
    */
   String optionNear(String typed, CommandLine command) {
     String bare = bare(typed.split("=", 2)[0]);
@@ -138,7 +138,7 @@ final class Subcommands {
     return near.isEmpty() ? "" : "--" + near;
   }
 
-  /** Without its dashes, which would count as letters that are right. */
+  /** Strips the leading dashes, which would otherwise count as matching characters. */
   private static String bare(String option) {
     return option.replaceFirst("^-+", "");
   }

@@ -1,27 +1,27 @@
 /**
- * The program {@code starling}: its main class, and the commands that it knows.
+ * The {@code starling} command-line program: its main class and its registry of subcommands.
  *
- * <p>The parts are put together here, and only here is the time of day read. A run goes through
- * {@code TrainCommand} or {@code SimulateCommand}, {@code TrainingRun} (the order of things), a
- * {@code Trainer} (in real or in virtual time), its {@code Outcome} (measurements to documented
- * keys) and {@code ResultFiles} (the run directory). Results go to standard output, everything else
- * to standard error; whatever goes wrong becomes one line and an {@code ExitCode}.
+ * <p>This package and its subpackages wire the components together. A run passes through {@code
+ * TrainCommand} or {@code SimulateCommand}, {@code TrainingRun} (which sequences the phases), a
+ * {@code Trainer} (in real or virtual time), its {@code Outcome} (which maps measurements to the
+ * documented keys) and {@code ResultFiles} (the run directory). Results go to standard output and
+ * everything else to standard error. Every failure becomes one line and an {@code ExitCode}.
  *
- * <p>The rooms:
+ * <p>Main subpackages, some of them in sibling modules:
  *
  * <ul>
- *   <li>{@code command}: a class for each command, {@code starling train} in {@code TrainCommand}
- *   <li>{@code options}: what can be typed behind a command, and what it asks for
- *   <li>{@code training}: one training run, wherever its learners train
- *   <li>{@code results}: what a run leaves in its directory
- *   <li>{@code resume}: runs that were stopped, and what is needed to go on with them
- *   <li>{@code onnx}: saved models for other programs
- *   <li>{@code predict}: what a saved model says of rows
- *   <li>{@code nodes}: standing clusters: starting a node, asking how they stand, stopping them
- *   <li>{@code local}: several JVMs on this machine
- *   <li>{@code doctor}, {@code bench}: whether this machine is fit, and how fast it is
- *   <li>{@code terminal}: where text goes
- *   <li>{@code process}: exit codes, signals, logs, memory and version of this process
+ *   <li>{@code command}: one class per subcommand, such as {@code TrainCommand}
+ *   <li>{@code options}: command-line options and their translation into requests
+ *   <li>{@code training}: one training run, wherever its learners run
+ *   <li>{@code results}: the files that a run writes to its directory
+ *   <li>{@code resume}: resuming stopped runs
+ *   <li>{@code onnx}: ONNX export of saved models
+ *   <li>{@code predict}: inference with a saved model
+ *   <li>{@code nodes}: long-running clusters: starting a node, querying status, stopping
+ *   <li>{@code local}: a cluster of JVMs on this machine
+ *   <li>{@code doctor}, {@code bench}: preflight checks and benchmarks of this machine
+ *   <li>{@code terminal}: terminal output
+ *   <li>{@code process}, {@code launch}: exit codes, signals, logging, memory and versions
  * </ul>
  */
 package dev.starling.ops;

@@ -3,13 +3,13 @@ package dev.starling.ops.bench;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** A number with three significant digits and k, M or G for its thousands. */
+/** Formats a number with three significant digits and an SI prefix (k, M, G or T). */
 final class Amount {
   private static final MathContext DIGITS = new MathContext(3);
   private static final String[] PREFIXES = {"", " k", " M", " G", " T"};
   private static final double STEP = 1000;
 
-  /** From here on a thousand is a k; below all digits are shown. */
+  /** Smallest value that gets a prefix; smaller values are written out. */
   private static final double FIRST = 10_000;
 
   private Amount() {}

@@ -1,10 +1,9 @@
 package dev.starling.ops.bench;
 
 /**
- * The ceiling of the version engine: draws a sender and a receiver, each in proportion to equal
- * rates, and raises one row of counts, a byte each, by the other. No time, no clocks, no graph,
- * nothing measured. Rows too many for the cache are touched some pushes ahead, as far memory asks
- * for it.
+ * Upper bound for the version engine: draws a sender and a receiver uniformly and merges their rows
+ * of one-byte counters by element-wise maximum. Has no time, clocks, graph or measurements. If the
+ * rows exceed the cache, they are prefetched a few pushes ahead to hide the cache misses.
  */
 final class BareGossip implements Contender {
   private static final int BLOCK = 32;
@@ -13,7 +12,7 @@ final class BareGossip implements Contender {
   private static final int WORDS_IN_CACHE = 1 << 17;
   private static final long TOPS = 0x8080808080808080L;
 
-  /** Behind the header of a large array, this many words on, a cache line begins. */
+  /** Words between the header of a large array and the next cache-line boundary. */
   private static final int ALIGNED = 6;
 
   private final int learners;
@@ -80,7 +79,7 @@ final class BareGossip implements Contender {
     }
   }
 
-  /** SplitMix64, as the engine has it. */
+  /** SplitMix64, the generator that the engine uses. */
   private long next() {
     random += 0x9E3779B97F4A7C15L;
     long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -3,14 +3,14 @@ package dev.starling.ops.bench;
 import dev.starling.data.DataSet;
 
 /**
- * The ceiling of virtual time with learning: a random learner takes an SGD step of logistic
- * regression on one sample, and its model and versions are mixed into those of another. No clocks,
- * no order of events, no protocol, no counters; the model is checked once for finite values.
+ * Upper bound for training in virtual time: a random learner takes a logistic-regression SGD step
+ * on one sample, then its model and version vector are mixed into another learner's. Has no clocks,
+ * event ordering, protocol or counters, and checks the model once for finite values.
  */
 final class BareLearners implements Contender {
   private static final int PUSHES_PER_CALL = 10_000;
 
-  /** As Starling's learners track. */
+  /** Same limit as in Starling's learners: up to this many, every origin is tracked. */
   private static final int MOST_TRACKED_IN_FULL = 1024;
 
   private static final int TRACKED = 64;

@@ -4,7 +4,7 @@ import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
-/** One pass over a model by one thread: it is copied, or mixed into another frame by frame. */
+/** Single-threaded pass over a model that either copies it or mixes it in frame by frame. */
 final class BareMixing implements Contender {
   private static final int FRAME = 16_000;
   private static final float WEIGHT = 0.5f;

@@ -7,9 +7,10 @@ import java.util.Arrays;
 import org.agrona.CloseHelper;
 
 /**
- * The ceiling of pushes among many learners: one of n models, drawn at random, is checked and mixed
- * into another with the kernels that Starling has, and its versions raise the other's. No clocks,
- * no order of events, no protocol, no counters; models and versions lie as far away as Starling's.
+ * Upper bound for pushes among many learners: one of n models, drawn at random, is validated and
+ * mixed into another with Starling's kernels, and their version vectors are merged. Has no clocks,
+ * event ordering, protocol or counters. Models and versions have the same cache locality as
+ * Starling's.
  */
 final class BareModels implements Contender {
   private static final int PUSHES_PER_CALL = 1_000;
@@ -22,8 +23,8 @@ final class BareModels implements Contender {
   private long random = 1;
 
   /**
-   * @param parameters of each model
-   * @param origins whose versions each learner has
+   * @param parameters number of parameters per model
+   * @param origins length of each learner's version vector
    */
   BareModels(String name, int learners, int parameters, int origins) {
     this.name = name;
@@ -63,7 +64,7 @@ final class BareModels implements Contender {
     }
   }
 
-  /** SplitMix64, as the learners draw. */
+  /** SplitMix64, the generator that the learners use. */
   private long next() {
     random += 0x9E3779B97F4A7C15L;
     long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -9,8 +9,8 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * Two JVMs that do nothing but carry models to each other, over media drivers as Starling starts
- * them. What they do is a {@link Contender} for each pair of roles.
+ * Two JVMs that only transfer models to each other, over media drivers configured like Starling's.
+ * Provides one {@link Contender} per pair of roles.
  */
 final class BarePair implements AutoCloseable {
   private static final int TERM_BYTES = 16 << 20;
@@ -24,12 +24,12 @@ final class BarePair implements AutoCloseable {
     this.children = children;
   }
 
-  /** Both on one media driver. */
+  /** Starts two JVMs that share one media driver. */
   static BarePair overIpc(int parameters) {
     return start(parameters, List.of("aeron:ipc", "aeron:ipc"), DataPlane.DEFAULT_UDP_MTU_BYTES, 1);
   }
 
-  /** Each with a media driver of its own, as on two machines. */
+  /** Starts two JVMs with a media driver each, as on two machines. */
   static BarePair overUdp(int parameters, int mtuBytes) {
     return start(
         parameters,
@@ -41,7 +41,7 @@ final class BarePair implements AutoCloseable {
   }
 
   /**
-   * @param channels at which the first and the second receive
+   * @param channels the Aeron channels on which the first and the second JVM receive
    */
   private static BarePair start(int parameters, List<String> channels, int mtuBytes, int drivers) {
     BarePair pair = new BarePair(new ArrayList<>(), new ArrayList<>());
@@ -80,10 +80,10 @@ final class BarePair implements AutoCloseable {
   }
 
   /**
-   * Bytes of model received per second by both.
+   * Returns a contender that measures the model bytes received per second, summed over both JVMs.
    *
-   * @param first role of the first
-   * @param second role of the second
+   * @param first role of the first JVM
+   * @param second role of the second JVM
    */
   Contender as(String name, String first, String second) {
     return new Contender() {

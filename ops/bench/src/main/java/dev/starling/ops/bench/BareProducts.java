@@ -6,8 +6,8 @@ import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
 /**
- * The ceiling of an SGD step: its products of matrices and the step itself, and nothing else. The
- * batch lies where it is needed, nothing is activated, and there is no loss.
+ * Upper bound for an SGD step: only the matrix multiplications and the parameter update. There is
+ * no batch gathering, activation function or loss.
  */
 final class BareProducts implements Contender {
   private static final int STEPS_PER_CALL = 20;

@@ -15,9 +15,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * The ceiling of a node: the same learners' steps one after the other, and after each as many
- * pushes as the law asks for: θ is checked, copied once, checked again and mixed into another's. No
- * clocks, no transport, no versions, no actors.
+ * Upper bound for a node: steps the same learners in turn, each step followed by as many pushes as
+ * the staleness law prescribes. A push validates θ, copies it once, validates the copy and mixes it
+ * into another model. Has no clocks, transport, versions or actors.
  */
 final class BareTraining implements Contender {
   static final String NAME = "bare loop";

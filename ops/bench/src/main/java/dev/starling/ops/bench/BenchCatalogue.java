@@ -3,7 +3,7 @@ package dev.starling.ops.bench;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The benchmarks that there are. */
+/** Registry of the available benchmarks. */
 final class BenchCatalogue {
   private static final List<Benchmark> ALL =
       List.of(
@@ -26,9 +26,9 @@ final class BenchCatalogue {
   }
 
   /**
-   * Those called {@code names}, all for no name.
+   * Returns the named benchmarks, or all if {@code names} is empty.
    *
-   * @throws IllegalArgumentException when there is none of a name
+   * @throws IllegalArgumentException if a name is unknown
    */
   static List<Benchmark> named(List<String> names) {
     return names.isEmpty() ? ALL : names.stream().map(BenchCatalogue::named).toList();

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * All results as one picture in SVG: for each contest its contenders as bars, as long as their
- * median is against the largest of the contest, with a whisker from the least to the largest
- * figure. Contests have different units, so bars are compared within one alone. Below them are
- * {@link GrowthCurves}, where growth was measured. Stateless.
+ * Draws all results as one SVG bar chart. Each contender's bar shows its median, scaled to the
+ * largest value of its comparison, with a whisker from minimum to maximum. Units differ, so bars
+ * are comparable only within one comparison. {@link GrowthCurves} follow below if scaling was
+ * measured. Stateless.
  */
 final class BenchPlot {
   private static final int WIDTH = 900;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs benchmarks one after the other and writes down what came of them. */
+/** Runs benchmarks in sequence and writes their results. */
 public final class BenchRun {
   private static final String TABLE = "bench.txt";
   private static final String CSV = "bench.csv";
@@ -16,7 +16,7 @@ public final class BenchRun {
 
   private BenchRun() {}
 
-  /** The benchmarks that there are, a line each. */
+  /** Returns the available benchmarks, one per line. */
   public static String list() {
     StringBuilder text = new StringBuilder();
     for (Benchmark benchmark : BenchCatalogue.all()) {
@@ -26,13 +26,14 @@ public final class BenchRun {
   }
 
   /**
-   * Measures, and writes table, values and plot to {@code folder} after each contest.
+   * Runs the benchmarks, and rewrites the table, CSV and plot in {@code folder} after each
+   * comparison.
    *
-   * @param names of benchmarks; none for all
-   * @param rounds in which every contender is measured once, beside those that warm it up
-   * @param seconds of one measurement
-   * @param out receives the table as it grows
-   * @throws IllegalArgumentException when there is no benchmark of a name
+   * @param names the benchmarks to run; empty for all
+   * @param rounds measurements per contender, not counting warm-up
+   * @param seconds duration of one measurement
+   * @param out receives the table incrementally
+   * @throws IllegalArgumentException if a name is unknown
    */
   public static void run(
       List<String> names, int rounds, double seconds, Path folder, PrintStream out)

@@ -2,7 +2,7 @@ package dev.starling.ops.bench;
 
 import java.util.Locale;
 
-/** Results as text and as comma-separated values. Stateless. */
+/** Formats results as text and CSV. Stateless. */
 final class BenchTable {
   private static final String CSV_HEAD =
       "benchmark,case,contender,unit,min,median,max,ratioMin,ratioMedian,ratioMax,rounds,target,"
@@ -10,7 +10,7 @@ final class BenchTable {
 
   private BenchTable() {}
 
-  /** One contest: its name, a line for each contender, and what limits the first. */
+  /** Formats one comparison: its name, one line per contender, and Starling's bottleneck. */
   static String text(ComparisonResult result) {
     Comparison comparison = result.comparison();
     StringBuilder text = new StringBuilder();
@@ -70,7 +70,10 @@ final class BenchTable {
     return target.isEmpty() ? "" : target + ": " + answer;
   }
 
-  /** A target that is missed in one part is missed, whatever the others would say. */
+  /**
+   * Returns true if the verdict is certain. One missed part decides it, even if others were not
+   * measured.
+   */
   private static boolean isKnown(ComparisonResult result) {
     return !result.isReached() || result.comparison().target().isMeasured(result);
   }

@@ -2,15 +2,15 @@ package dev.starling.ops.bench;
 
 import java.util.List;
 
-/** One of the benchmarks that {@code starling bench} knows. Stateless. */
+/** A benchmark of {@code starling bench}. Stateless. */
 interface Benchmark {
 
-  /** As it is typed. */
+  /** Returns the name used on the command line. */
   String name();
 
-  /** One line. */
+  /** Returns a one-line description. */
   String title();
 
-  /** Its cases, not opened yet. */
+  /** Returns the benchmark's cases without starting their contenders. */
   List<Comparison> comparisons(Pace pace);
 }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A JVM of its own beside the one that measures, with the same Java and the same flags. It ends
- * when this does. Used by one thread.
+ * A child JVM with the same Java installation and flags as the measuring JVM. Exits when its parent
+ * does. Used by one thread.
  */
 final class ChildJvm implements AutoCloseable {
   private static final long MAX_END_SECONDS = 15;
@@ -24,7 +24,7 @@ final class ChildJvm implements AutoCloseable {
   private final Process process;
   private final BufferedReader answers;
 
-  /** Its errors, which stay when it ends with one; null where they go elsewhere. */
+  /** The child's standard error, kept if the child fails; null if the stream is inherited. */
   private final Path log;
 
   private ChildJvm(String name, Process process, Path log) {
@@ -39,7 +39,7 @@ final class ChildJvm implements AutoCloseable {
     return start(main.getName(), System.getProperty("java.class.path"), arguments);
   }
 
-  /** Starts {@code main} of {@code classPath}. */
+  /** Starts {@code main} with the given class path. */
   static ChildJvm start(String main, String classPath, List<String> arguments) {
     try {
       Path log = TemporaryFiles.file("starling-bench-", ".log");
@@ -61,7 +61,7 @@ final class ChildJvm implements AutoCloseable {
     return new ProcessBuilder(command);
   }
 
-  /** Starts {@code main}, whose errors are for the user: they go where this JVM's go. */
+  /** Starts {@code main} with this JVM's standard error, so that the user sees its errors. */
   static ChildJvm startSpeaking(Class<?> main, List<String> arguments) {
     try {
       ProcessBuilder builder =
@@ -73,7 +73,7 @@ final class ChildJvm implements AutoCloseable {
     }
   }
 
-  /** Tells it to do something; the answer is fetched with {@link #answer()}. */
+  /** Sends a command; {@link #answer()} reads the reply. */
   void tell(String order) {
     try {
       process.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
@@ -83,7 +83,7 @@ final class ChildJvm implements AutoCloseable {
     }
   }
 
-  /** The answer to the oldest order that has none yet, or its greeting. */
+  /** Blocks for the next reply: first the child's greeting, then one per command, in order. */
   String answer() {
     try {
       String line;
@@ -104,13 +104,13 @@ final class ChildJvm implements AutoCloseable {
     return answer();
   }
 
-  /** Ends it by the end of its input, or by force when that takes too long. */
+  /** Stops the child by closing its standard input, and kills it after a timeout. */
   @Override
   public void close() {
     try {
       process.getOutputStream().close();
       if (!process.waitFor(MAX_END_SECONDS, TimeUnit.SECONDS)) {
-        // A media driver that nobody has connected to removes its files when it is asked to end.
+        // A media driver that no client has connected to removes its files on SIGTERM.
         process.destroy();
       }
       if (!process.waitFor(MAX_LEAVING_SECONDS, TimeUnit.SECONDS)) {

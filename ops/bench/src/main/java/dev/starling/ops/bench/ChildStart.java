@@ -15,12 +15,12 @@ import java.util.function.Predicate;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A process that is started anew each time, until it says what is waited for, or ends. */
+/** Measures start-up latency: the time until a new process prints an expected line or exits. */
 final class ChildStart implements Contender {
   private static final double NANOS = 1e9;
   private static final String HELP = "--help";
 
-  /** The coordinator's word that every learner has as many updates as were asked for. */
+  /** The coordinator's log message that every learner has made the requested number of updates. */
   private static final String UPDATED = "clocks stop (UPDATES)";
 
   private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;
@@ -30,8 +30,9 @@ final class ChildStart implements Contender {
   private final Predicate<String> isAnswer;
 
   /**
-   * @param command made for a directory that is there, empty, while the process runs
-   * @param isAnswer of a line of its output; of none, where its end is waited for
+   * @param command builds the command line, given an empty directory that exists while the process
+   *     runs
+   * @param isAnswer matches the expected output line; always false to time the process's exit
    */
   private ChildStart(
       String name, Function<Path, List<String>> command, Predicate<String> isAnswer) {
@@ -60,7 +61,7 @@ final class ChildStart implements Contender {
         line -> line.contains(UPDATED));
   }
 
-  /** The ceiling: the same Java, which only tells its version. */
+  /** Returns the lower bound on start-up time: {@code java -version} of the same installation. */
   static ChildStart bareJava() {
     return new ChildStart("bare JVM", folder -> List.of(java(), "-version"), line -> false);
   }
@@ -70,7 +71,7 @@ final class ChildStart implements Contender {
     return name;
   }
 
-  /** Once, however long it takes. */
+  /** Times one start, ignoring {@code seconds}. */
   @Override
   public double measure(double seconds) {
     try {
@@ -106,7 +107,10 @@ final class ChildStart implements Contender {
     return ((answered == 0 ? CLOCK.nanoTime() : answered) - begun) / NANOS;
   }
 
-  /** The start script, if this runs from a jar that one belongs to; else as this was started. */
+  /**
+   * Builds the command line with the installation's start script if there is one, otherwise with
+   * this JVM's flags and class path.
+   */
   private static List<String> starling(List<String> arguments) {
     List<String> command = new ArrayList<>();
     Optional<Path> script = ProductJar.sibling("../bin/starling").filter(Files::isExecutable);

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What is measured side by side.
+ * One benchmark case, in which several implementations are measured side by side.
  *
- * @param name of the case, such as {@code n = 1,000}
- * @param unit of every figure, such as {@code events/s}
- * @param contenders opened for the contest and closed after it; Starling first
- * @param target what the first shall reach
- * @param limit one line on what limits the first
+ * @param name the case's name, such as {@code n = 1,000}
+ * @param unit unit of all measurements, such as {@code events/s}
+ * @param contenders starts the implementations, Starling first; they are closed after measuring
+ * @param target the performance goal for the first contender
+ * @param limit one line on the first contender's bottleneck
  */
 record Comparison(
     String name, String unit, Supplier<List<Contender>> contenders, Target target, String limit) {}

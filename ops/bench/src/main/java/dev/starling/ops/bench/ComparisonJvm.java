@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A contest in a JVM of its own, whose compiled code no other contest has shaped: what has run
- * before decides what is inlined where, and by that up to half of the speed. Stateless.
+ * Runs a comparison in a forked JVM to avoid JIT profile pollution: code that ran earlier affects
+ * inlining, and with it up to half of the throughput. Stateless.
  */
 final class ComparisonJvm {
   private static final String SEPARATOR = "\t";
@@ -20,9 +20,9 @@ final class ComparisonJvm {
   private ComparisonJvm() {}
 
   /**
-   * Measures it there.
+   * Forks a JVM, runs the comparison in it and collects the result.
    *
-   * @param index of {@code comparison} in its benchmark
+   * @param index position of {@code comparison} in its benchmark
    */
   static ComparisonResult measure(String benchmark, Comparison comparison, int index, Pace pace) {
     List<String> arguments =
@@ -42,10 +42,10 @@ final class ComparisonJvm {
   }
 
   /**
-   * Measures one contest and says what came of it: the number of contenders, and for each its name,
-   * the note and a figure for every round.
+   * Runs one comparison and prints the number of contenders, then each contender's name, note and
+   * per-round measurements.
    *
-   * @param arguments benchmark, index of the contest, rounds, seconds
+   * @param arguments benchmark name, index of the comparison, rounds, seconds
    */
   public static void main(String[] arguments) {
     endWithParent();
@@ -65,7 +65,10 @@ final class ComparisonJvm {
     System.exit(0);
   }
 
-  /** Nobody is told anything by the parent but its end; the children of this hear of that, too. */
+  /**
+   * Halts this JVM at EOF on standard input, the only signal that the parent sends. This JVM's own
+   * children then see EOF too.
+   */
   private static void endWithParent() {
     Thread watch =
         new Thread(
@@ -73,7 +76,7 @@ final class ComparisonJvm {
               try {
                 System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException broken) {
-                // As good as its end.
+                // A broken pipe counts as EOF.
               }
               TemporaryFiles.removeAll();
               Runtime.getRuntime().halt(1);

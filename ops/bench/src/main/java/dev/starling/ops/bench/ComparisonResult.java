@@ -3,29 +3,29 @@ package dev.starling.ops.bench;
 import java.util.List;
 
 /**
- * What came of a contest.
+ * The result of a comparison.
  *
- * @param benchmark its name
- * @param comparison what was measured
- * @param lines one for each contender, Starling's first
+ * @param benchmark name of the benchmark
+ * @param comparison the case that was measured
+ * @param lines one per contender, Starling's first
  */
 record ComparisonResult(String benchmark, Comparison comparison, List<Line> lines) {
 
   /**
-   * One contender.
+   * One contender's result.
    *
-   * @param figure in the contest's unit
-   * @param ratio Starling's figure over this one's, round by round; 1 for Starling itself
-   * @param note on the last round; empty for none
+   * @param figure the measurements, in the comparison's unit
+   * @param ratio Starling's measurement divided by this contender's, per round; 1 for Starling
+   *     itself
+   * @param note remark on the last round; may be empty
    */
   record Line(String contender, Samples figure, Samples ratio, String note) {}
 
-  /** Copies the list. */
   ComparisonResult {
     lines = List.copyOf(lines);
   }
 
-  /** Starling's figure. */
+  /** Returns Starling's measurements. */
   Samples own() {
     return lines.get(0).figure();
   }

@@ -1,22 +1,22 @@
 package dev.starling.ops.bench;
 
-/** One of those that do the same work in a {@link Comparison}. Used by one thread. */
+/** One implementation of the workload in a {@link Comparison}. Used by one thread. */
 interface Contender extends AutoCloseable {
 
-  /** What the one that is measured is called. */
+  /** Name of the contender under test. */
   String STARLING = "starling";
 
-  /** Few words, such as {@code bare loop}. */
+  /** Returns a short label, such as {@code bare loop}. */
   String name();
 
   /**
-   * Works for about {@code seconds}.
+   * Runs the workload for about {@code seconds}.
    *
-   * @return the figure, in the unit of the contest
+   * @return the measurement, in the comparison's unit
    */
   double measure(double seconds);
 
-  /** A line on the last measurement, for people; empty when there is nothing to say. */
+  /** Returns a one-line remark on the last measurement, or an empty string. */
   default String note() {
     return "";
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The peer: DL4J on one thread, in a JVM of its own, where it has been built. */
+/** Baseline: single-threaded DL4J training in a child JVM. Available only if it has been built. */
 final class Dl4jSteps implements Contender {
   static final String NAME = "DL4J";
 
@@ -17,7 +17,10 @@ final class Dl4jSteps implements Contender {
     this.child = child;
   }
 
-  /** Starts it, warm; returns empty, after a word on standard error, where it is not there. */
+  /**
+   * Starts and warms up the baseline. If it is not built, prints a notice on standard error and
+   * returns empty.
+   */
   static Optional<Dl4jSteps> start(DataSet data, int hidden, int batch) {
     List<String> arguments =
         Stream.of(batch, hidden, data.features(), data.classes(), data.size())

@@ -3,11 +3,11 @@ package dev.starling.ops.bench;
 import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
-/** Data of a given shape: what they say does not matter for the speed. */
+/** Generates synthetic data of a given shape; the values do not affect throughput. */
 final class GeneratedData {
   private GeneratedData() {}
 
-  /** Half of the features are 0, as in images; classes are drawn evenly. */
+  /** Generates samples with uniformly drawn classes. Half of the features are 0, as in images. */
   static DataSet of(int samples, int features, int classes) {
     RandomStream random = RandomStream.named(1, "data", 0);
     float[] values = new float[Math.multiplyExact(samples, features)];

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Images of a given shape as files of the MNIST family, for nodes, which read their data: what they
- * show does not matter for the speed.
+ * Generates synthetic images in MNIST's IDX format for nodes, which read their data from files. The
+ * pixel values do not affect throughput.
  */
 final class GeneratedImages {
   private static final int UNSIGNED_BYTE = 0x0800;
@@ -21,15 +21,15 @@ final class GeneratedImages {
   private GeneratedImages() {}
 
   /**
-   * What is generated.
+   * Dimensions of the generated data set.
    *
-   * @param samples to train with; a tenth of them is held out for validation
-   * @param tests of the test part
-   * @param side pixels of an image, in each direction
+   * @param samples number of training images; a tenth of them is held out for validation
+   * @param tests size of the test set
+   * @param side image width and height in pixels
    */
   record Shape(int samples, int tests, int side) {}
 
-  /** Writes the four files to a new one of the {@link TemporaryFiles}, which the caller removes. */
+  /** Writes the four IDX files to a new {@link TemporaryFiles} folder, which the caller removes. */
   static Path write(Shape shape) {
     RandomStream random = RandomStream.named(1, "images", 0);
     try {
@@ -47,7 +47,7 @@ final class GeneratedImages {
     }
   }
 
-  /** Half of the values are 0, as in images. */
+  /** Encodes a random IDX array. Half of the pixels are 0, as in real images. */
   private static byte[] array(RandomStream random, int values, int... sizes) {
     int length = 1;
     for (int size : sizes) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
- * The peer: processes of PyTorch with one thread each, which step and then mix their models over
- * gloo. It counts the steps of all.
+ * Baseline: single-threaded PyTorch processes that take a step and then average their models over
+ * Gloo. Measures the total steps per second of all ranks.
  */
 final class GlooGroup implements Contender {
   static final String NAME = "PyTorch + gloo";
@@ -25,10 +25,10 @@ final class GlooGroup implements Contender {
   }
 
   /**
-   * Starts it, ready to measure.
+   * Starts the processes and waits until they are ready.
    *
    * @param processes at least 2
-   * @return empty, after a word on standard error, where no Python has PyTorch
+   * @return empty, after a notice on standard error, if no Python has PyTorch
    */
   static Optional<GlooGroup> start(
       int processes, Mixing mixing, int samples, int features, int hidden, int batch) {
@@ -50,11 +50,11 @@ final class GlooGroup implements Contender {
     return ranks.isEmpty() ? Optional.empty() : Optional.of(new GlooGroup(ranks));
   }
 
-  /** What they do after a step. */
+  /** How the ranks average their models after a step. */
   enum Mixing {
-    /** Each averages its model with those of both neighbours on a ring. */
+    /** Each rank averages its model with those of its two ring neighbours. */
     RING,
-    /** All take the mean of all. */
+    /** Every rank takes the global mean (all-reduce). */
     ALL
   }
 

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What one more learner costs the others: figures of many learners over those of few. */
+/** Scalability benchmark: compares throughput and memory with many learners against few. */
 final class GrowthBenchmark implements Benchmark {
   private static final int[] LEARNERS = {16, 64, 256, 1_024, 4_096};
   private static final int[] FEW_LEARNERS = {4, 16};
@@ -91,16 +91,18 @@ final class GrowthBenchmark implements Benchmark {
             "the rows: 256 kB in all fit the second cache, 256 MB fit none"));
   }
 
-  /** What is made of a number of learners and the data of all. */
+  /** Creates a contender from a learner count and the shared data set. */
   @FunctionalInterface
   private interface Maker {
     Contender make(int learners, DataSet data);
   }
 
   /**
-   * Of the most learners over the fewest, at most {@code fall} times slower; 0: as it is.
+   * Builds a comparison of the largest size against the smaller ones.
    *
-   * @param bare among how many models a bare loop stands beside them
+   * @param fall target: the largest size is at most this many times slower than the smallest; 0 for
+   *     no target
+   * @param bare model counts for which a bare loop is measured too
    */
   private static Comparison comparison(
       String name,
@@ -125,7 +127,7 @@ final class GrowthBenchmark implements Benchmark {
         limit);
   }
 
-  /** As many samples for any number of learners, so that the data are as far away for all. */
+  /** Generates one data set for all learner counts, so that cache locality is the same for all. */
   private static DataSet data(int[] sizes) {
     return GeneratedData.of(BATCH * Math.min(last(sizes), last(LEARNERS)), FEATURES, CLASSES);
   }
@@ -145,19 +147,22 @@ final class GrowthBenchmark implements Benchmark {
     return String.format(Locale.ROOT, LABEL + "%,d", learners);
   }
 
-  /** How many learners a contender of this name has; empty when it is none of ours. */
+  /**
+   * Parses the learner count from a contender's name; empty for other contenders, such as bare
+   * loops.
+   */
   static OptionalInt learners(String contender) {
     return contender.startsWith(LABEL)
         ? OptionalInt.of(Integer.parseInt(contender.substring(LABEL.length()).replace(",", "")))
         : OptionalInt.empty();
   }
 
-  /** Whether it tells of learners with models, each a number per second. */
+  /** Returns true if the comparison measures the throughput of learners with models. */
   static boolean isOfLearners(Comparison comparison) {
     return TIMED.stream().anyMatch(comparison.name()::startsWith);
   }
 
-  /** H(n−1): what the law multiplies the update rate by. */
+  /** Returns the harmonic number H(n−1), by which the staleness law multiplies the update rate. */
   static double harmonic(int learners) {
     return IntStream.range(1, learners).mapToDouble(k -> 1.0 / k).sum();
   }
@@ -166,7 +171,7 @@ final class GrowthBenchmark implements Benchmark {
     return sizes[sizes.length - 1];
   }
 
-  /** A number of learners. */
+  /** Measures the throughput of a given number of learners in virtual time. */
   private static final class Grown implements Contender {
     private final String name;
     private final VirtualLearners learners;

@@ -8,9 +8,10 @@ import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * What a push costs among n learners, in times of what it costs among the fewest, over n: a curve
- * at a fixed λ, one of pushes alone, and one of what an update costs at λ = r·H(n−1), beside which
- * the law itself is drawn in dashes. Draws what of this was measured. Stateless.
+ * Plots cost against the number of learners n, relative to the cost at the smallest n. The curves
+ * are the cost of a push at fixed λ, of a push without updates, and of an update at λ = r·H(n−1);
+ * the last has its analytical prediction as a dashed line. Only measured curves are drawn.
+ * Stateless.
  */
 final class GrowthCurves {
   private static final int LEFT = 60;
@@ -26,9 +27,9 @@ final class GrowthCurves {
   private GrowthCurves() {}
 
   /**
-   * Adds the picture to {@code body}, from {@code top} on.
+   * Appends the plot to {@code body}, starting at the y coordinate {@code top}.
    *
-   * @return its height; 0 when there is nothing to draw
+   * @return the plot's height; 0 if there is nothing to draw
    */
   static int draw(StringBuilder body, int top, List<ComparisonResult> results) {
     SortedMap<String, SortedMap<Integer, Double>> curves = new TreeMap<>();
@@ -59,7 +60,7 @@ final class GrowthCurves {
     return HEAD + HEIGHT + FOOT;
   }
 
-  /** By number of learners, over that of the fewest. */
+  /** Returns the cost by learner count, relative to the smallest count. */
   private static SortedMap<Integer, Double> costs(ComparisonResult result) {
     SortedMap<Integer, Double> costs = new TreeMap<>();
     for (ComparisonResult.Line line : result.lines()) {
@@ -73,7 +74,7 @@ final class GrowthCurves {
     return costs;
   }
 
-  /** Where the curves lie: n in logarithms, costs from 0 to {@code highest}. */
+  /** The plot area: n on a log scale, cost on a linear scale from 0 to {@code highest}. */
   private record Frame(int top, int fewest, int most, double highest) {
 
     void axes(StringBuilder body, Iterable<Integer> sizes) {

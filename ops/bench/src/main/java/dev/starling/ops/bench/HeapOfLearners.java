@@ -8,8 +8,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * How many learners in virtual time fit in a megabyte of heap; their θ lie outside. Of small
- * clusters there are many, since what a collection leaves by chance is as much as one.
+ * Measures how many virtual-time learners fit in a megabyte of heap; their θ is off-heap. Small
+ * clusters are instantiated many times, because the noise in heap usage after a collection is as
+ * large as one such cluster.
  */
 final class HeapOfLearners implements Contender {
   private static final double MEGABYTE = 1e6;

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 
-/** Measures the contenders of a contest in turn, A B A B …, so that the machine's moods hit all. */
+/** Measures contenders in alternation (A B A B …), so that machine noise affects all equally. */
 final class Interleaving {
   private Interleaving() {}
 
   /**
-   * One contender's.
+   * One contender's raw measurements.
    *
-   * @param rounds its figure in each
-   * @param note on the last
+   * @param rounds the measurement of each round
+   * @param note remark on the last round
    */
   record NumberFormats(String contender, double[] rounds, String note) {}
 

@@ -4,7 +4,7 @@ import dev.starling.data.DataSet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** SGD of a learner whose model is a network of DL4J, on one thread. */
+/** Single-threaded SGD throughput of a learner whose model is a DL4J network (LeNet). */
 final class LeNetBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;

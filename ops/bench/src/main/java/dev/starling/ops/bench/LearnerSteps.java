@@ -15,7 +15,7 @@ import dev.starling.topology.Topologies;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
-/** Starling's: a learner alone with all the data, stepped without a pause. */
+/** Starling's contender: a single learner with all the data, stepped in a tight loop. */
 final class LearnerSteps implements Contender {
   private static final long SEED = 1;
   private static final int STEPS_PER_CALL = 20;
@@ -74,7 +74,7 @@ final class LearnerSteps implements Contender {
     CloseHelper.closeAll(learner, model, gradient, batch);
   }
 
-  /** A learner alone asks for nothing but its next step, which it gets anyway. */
+  /** Ignores effects: a single learner requests only its next step, which the loop runs anyway. */
   private static final class Deaf implements LearnerEffects {
     @Override
     public void push(int peer) {

@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where it was measured.
+ * The environment in which the benchmarks ran.
  *
- * @param processor its name and how many of it there are
+ * @param processor processor count and model
  * @param system operating system
- * @param java version and maker
- * @param kernels of OpenBLAS, as its environment names them; {@code of its choice} otherwise
- * @param commit of the source tree that this was started from; {@code unknown} elsewhere
+ * @param java Java version and vendor
+ * @param kernels OpenBLAS kernels set by {@code OPENBLAS_CORETYPE}; {@code of its choice} if unset
+ * @param commit Git commit of the source tree that the program runs from; {@code unknown} outside
+ *     one
  */
 record Machine(String processor, String system, String java, String kernels, String commit) {
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");

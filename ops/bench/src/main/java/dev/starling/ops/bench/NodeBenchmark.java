@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** What it costs that learners are sharded actors on a lane, in time and in memory. */
+/** Measures the time and allocation overhead of running learners as sharded actors on a lane. */
 final class NodeBenchmark implements Benchmark {
   private static final int LEARNERS = 4;
   private static final double HARMONIC = 1 + 1 / 2.0 + 1 / 3.0;
@@ -79,7 +79,8 @@ final class NodeBenchmark implements Benchmark {
   }
 
   /**
-   * Without feedback, which would push more often than the law says and than the bare loop does.
+   * Describes the run. Rate feedback is off, because it would push more often than the staleness
+   * law prescribes and than the bare loop does.
    */
   private static RunDescription describe(int hidden) {
     return RunConfig.load(

@@ -13,13 +13,13 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A cluster of a few nodes with one lane and one learner each, each in a JVM. Each measurement is a
- * run of its own on it. Used by one thread.
+ * A small cluster with one JVM, one lane and one learner per node. Each measurement is a separate
+ * run on it. Used by one thread.
  */
 final class NodeGroup implements AutoCloseable {
   private static final double NANOS = 1e9;
 
-  /** Share of the time of a measurement that the learners run before it. */
+  /** Warm-up time before a measurement, as a fraction of the measurement's duration. */
   private static final double WARMUP = 0.3;
 
   private static final int MAX_TRIES = 8;
@@ -35,10 +35,10 @@ final class NodeGroup implements AutoCloseable {
   }
 
   /**
-   * What all learners did, per second.
+   * Throughput per second, summed over all learners.
    *
-   * @param pushes mixed whole
-   * @param steps mini-batches
+   * @param pushes pushes mixed completely
+   * @param steps mini-batches processed
    */
   record Rates(double pushes, double steps) {
     Rates plus(Rates other) {
@@ -62,12 +62,12 @@ final class NodeGroup implements AutoCloseable {
     }
   }
 
-  /** Two on one media driver: frames go by IPC. */
+  /** Starts two nodes that share a media driver, so that frames travel over IPC. */
   static NodeGroup overIpc(GeneratedImages.Shape data) {
     return overIpc(data, 2);
   }
 
-  /** So many on one media driver. */
+  /** Starts the given number of nodes on one shared media driver. */
   static NodeGroup overIpc(GeneratedImages.Shape data, int nodes) {
     return start(
         data,
@@ -75,7 +75,7 @@ final class NodeGroup implements AutoCloseable {
         DataPlane.DEFAULT_UDP_MTU_BYTES);
   }
 
-  /** Each with a media driver of its own, as on two machines. */
+  /** Starts two nodes with a media driver each, as on two machines. */
   static NodeGroup overUdp(GeneratedImages.Shape data, int mtuBytes) {
     return start(data, PairAddresses.HOSTS, mtuBytes);
   }
@@ -101,15 +101,15 @@ final class NodeGroup implements AutoCloseable {
   }
 
   /**
-   * Runs {@code keys} and counts for {@code seconds}, after a while to get going. A node is listed
-   * a moment after it has joined: a run that began before that is not one over all, and is followed
-   * by another.
+   * Starts a run configured by {@code keys} and measures for {@code seconds} after a warm-up. A
+   * node is listed shortly after it joins, so a run that started too early to include every node is
+   * retried.
    */
   Rates run(List<String> keys, double seconds) {
     return run("run", keys, seconds);
   }
 
-  /** The same with frames that are sealed where they go by UDP. */
+  /** Measures like {@code run}, with UDP frames sealed (authenticated encryption). */
   Rates runSealed(List<String> keys, double seconds) {
     return run("run-sealed", keys, seconds);
   }
@@ -124,7 +124,7 @@ final class NodeGroup implements AutoCloseable {
         () -> new IllegalStateException("each node should have one learner, and has not"));
   }
 
-  /** Empty when not every node had one learner. */
+  /** Measures one run; returns empty unless every node had exactly one learner. */
   private Optional<Rates> tryRun(String order, List<String> keys, double seconds) {
     List<String> all = new ArrayList<>(List.of(order, "data.source=idx:" + folder));
     all.addAll(keys);
@@ -151,7 +151,7 @@ final class NodeGroup implements AutoCloseable {
     return Optional.of(sum);
   }
 
-  /** On what the lanes spent the time of the last run. */
+  /** Returns the breakdown of the lanes' time in the last run. */
   String note() {
     return note;
   }
@@ -168,10 +168,10 @@ final class NodeGroup implements AutoCloseable {
     }
   }
 
-  /** A second call does nothing. */
+  /** Stops the nodes and deletes their data. Idempotent. */
   @Override
   public void close() {
-    // The one that others joined by goes last.
+    // The seed node stops last.
     for (int i = nodes.size() - 1; i >= 0; i--) {
       nodes.get(i).close();
     }

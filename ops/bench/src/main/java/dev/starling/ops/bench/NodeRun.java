@@ -16,7 +16,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A run on a whole node in this JVM: sharded learners, lanes, driver. Used by one thread. */
+/**
+ * A run on a complete node in this JVM, with sharded learners, lanes and a media driver. Used by
+ * one thread.
+ */
 final class NodeRun implements AutoCloseable {
   private static final String LANE = "lane-";
   private static final double NANOS = 1e9;
@@ -36,16 +39,16 @@ final class NodeRun implements AutoCloseable {
   }
 
   /**
-   * What was done in a while.
+   * Work done during one measurement.
    *
-   * @param pushes mixed whole
-   * @param laneBytes of heap that the lanes have allocated
-   * @param allBytes of heap that all threads have allocated that were there throughout
+   * @param pushes pushes mixed completely
+   * @param laneBytes heap bytes allocated by the lanes
+   * @param allBytes heap bytes allocated by all threads that were alive throughout
    */
   record Done(
       double seconds, long steps, long updates, long pushes, long laneBytes, long allBytes) {}
 
-  /** Returns when the learners' clocks run. */
+  /** Starts a node and the run, and blocks until the learners' clocks are running. */
   static NodeRun start(RunDescription run, int lanes) {
     NodeSettings settings =
         new NodeSettings(
@@ -70,8 +73,8 @@ final class NodeRun implements AutoCloseable {
   }
 
   /**
-   * What is done in {@code seconds}, after as long again to warm up. A lane that did not get its
-   * turn in them is given more: per update nothing can be told where none was made.
+   * Measures for {@code seconds} after an equally long warm-up. Extends the measurement if the
+   * lanes got no CPU time, because per-update values are undefined without updates.
    */
   Done during(double seconds) {
     pause(seconds);
@@ -91,7 +94,7 @@ final class NodeRun implements AutoCloseable {
     long laneBytes = 0;
     long allBytes = 0;
     for (int i = 0; i < ids.length; i++) {
-      // Of a thread that has ended it says −1.
+      // The JVM reports −1 for a thread that has terminated.
       long allocated = Math.max(0, bytes[i] - bytesBefore[i]);
       allBytes += allocated;
       laneBytes += lanes[i] ? allocated : 0;
@@ -105,7 +108,7 @@ final class NodeRun implements AutoCloseable {
         allBytes);
   }
 
-  /** Steps and updates of all learners, and pushes that they have mixed. */
+  /** Returns the steps, updates and mixed pushes, summed over all learners. */
   private long[] counts() {
     long[] sums = new long[3];
     node.readLearners(
@@ -133,7 +136,7 @@ final class NodeRun implements AutoCloseable {
     }
   }
 
-  /** Ends the run first: a node that closes with learners at work waits ten seconds for them. */
+  /** Ends the run first, because closing a node with active learners waits ten seconds for them. */
   @Override
   public void close() {
     node.endRun(run);

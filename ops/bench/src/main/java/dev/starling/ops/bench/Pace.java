@@ -1,15 +1,15 @@
 package dev.starling.ops.bench;
 
 /**
- * How long it is measured.
+ * Iteration counts and duration of a benchmark.
  *
- * @param rounds in which each contender is measured once, at least 1
- * @param warmups rounds before them that do not count
- * @param seconds of one measurement, above 0
- * @param small whether the work is made tiny: to see that it runs, not how fast
+ * @param rounds measurements per contender, at least 1
+ * @param warmups discarded rounds before the measured ones
+ * @param seconds duration of one measurement, above 0
+ * @param small whether to use a tiny workload, which only checks that the benchmark runs
  */
 record Pace(int rounds, int warmups, double seconds, boolean small) {
-  /** Everything once, for a moment. */
+  /** Smoke test: runs everything once, briefly. */
   static final Pace SMOKE = new Pace(1, 0, 0.01, true);
 
   private static final int WARMUPS = 2;
@@ -29,7 +29,7 @@ record Pace(int rounds, int warmups, double seconds, boolean small) {
     return new Pace(rounds, WARMUPS, seconds, false);
   }
 
-  /** {@code large}, or {@code tiny} when the work is to be small. */
+  /** Returns {@code tiny} for a small workload, otherwise {@code large}. */
   int size(int large, int tiny) {
     return small ? tiny : large;
   }

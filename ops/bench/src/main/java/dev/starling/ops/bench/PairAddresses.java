@@ -7,13 +7,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Two addresses of the loopback device, which stand for two machines. */
+/** Two loopback addresses that stand in for two machines. */
 final class PairAddresses {
   static final List<String> HOSTS = List.of("127.0.0.1", "127.0.0.2");
 
   private PairAddresses() {}
 
-  /** A free UDP port of each, as {@code HOST:PORT}. */
+  /** Returns a free UDP port on each address, as {@code HOST:PORT}. */
   static List<String> udpPorts() {
     return HOSTS.stream().map(host -> host + ":" + freePort(host)).toList();
   }

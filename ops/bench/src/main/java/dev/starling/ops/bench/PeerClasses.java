@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where the peers on the JVM are: built by the profile {@code bench} alone, into a folder beside
- * {@code starling-ops.jar} that is on no class path here. Stateless.
+ * Locates the JVM baselines (peers). Only the Maven profile {@code bench} builds them, into a
+ * folder next to {@code starling-ops.jar} that is not on this JVM's class path. Stateless.
  */
 final class PeerClasses {
   private static final String JAR = "peers/starling-ops-peers.jar";
@@ -16,10 +16,10 @@ final class PeerClasses {
   private PeerClasses() {}
 
   /**
-   * The class path of a JVM in which a peer runs, Starling's own behind it.
+   * Returns the class path for a baseline's JVM: the baselines' jar, then Starling's class path.
    *
-   * @param names of the peers that are asked for
-   * @return empty, after a word on standard error, when they have not been built
+   * @param names the requested baselines, for the notice
+   * @return empty, after a notice on standard error, if the baselines have not been built
    */
   static Optional<String> classPath(String names) {
     Optional<Path> jar = ProductJar.sibling(JAR).filter(Files::exists);

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
- * A peer on the JVM: what one would write without Starling, in two JVMs of its own. Its classes are
- * built by the profile {@code bench} alone, into a jar beside this one that is on no class path
- * here.
+ * Baseline: model transfer between two child JVMs, written as one would without Starling. Only the
+ * Maven profile {@code bench} builds its classes, into a separate jar that is not on this JVM's
+ * class path.
  */
 final class PeerPair implements Contender {
   static final String ARTERY = "Artery TCP + Kryo";
@@ -25,8 +25,8 @@ final class PeerPair implements Contender {
   }
 
   /**
-   * Those that have been built, ready to measure; after a word on standard error when they have
-   * not.
+   * Starts the baselines and waits until they are ready. If they are not built, prints a notice on
+   * standard error and returns an empty list.
    */
   static List<Contender> start(int parameters) {
     Optional<String> built = PeerClasses.classPath(ARTERY + ", " + SOCKETS);

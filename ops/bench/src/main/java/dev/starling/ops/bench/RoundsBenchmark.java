@@ -3,7 +3,7 @@ package dev.starling.ops.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Algorithms in rounds end to end: JVMs with a learner each, which mix after every step. */
+/** Synchronous algorithms end to end: one learner per JVM, mixing after every step. */
 final class RoundsBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
@@ -52,7 +52,7 @@ final class RoundsBenchmark implements Benchmark {
         "the step itself, and turns of processes that wait for each other");
   }
 
-  /** Starling's: learners that step as fast as rounds let them. */
+  /** Starling's contender: learners that step as fast as the synchronous rounds allow. */
   private record MixingNodes(NodeGroup nodes, String algorithm, int hidden, int batch)
       implements Contender {
     @Override

@@ -3,15 +3,12 @@ package dev.starling.ops.bench;
 import java.util.Arrays;
 
 /**
- * One figure measured several times.
- *
- * @param min the least
- * @param median the one in the middle, or the mean of the two there
- * @param max the largest
+ * Minimum, median and maximum of repeated measurements. For an even count, the median is the mean
+ * of the two middle values.
  */
 record Samples(double min, double median, double max) {
 
-  /** Of at least one value. */
+  /** Summarizes one or more values. */
   static Samples of(double... values) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);
@@ -20,7 +17,7 @@ record Samples(double min, double median, double max) {
     return new Samples(sorted[0], middle, sorted[sorted.length - 1]);
   }
 
-  /** Such as {@code 2.1 M (1.9 M to 2.2 M)}. */
+  /** Formats the values like {@code 2.1 M (1.9 M to 2.2 M)}. */
   String text() {
     return Amount.text(median) + " (" + Amount.text(min) + " to " + Amount.text(max) + ")";
   }

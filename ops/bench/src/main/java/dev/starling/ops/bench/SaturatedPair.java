@@ -2,7 +2,7 @@ package dev.starling.ops.bench;
 
 import java.util.List;
 
-/** Starling's: two learners that do nothing but push to each other, as fast as they can. */
+/** Starling's contender: two learners that only push to each other, as fast as they can. */
 final class SaturatedPair implements Contender {
   static final String SEALED = "starling, sealed";
 
@@ -20,7 +20,7 @@ final class SaturatedPair implements Contender {
     this.isSealed = isSealed;
   }
 
-  /** The same two with frames that are sealed where they go by UDP. */
+  /** Returns a contender on the same nodes that seals UDP frames (authenticated encryption). */
   SaturatedPair sealed() {
     return new SaturatedPair(nodes, which, true);
   }

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** SGD as a learner does it, on data of the shape of Fashion-MNIST, on one thread. */
+/** Single-threaded SGD throughput of a learner, on data shaped like Fashion-MNIST. */
 final class SgdBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int[] BATCHES = {32, 128};
   private static final int[] HIDDEN = {100, 0};
 
-  /** The batch at which DL4J is to be left behind, and by how much. */
+  /** Batch size at which the target is {@link #DL4J_SHARE} times the throughput of DL4J. */
   private static final int DL4J_BATCH = 32;
 
   private static final double DL4J_SHARE = 5;

@@ -2,7 +2,7 @@ package dev.starling.ops.bench;
 
 import java.util.List;
 
-/** How long one waits: for a short command, and for learners that train. */
+/** Measures start-up latency, of a short command and until the first training update. */
 final class StartBenchmark implements Benchmark {
   private static final double HELP_SECONDS = 0.3;
   private static final double UPDATE_SECONDS = 5;

@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Starling's: two learners that step as fast as they can, and push once per step or never. How
- * often they push the law decides without feedback, which asks of two learners r̂/S* pushes per
- * second, r̂ being the steps per second that they make at the time: a machine that gets slower gets
- * as many pushes per step as before. A step that no push goes with is not counted.
+ * Starling's contender: two free-running learners that push once per step, or never. The staleness
+ * law sets the gossip rate without feedback: r̂/S* pushes per second for two learners, where r̂ is
+ * their current steps per second. The pushes per step therefore stay constant if the machine slows
+ * down. With gossip on, steps without a matching push are not counted.
  */
 final class SteppingPair implements Contender {
-  /** S*: a bit more than one push for each step, since some find the one before on its way. */
+  /**
+   * S*, set for slightly more than one push per step, since some pushes find the previous one still
+   * in flight.
+   */
   private static final double STALENESS_TARGET = 0.96;
 
   private final NodeGroup nodes;

@@ -3,21 +3,21 @@ package dev.starling.ops.bench;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** Repeats work for a time and tells how much of it was done per second. */
+/** Measures throughput by repeating a workload for a given time. */
 final class Stopwatch {
   private static final double NANOS = 1e9;
   private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;
 
   private Stopwatch() {}
 
-  /** A piece of work, long against the time that it takes to read a clock. */
+  /** A batch of work that takes much longer than reading the clock. */
   @FunctionalInterface
   interface Work {
-    /** Returns how many units were done. */
+    /** Runs the batch and returns the number of units processed. */
     double run();
   }
 
-  /** Units per second, over {@code seconds} or one piece of work if that takes longer. */
+  /** Returns units per second, measured over {@code seconds} or one batch, whichever is longer. */
   static double rate(double seconds, Work work) {
     long begun = CLOCK.nanoTime();
     long enough = begun + (long) (seconds * NANOS);

@@ -1,25 +1,25 @@
 package dev.starling.ops.bench;
 
-/** What Starling's figure shall reach: a figure of its own, or a share of another's. */
+/** A performance goal for Starling: an absolute value, or a ratio to another contender. */
 sealed interface Target {
 
-  /** Whether a larger figure is the better one. */
+  /** Returns true if larger measurements are better. */
   default boolean moreIsBetter() {
     return true;
   }
 
-  /** As far as can be told: of a contender that is not there nothing can. */
+  /** Returns false if the goal was missed. A contender that was not measured causes no miss. */
   boolean isReached(ComparisonResult result);
 
-  /** Whether all that it speaks of was measured. */
+  /** Returns true if every contender that the goal refers to was measured. */
   default boolean isMeasured(ComparisonResult result) {
     return true;
   }
 
-  /** Such as {@code ≥ 0.9 of bare loop}. */
+  /** Returns the goal as text, such as {@code ≥ 0.9 × bare loop}. */
   String text();
 
-  /** Nothing is asked for. */
+  /** No goal. */
   record None() implements Target {
     @Override
     public boolean isReached(ComparisonResult result) {
@@ -83,7 +83,7 @@ sealed interface Target {
     }
   }
 
-  /** Two targets, each of which counts. */
+  /** Two goals that must both be met. */
   record Both(Target first, Target second) implements Target {
     @Override
     public boolean isReached(ComparisonResult result) {

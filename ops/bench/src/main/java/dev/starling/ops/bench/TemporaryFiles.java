@@ -11,20 +11,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Files that benchmarks need while they run, and that are to go with them, by Ctrl-C too. Any
- * thread may use it.
+ * Tracks the benchmarks' temporary files, so that they are deleted even after Ctrl-C. Thread-safe.
  */
 final class TemporaryFiles {
   private static final Set<Path> THERE = ConcurrentHashMap.newKeySet();
 
   private TemporaryFiles() {}
 
-  /** A new folder; {@link #remove} is the caller's. */
+  /** Creates a folder, which the caller must {@link #remove}. */
   static Path folder(String prefix) throws IOException {
     return noted(Files.createTempDirectory(prefix));
   }
 
-  /** A new file, empty; {@link #remove} is the caller's. */
+  /** Creates an empty file, which the caller must {@link #remove}. */
   static Path file(String prefix, String suffix) throws IOException {
     return noted(Files.createTempFile(prefix, suffix));
   }
@@ -34,13 +33,13 @@ final class TemporaryFiles {
     return file;
   }
 
-  /** The file stays when all others go: somebody is told to read it. */
+  /** Exempts a file from cleanup, because a message refers the user to it. */
   static Path keep(Path file) {
     THERE.remove(file);
     return file;
   }
 
-  /** Removes a file, or a folder with all that is in it; what is gone already is no fault. */
+  /** Deletes a file, or a folder recursively. A missing file is not an error. */
   static void remove(Path file) {
     THERE.remove(file);
     if (!Files.exists(file)) {
@@ -55,13 +54,13 @@ final class TemporaryFiles {
     }
   }
 
-  /** Removes all that are there, when what needs them ends in mid-course; tells of no fault. */
+  /** Deletes all tracked files when a benchmark is aborted, and ignores failures. */
   static void removeAll() {
     for (Path file : List.copyOf(THERE)) {
       try {
         remove(file);
       } catch (UncheckedIOException busy) {
-        // The process is about to end, and one file that stays must not keep the others.
+        // The process is about to exit, and one failure must not stop the cleanup.
       }
     }
   }

@@ -12,11 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A script of PyTorch's side in a process of its own, where a Python has PyTorch: it takes seconds,
- * line by line, and answers with a figure each. Used by one thread.
+ * A PyTorch baseline script in a child process. The script reads one duration in seconds per line
+ * and replies to each with a measurement. Requires a Python with PyTorch. Used by one thread.
  */
 final class TorchScript implements AutoCloseable {
-  /** Which Python; else the first of those below that has PyTorch. */
+  /**
+   * Environment variable that selects the interpreter. If unset, the first of {@link #PYTHONS} that
+   * has PyTorch is used.
+   */
   private static final String PYTHON = "STARLING_PYTHON";
 
   private static final List<String> PYTHONS = List.of("python3", "/usr/bin/python3");
@@ -33,9 +36,9 @@ final class TorchScript implements AutoCloseable {
   }
 
   /**
-   * Starts a resource of this package once for each of {@code arguments}, side by side.
+   * Starts one concurrent process per argument list. The script is a resource of this package.
    *
-   * @return empty, after a word on standard error, where no Python has PyTorch
+   * @return empty, after a notice on standard error, if no Python has PyTorch
    */
   static List<TorchScript> start(String script, List<List<String>> arguments) {
     String chosen = System.getenv(PYTHON);
@@ -68,7 +71,7 @@ final class TorchScript implements AutoCloseable {
         return Optional.of(started);
       }
     } catch (IOException noSuchPython) {
-      // Another may do.
+      // The caller tries the next interpreter.
     }
     started.forEach(each -> each.process.destroy());
     return Optional.empty();
@@ -101,7 +104,7 @@ final class TorchScript implements AutoCloseable {
     return true;
   }
 
-  /** Lets it work for {@code seconds}; the figure is fetched with {@link #answer()}. */
+  /** Tells the script to run for {@code seconds}; {@link #answer()} reads the measurement. */
   void tell(double seconds) {
     try {
       process.getOutputStream().write((seconds + "\n").getBytes(StandardCharsets.UTF_8));
@@ -123,7 +126,7 @@ final class TorchScript implements AutoCloseable {
     }
   }
 
-  /** The process ends when its input does. */
+  /** Stops the process by closing its standard input, and kills it after a timeout. */
   @Override
   public void close() {
     try {

@@ -4,7 +4,7 @@ import dev.starling.data.DataSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The peer: PyTorch on one thread, in a process of its own, where Python has it. */
+/** Baseline: single-threaded PyTorch training in a child process, if PyTorch is installed. */
 final class TorchSteps implements Contender {
   static final String NAME = "PyTorch";
 
@@ -17,10 +17,10 @@ final class TorchSteps implements Contender {
   }
 
   /**
-   * Starts it, ready to measure.
+   * Starts the process and waits until it is ready.
    *
    * @param model "lenet", or the width of the hidden layer, 0 for none
-   * @return empty, after a word on standard error, where no Python has PyTorch
+   * @return empty, after a notice on standard error, if no Python has PyTorch
    */
   static Optional<TorchSteps> start(DataSet data, String model, int batch) {
     List<String> arguments =

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parameters from the learner of one JVM into that of another over IPC, both ways at once, with SGD
- * paced so slowly that it does not happen.
+ * Measures bidirectional model-transfer throughput between the learners of two JVMs over IPC. The
+ * update rate is so low that practically no SGD step runs.
  */
 final class TransferBenchmark implements Benchmark {
   @Override

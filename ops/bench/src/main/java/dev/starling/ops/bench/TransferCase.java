@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A size of model.
+ * One model size in the transfer benchmarks.
  *
- * @param hidden width of the hidden layer of an MLP
- * @param side pixels of an image in each direction
- * @param pushesPerSecond that each learner is asked for: more than can be carried
+ * @param hidden width of the MLP's hidden layer
+ * @param side image width and height in pixels
+ * @param pushesPerSecond requested rate per learner, high enough to saturate the transport
  */
 record TransferCase(int hidden, int side, double pushesPerSecond) {
   private static final int CLASSES = 10;

@@ -3,9 +3,7 @@ package dev.starling.ops.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * As {@link TransferBenchmark}, over UDP: each JVM has an address and a media driver of its own.
- */
+/** The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. */
 final class UdpTransferBenchmark implements Benchmark {
   private static final int[] MTUS = {1408, 8192, 65_504};
   private static final String RAW = "raw Aeron";

@@ -4,7 +4,7 @@ import dev.starling.sim.staleness.StalenessExperiment;
 import java.util.List;
 import java.util.Locale;
 
-/** Virtual time without learning: what one core makes of gossip events at λ = ln n. */
+/** Measures gossip events per second on one core, in virtual time without training, at λ = ln n. */
 final class VersionEngineBenchmark implements Benchmark {
   static final int ORIGINS = StalenessExperiment.DEFAULT_TRACKED;
   private static final int FEW = 1_000;

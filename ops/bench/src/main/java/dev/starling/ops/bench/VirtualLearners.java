@@ -34,11 +34,11 @@ final class VirtualLearners implements Contender {
   private long calls;
 
   /**
-   * Who learns what, and how fast.
+   * The simulated workload.
    *
-   * @param model its spec
-   * @param batch samples of a mini-batch
-   * @param updateRate r: updates of one step per second and learner
+   * @param model the model specification
+   * @param batch mini-batch size
+   * @param updateRate r: single-step updates per second and learner
    * @param pushRate λ: pushes per second and learner
    */
   record Crowd(int learners, String model, int batch, double updateRate, double pushRate) {}
@@ -89,7 +89,7 @@ final class VirtualLearners implements Contender {
     return callsPerSecond * (cluster.counters().pushesMixed() - before) / calls;
   }
 
-  /** Lets so much virtual time pass, and measures nothing. */
+  /** Advances virtual time by {@code seconds} without measuring. */
   void runFor(double seconds) {
     cluster.runUntil(cluster.nowNs() + (long) (seconds * SECOND));
   }

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Virtual time with learning: the same learners as in real time, one core, no network faults. */
+/**
+ * Measures training throughput in virtual time, with the same learners as in real time, on one core
+ * and without network faults.
+ */
 final class VirtualTimeBenchmark implements Benchmark {
-  /** With the bias, the model has one weight more. */
+  /** The model has one more weight than this, for the bias. */
   private static final int FEATURES = 56;
 
   private static final double TARGET = 1e6;

@@ -1,12 +1,14 @@
 /**
- * {@code starling bench}: how fast Starling is, beside what bounds it, on the machine at hand.
+ * {@code starling bench}: benchmarks of Starling against upper bounds and baselines on the current
+ * machine.
  *
- * <p>Machines differ, and so does one machine from minute to minute, so a figure of speed alone
- * says little. Hence every figure stands in a {@link dev.starling.ops.bench.Comparison} with the
- * others that do the same work: ceilings, which do only what cannot be left out, and baselines.
- * They are measured in turn (A B A B …) in one run, and what counts is the ratio of two that follow
- * each other, in the median over the rounds, with its spread.
+ * <p>Speed varies between machines, and on one machine from minute to minute, so an absolute number
+ * says little. Every measurement is therefore part of a {@link dev.starling.ops.bench.Comparison}
+ * with other implementations of the same work: upper bounds (the {@code Bare*} classes), which do
+ * only the unavoidable part, and baselines (peers). They are measured in alternation (A B A B …)
+ * within one run. The result is the ratio of measurements from the same round, reported as the
+ * median and range over the rounds.
  *
- * <p>Peers that are not Starling's own libraries are never loaded here.
+ * <p>Baselines that are not among Starling's own libraries are never loaded into this JVM.
  */
 package dev.starling.ops.bench;

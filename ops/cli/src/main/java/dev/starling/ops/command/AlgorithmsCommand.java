@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling algorithms}: how learners can learn from each other. */
+/** {@code starling algorithms}: lists the training algorithms and their settings. */
 @Command(
     name = "algorithms",
     header = "Lists the algorithms by which learners learn from each other.",

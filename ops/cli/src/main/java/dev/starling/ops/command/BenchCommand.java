@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling bench}: how fast it is here, beside what bounds it. */
+/**
+ * {@code starling bench}: benchmarks Starling on this machine against upper bounds and baselines.
+ */
 @Command(
     name = "bench",
     header = "Measures how fast Starling is on this machine, beside what bounds it.",

@@ -32,7 +32,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code starling compare}: finished runs side by side. */
+/** {@code starling compare}: compares finished runs in a table and plots. */
 @Command(
     name = "compare",
     header = "Puts finished runs side by side: one table, and their curves in one picture.",
@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
 public final class CompareCommand implements Callable<Integer> {
   private static final int RUNS_MIN = 2;
 
-  /** As many lines as people tell apart in one picture. */
+  /** The most curves that a reader can distinguish in one plot. */
   private static final int RUNS_MAX = 8;
 
   private static final String PAGE = "comparison.html";

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Summaries of runs as one table for a terminal, a row for each run. Stateless. */
+/** Formats run summaries as a terminal table with one row per run. Stateless. */
 final class CompareTable {
   private static final List<Column> COLUMNS =
       List.of(
@@ -50,9 +50,9 @@ final class CompareTable {
   private CompareTable() {}
 
   /**
-   * Lines, each with its end; a figure that a run does not have is a dash.
+   * Returns the table as newline-terminated lines. A missing value is shown as a dash.
    *
-   * @param names of the runs
+   * @param names the run names, in the order of {@code summaries}
    */
   static String of(List<String> names, List<RunSummary> summaries) {
     AlignedTable table = new AlignedTable(Set.of(0));

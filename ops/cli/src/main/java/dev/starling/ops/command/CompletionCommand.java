@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code starling completion}: what a shell needs to complete the words of all commands. */
+/** {@code starling completion}: prints a tab-completion script for bash and zsh. */
 @Command(
     name = CompletionCommand.NAME,
     header = "Prints a script that lets bash and zsh complete commands and options.",
@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
       "  starling completion > ~/.local/share/bash-completion/completions/starling"
     })
 public final class CompletionCommand implements Callable<Integer> {
-  /** Who types it needs the options of all commands. */
+  /** The command's name. When it is given, the options of all commands must be loaded. */
   public static final String NAME = "completion";
 
   private final Console console;

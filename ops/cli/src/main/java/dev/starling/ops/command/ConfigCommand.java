@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** {@code starling config}: every key that a configuration file or {@code --set} may name. */
+/** {@code starling config}: prints every key that a configuration file or {@code --set} accepts. */
 @Command(
     name = "config",
     header = "Prints every key of a run's configuration with its default and what it does.",

@@ -3,7 +3,7 @@ package dev.starling.ops.command;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 
-/** A part of the data, as it is named on the command line. */
+/** Selects the training, validation or test set on the command line. */
 enum DataPart {
   TRAIN,
   VALIDATION,

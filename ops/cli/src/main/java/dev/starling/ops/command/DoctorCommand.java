@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code starling doctor}: whether this machine can run a node, before one is started. */
+/** {@code starling doctor}: checks whether this machine can run a node. */
 @Command(
     name = "doctor",
     header = "Checks whether this machine can run a node, and says what to do where it cannot.",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling evaluate}: how well a saved model does. */
+/** {@code starling evaluate}: evaluates a saved model on a data set. */
 @Command(
     name = "evaluate",
     header = "Tells how well a saved model does on data.",

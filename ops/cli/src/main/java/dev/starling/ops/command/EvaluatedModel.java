@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A saved model, and the samples by which it is judged.
+ * A saved model and the samples to evaluate it on.
  *
- * @param doubt why they may judge it too well; empty for nothing
+ * @param doubt a warning that the score may be too optimistic, with the reason; empty if none
  */
 record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
   private static final String CONFIG = "config.conf";
@@ -35,10 +35,10 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
   }
 
   /**
-   * What was typed; null for what was not.
+   * The command-line arguments; null where omitted.
    *
-   * @param data other data than the run's, or the same
-   * @param model kind of a model that says nothing of itself
+   * @param data the data source, which may differ from the run's
+   * @param model the model specification, for a model file without metadata
    */
   record Wanted(Path file, String data, String model, Long seed, DataPart part) {
     DataPart partOrTest() {
@@ -47,9 +47,10 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
   }
 
   /**
-   * Finds both.
+   * Loads the model and the evaluation data.
    *
-   * @throws RuntimeException with one line when there is no such model or the data do not fit
+   * @throws RuntimeException with a one-line message if the model does not exist or the data does
+   *     not match it
    */
   static EvaluatedModel find(Wanted wanted) {
     ModelFinder files = ModelFinder.of(wanted.file());
@@ -66,7 +67,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     return judged(wanted, model, run);
   }
 
-  /** Beside the model, or one above for one of {@code models/}. */
+  /** Finds the run's configuration next to the model, or one level up for {@code models/}. */
   private static Optional<Path> configOfRun(Path theta) {
     Path folder = theta.toAbsolutePath().getParent();
     return Stream.of(folder, folder.getParent())
@@ -76,7 +77,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
         .findFirst();
   }
 
-  /** Of another file all rows count; of the data of the run those that were held out. */
+  /** Selects the samples: by default all rows of another file, or the run's own held-out set. */
   private static EvaluatedModel judged(Wanted wanted, SavedModel model, Optional<Path> config) {
     if (config.isEmpty() && wanted.data() == null) {
       throw new IllegalArgumentException(wanted.file() + " lies in no run directory: name --data");
@@ -96,7 +97,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     return new EvaluatedModel(
         model,
         wanted.partOrTest().of(split),
-        // Another seed is asked for by those who know that it draws other samples.
+        // No warning with an explicit seed: that user knows it draws a different split.
         wanted.seed() == null
             ? TrainedData.change(config.get().resolveSibling(VERSIONS), split)
             : Optional.empty());
@@ -119,7 +120,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     };
   }
 
-  /** What the model does not say of itself, its run's configuration or the user does. */
+  /** Loads a model without metadata, using the run's configuration or the options instead. */
   private static EvaluatedModel undescribed(Wanted wanted, Path theta, Optional<Path> config) {
     if (config.isEmpty() && (wanted.data() == null || wanted.model() == null)) {
       throw new IllegalArgumentException(

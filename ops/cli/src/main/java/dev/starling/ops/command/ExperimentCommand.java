@@ -20,7 +20,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling experiment}: a sweep in virtual time, held against theory. */
+/**
+ * {@code starling experiment}: runs a parameter sweep in virtual time and compares it with theory.
+ */
 @Command(
     name = "experiment",
     header = "Runs an experiment in virtual time and holds it against theory.",
@@ -147,7 +149,10 @@ public final class ExperimentCommand implements Callable<Integer> {
     console.result().flush();
   }
 
-  /** What gives the same results: where they go and how many runs there are at a time do not. */
+  /**
+   * Returns the command that reproduces the results. Omits {@code --out} and {@code --jobs}, which
+   * do not affect them.
+   */
   private String command(String typed) {
     List<String> words = new ArrayList<>(List.of("starling", "experiment", typed));
     if (seeds != null) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code starling local}: a whole cluster of several JVMs on this machine, for one run. */
+/** {@code starling local}: trains one run on a temporary cluster of JVMs on this machine. */
 @Command(
     name = "local",
     header = "Trains on a cluster of several JVMs of this machine, which ends with the run.",

@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code starling node}: one node of a standing cluster, until it is told to end. */
+/** {@code starling node}: runs one node of a long-running cluster until it is stopped. */
 @Command(
     name = "node",
     header = "Starts a node of a cluster, which stays and takes part in every run.",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling predict}: what a saved model says of the rows of a file. */
+/** {@code starling predict}: runs inference with a saved model on each row of a file. */
 @Command(
     name = "predict",
     header = "Tells what a saved model says of each row of a file.",

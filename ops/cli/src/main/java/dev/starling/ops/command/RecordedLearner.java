@@ -17,14 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Replays what a run in real time has recorded of one learner. */
+/** Replays the inputs of one learner that were recorded during a real-time run. */
 final class RecordedLearner {
   private RecordedLearner() {}
 
   /**
-   * Prints what came of it, and tells whether the learner repeated itself.
+   * Replays the recording, prints the result, and returns true if the learner behaved identically.
    *
-   * @throws IllegalArgumentException when there is no recording, or one of another run
+   * @throws IllegalArgumentException if the recording is missing or belongs to another run
    */
   static boolean replay(RunDirectory directory, String runId, Console console) {
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());

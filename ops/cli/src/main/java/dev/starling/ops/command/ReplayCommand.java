@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling replay}: whether a run, or what was recorded of one, can be had again. */
+/** {@code starling replay}: checks that a simulated run or a recorded learner is reproducible. */
 @Command(
     name = "replay",
     header = "Runs a simulated run, or a recorded learner, again and compares.",
@@ -94,7 +94,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints both pairs, and tells whether they are equal. */
+  /** Prints the trace and parameter hashes, and returns true if both match. */
   private boolean compare(RunHashes then, RunHashes now) {
     boolean trace = line("trace hash", then.trace(), now.trace());
     boolean parameters = line("parameter hash", then.parameters(), now.parameters());
@@ -121,7 +121,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return same;
   }
 
-  /** Ends the run where the first one was interrupted, if it was. */
+  /** Shows progress, and stops the replay where the original run was interrupted, if it was. */
   private final class Follower implements VirtualRunListener {
     private final double endSeconds;
     private final WorkProgress view;

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** {@code starling runs}: the runs that are kept, listed, shown again and removed. */
+/** {@code starling runs}: lists, shows and removes stored runs. */
 @Command(
     name = "runs",
     header = "Lists the runs that are kept here, the newest first; shows and removes them.",
@@ -78,7 +78,7 @@ public final class RunsCommand implements Callable<Integer> {
     this.console = console;
   }
 
-  /** Lists them. */
+  /** Lists the runs. */
   @Override
   public Integer call() {
     List<StoredRun> runs = store().all();

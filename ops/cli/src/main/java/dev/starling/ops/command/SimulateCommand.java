@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code starling simulate}: the run that {@code train} would make, in virtual time. */
+/** {@code starling simulate}: runs the same training as {@code train}, but in virtual time. */
 @Command(
     name = "simulate",
     header = "Trains as 'starling train' does, in virtual time: deterministic, with any network.",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code starling status}: how a standing cluster and its run stand. */
+/** {@code starling status}: shows the state of a long-running cluster and its current run. */
 @Command(
     name = "status",
     header = "Shows the nodes of a cluster and how their run stands.",

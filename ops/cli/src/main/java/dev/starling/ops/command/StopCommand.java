@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code starling stop}: ends a run of a standing cluster, or its nodes. */
+/** {@code starling stop}: stops the run or the nodes of a long-running cluster. */
 @Command(
     name = "stop",
     header = "Ends the run of a cluster, or its nodes.",
@@ -87,7 +87,8 @@ public final class StopCommand implements Callable<Integer> {
       return;
     }
     say("asked node " + leaving.name() + " to leave");
-    // The node that was asked may be the one that leaves, and would not be there to tell.
+    // Watch through another node, because the first client may be connected to the one that
+    // leaves.
     try (ClusterClient others = cluster.connect(other.get().address())) {
       say(new LeavingNode(leaving, others, SystemNanoClock.INSTANCE).awaitEnd());
     }

@@ -6,8 +6,9 @@ import dev.starling.summary.NumberFormats;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Tells how far a sweep is and how long it will still take, at the pace of this session: one line
- * that is written over on a terminal, else a line every few seconds. Used by one thread.
+ * Reports a sweep's progress and the remaining time, estimated from the rate since this invocation
+ * began. Overwrites one line on a terminal; otherwise prints a line every few seconds. Used by one
+ * thread.
  */
 final class SweepProgress implements SweepListener {
   private static final double NANOS = 1e9;

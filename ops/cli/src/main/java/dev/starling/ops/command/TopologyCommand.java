@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code starling topology}: which graphs there are, and what one of them is like. */
+/** {@code starling topology}: lists the communication graphs, or analyzes how one of them mixes. */
 @Command(
     name = "topology",
     header = "Lists the graphs over which learners gossip, or tells how one of them mixes.",
@@ -119,7 +119,7 @@ public final class TopologyCommand implements Callable<Integer> {
     if (!isSvg() && !endsWith(".png")) {
       throw new IllegalArgumentException("--out must end in .svg or .png, was " + out);
     }
-    // In a grid of several rows, learner 0 has a neighbour beside it and one below.
+    // In a grid with several rows, learner 0 has one neighbour beside it and one below.
     boolean isGrid = name.startsWith("grid") && topology.degree(0) == 2;
     return GraphPlot.of(topology, name, isGrid ? topology.neighbour(0, 1) : 0);
   }

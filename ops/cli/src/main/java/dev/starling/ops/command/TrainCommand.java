@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code starling train}: turns what was typed into a training run. */
+/** {@code starling train}: runs training in this JVM or on a long-running cluster. */
 @Command(
     name = "train",
     header = "Trains gossiping learners on real data and shows what came of it.",
@@ -146,7 +146,7 @@ public final class TrainCommand implements Callable<Integer> {
       return train(request, new ClusterTrainer(request, console, interruption));
     }
     requireFitForNodes(request);
-    // First of all: what would be told of the run is of no use when there is nobody to run it.
+    // Connect first: printing details of the run is pointless if the cluster is unreachable.
     try (ClusterClient cluster = reach(request.config())) {
       return train(request, new RemoteTrainer(request, () -> cluster, console, interruption));
     }
@@ -158,7 +158,9 @@ public final class TrainCommand implements Callable<Integer> {
     return cluster;
   }
 
-  /** Follows a run where it was submitted, or goes on with it where there is nothing to follow. */
+  /**
+   * Reattaches to a submitted run, or resumes from checkpoints if the cluster cannot continue it.
+   */
   private int follow(TrainRequest request) throws InterruptedException {
     request.config().requireRealTime();
     JvmFlags.require();
@@ -188,9 +190,9 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Goes on with a run from its checkpoints.
+   * Resumes a run from its checkpoints.
    *
-   * @param otherwise why that is what is left, as the beginning of a line
+   * @param otherwise why reattaching was impossible; used as the prefix of error messages
    */
   private int goOn(TrainRequest abandoned, ClusterClient cluster, String otherwise)
       throws InterruptedException {

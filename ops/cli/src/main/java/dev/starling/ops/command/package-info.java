@@ -1,5 +1,4 @@
 /**
- * The commands of {@code starling}, a class for each: what it is called, what it takes and what it
- * does with that.
+ * The subcommands of {@code starling}: one picocli class each, with its name, options and action.
  */
 package dev.starling.ops.command;

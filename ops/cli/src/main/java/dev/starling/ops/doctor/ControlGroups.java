@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * How many processors the control groups of a process allow. A limit stands in the process's own
- * group, such as that of a systemd unit, or in one above it. Stateless.
+ * Reads a process's CPU quota from its control groups (cgroups). The limit may be set on the
+ * process's own group, such as that of a systemd unit, or on an ancestor. Stateless.
  */
 final class ControlGroups {
   private static final String CPU = "cpu";
@@ -17,11 +17,11 @@ final class ControlGroups {
   private ControlGroups() {}
 
   /**
-   * The smallest limit, which may be a fraction; absent without one.
+   * Returns the smallest limit in processors, possibly fractional; empty if there is none.
    *
-   * @param groups text of {@code /proc/self/cgroup}: a line for each hierarchy of version 1, and
-   *     one without controllers for version 2
-   * @param mounted where the groups are, {@code /sys/fs/cgroup}
+   * @param groups contents of {@code /proc/self/cgroup}: one line per cgroup v1 hierarchy, and one
+   *     without controllers for v2
+   * @param mounted the cgroup mount point, {@code /sys/fs/cgroup}
    */
   static OptionalDouble processors(String groups, Path mounted) {
     return groups
@@ -52,14 +52,17 @@ final class ControlGroups {
                     + SystemFiles.text(at.resolve("cpu.cfs_period_us")).strip()));
   }
 
-  /** Of a group and all above it; in a container the first of them may not be there. */
+  /**
+   * Returns the limits of a group and its ancestors. In a container the innermost directories may
+   * not exist.
+   */
   private static Stream<OptionalDouble> upwards(
       Path top, String group, Function<Path, OptionalDouble> limit) {
     Path below = Path.of("/").relativize(Path.of("/").resolve(group).normalize());
     return Stream.iterate(top.resolve(below), at -> at.startsWith(top), Path::getParent).map(limit);
   }
 
-  /** Processors of "QUOTA PERIOD" in microseconds; none for "max" or -1. */
+  /** Converts "QUOTA PERIOD", both in microseconds, to processors; empty for "max" or -1. */
   static OptionalDouble quota(String text) {
     String[] parts = text.strip().split(" +", -1);
     if (parts.length != 2 || !parts[0].matches("[0-9]+") || !parts[1].matches("[1-9][0-9]*")) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Judges the facts of a machine. Stateless. */
+/** Checks {@link MachineFacts} against the requirements of a node. Stateless. */
 final class Doctor {
   private static final int OLDEST_JAVA = 17;
   private static final double MAX_HEAP_SHARE = 0.8;
@@ -25,7 +25,7 @@ final class Doctor {
 
   private Doctor() {}
 
-  /** One finding for each check, in the order of a start. */
+  /** Returns one finding per check, in the order in which a starting node needs the resources. */
   static List<Finding> examine(MachineFacts facts) {
     List<Finding> findings = new ArrayList<>();
     findings.add(java(facts.java()));
@@ -224,7 +224,7 @@ final class Doctor {
         : Finding.ok("open files", limit.getAsLong() + " at most");
   }
 
-  /** In units of 1024, as {@code df -h} gives them. */
+  /** Formats a size in binary units (powers of 1024), like {@code df -h}. */
   static String bytes(long bytes) {
     if (bytes < 1L << 20) {
       return (bytes >> 10) + " KiB";

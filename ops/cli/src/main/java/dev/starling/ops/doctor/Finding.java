@@ -1,21 +1,21 @@
 package dev.starling.ops.doctor;
 
 /**
- * What one check has found.
+ * The result of one check.
  *
- * @param subject what was looked at, in a word or two
- * @param text what it is like
- * @param remedy what to do about it, or what to type; empty when there is nothing to do
+ * @param subject name of the check, one or two words
+ * @param text the observed state
+ * @param remedy advice or a command to run; empty if no action is needed
  */
 public record Finding(Level level, String subject, String text, String remedy) {
 
-  /** How bad it is. */
+  /** Severity of a finding. */
   public enum Level {
-    /** As it should be. */
+    /** The check passed. */
     OK,
-    /** A node runs, but worse than it could, or not for sure. */
+    /** A node would run with degraded performance, or the check was inconclusive. */
     WARNING,
-    /** A node would not run, or the others could not reach it. */
+    /** A node would not run, or other nodes could not reach it. */
     FAULT
   }
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What systemd does when a user logs out for good: with {@code RemoveIPC=yes}, its default, it
- * removes what the user has in {@code /dev/shm}, and a node that goes on loses its media driver.
- * Stateless.
+ * Detects whether systemd deletes a user's files in {@code /dev/shm} at the user's last logout. It
+ * does so with {@code RemoveIPC=yes}, the default, and a node that keeps running then loses its
+ * media driver. Stateless.
  */
 final class Logouts {
-  /** Users below belong to the system, and keep their files. */
+  /** Lower UIDs are system users, whose files systemd keeps. */
   private static final int FIRST_ORDINARY_USER = 1000;
 
   private static final List<String> NO = List.of("no", "false", "off", "0", "n", "f");
@@ -21,9 +21,9 @@ final class Logouts {
   private Logouts() {}
 
   /**
-   * Whether the files of a user are removed.
+   * Returns true if the user's shared-memory files are removed at logout.
    *
-   * @param root of the file system
+   * @param root the file system root
    */
   static boolean removeSharedMemory(Path root, String user, int userId) {
     return userId >= FIRST_ORDINARY_USER
@@ -32,7 +32,7 @@ final class Logouts {
         && !NO.contains(removeIpc(root));
   }
 
-  /** The last setting wins; empty without one. */
+  /** Returns the value of {@code RemoveIPC}, where the last setting wins; empty if unset. */
   private static String removeIpc(Path root) {
     Stream<Path> main = Stream.of("usr/lib/systemd", "etc/systemd").map(root::resolve);
     Stream<Path> more =

@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** What was read of a machine, and nothing that was concluded from it. Sizes are in bytes. */
+/** Raw observations of a machine, before any diagnosis. Sizes are in bytes. */
 record MachineFacts(
     Java java,
     Natives natives,
@@ -22,47 +22,47 @@ record MachineFacts(
   /**
    * The JVM.
    *
-   * @param feature 17, 21, …
-   * @param closedPackages packages that Aeron and Akka reach into and that are not open to them
+   * @param feature the feature release: 17, 21, …
+   * @param closedPackages JDK packages that Aeron and Akka need but that are not opened to them
    */
   record Java(int feature, String version, List<String> closedPackages) {}
 
   /**
    * The native libraries.
    *
-   * @param blasThreads absent when they did not load
-   * @param fault why not
-   * @param cache where they are unpacked
+   * @param blasThreads number of BLAS threads; empty if the libraries failed to load
+   * @param fault the reason why loading failed
+   * @param cache where the libraries are unpacked
    */
   record Natives(OptionalInt blasThreads, String fault, NativeCache cache) {}
 
   /**
-   * Processors.
+   * The CPU resources.
    *
-   * @param available as the JVM sees them
-   * @param limit how many a control group allows, which may be a fraction; absent without one
+   * @param available processor count reported by the JVM
+   * @param limit cgroup quota in processors, possibly fractional; empty if there is none
    */
   record Processors(int available, OptionalDouble limit) {}
 
   /**
-   * Memory.
+   * The memory sizes.
    *
-   * @param total of the machine, or of the container
-   * @param available that nothing uses now
-   * @param maxHeap that the Java heap may grow to
+   * @param total memory of the machine or container
+   * @param available memory currently available
+   * @param maxHeap maximum size of the Java heap
    */
   record Memory(long total, long available, long maxHeap) {}
 
   /**
-   * The media driver's directory.
+   * The Aeron media driver's directory.
    *
-   * @param parent where its directory will lie
-   * @param problem why nothing can be written there; empty when it can
+   * @param parent directory in which the driver's own directory will be created
+   * @param problem why {@code parent} is not writable; empty if it is
    * @param available space for the driver's files, as a starting node measures it
-   * @param lanes given by the user; empty for the default
-   * @param leftovers directories of drivers that no longer run
-   * @param sharedMemory size of {@code /dev/shm}; absent when there is none
-   * @param isRemovedAtLogout whether the system removes it when this user logs out
+   * @param lanes number of lanes (worker threads) given by the user; empty for the default
+   * @param leftovers stale directories of drivers that no longer run
+   * @param sharedMemory size of {@code /dev/shm}; empty if it does not exist
+   * @param isRemovedAtLogout whether the system removes the directory when this user logs out
    */
   record Driver(
       Path parent,
@@ -74,16 +74,16 @@ record MachineFacts(
       boolean isRemovedAtLogout) {}
 
   /**
-   * The network.
+   * The network configuration.
    *
-   * @param bind the address asked for; empty when none was
-   * @param bindAddress what that name means; empty when it means none
-   * @param bindIsLoopback whether it is one that only this machine reaches
-   * @param addresses this machine's, in order of networks
-   * @param controlPortProblem why the TCP port cannot be had; empty when it can
-   * @param dataPortProblem the same of the UDP port
-   * @param maxReceive {@code net.core.rmem_max}; absent where it cannot be read
-   * @param maxSend {@code net.core.wmem_max}; the same
+   * @param bind the requested host name or address; empty if none was given
+   * @param bindAddress the address that {@code bind} resolves to; empty if it does not resolve
+   * @param bindIsLoopback whether that is a loopback address
+   * @param addresses this machine's addresses, IPv4 first, then in interface order
+   * @param controlPortProblem why the TCP port cannot be bound; empty if it can
+   * @param dataPortProblem why the UDP port cannot be bound; empty if it can
+   * @param maxReceive {@code net.core.rmem_max}; empty if unreadable
+   * @param maxSend {@code net.core.wmem_max}; empty if unreadable
    */
   record Network(
       Optional<String> bind,
@@ -98,13 +98,13 @@ record MachineFacts(
       Optional<Firewall> firewall) {}
 
   /**
-   * An address of this machine.
+   * An IP address of this machine.
    *
-   * @param device such as eth0
+   * @param device the network interface, such as eth0
    */
   record Address(String device, String text, boolean loopback) {}
 
-  /** A program that manages packet filters, and is at work. */
+  /** An active firewall manager. */
   enum Firewall {
     UFW,
     FIREWALLD

@@ -24,7 +24,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** Reads the facts of this machine, and changes nothing. What cannot be read is absent. */
+/**
+ * Collects this machine's {@link MachineFacts} and changes nothing. Unreadable values are empty.
+ */
 public final class MachineReader {
   private static final List<String> PACKAGES =
       List.of("jdk.internal.misc", "java.util.zip", "sun.nio.ch");
@@ -34,7 +36,9 @@ public final class MachineReader {
 
   private MachineReader() {}
 
-  /** Reads and judges; takes a second or two, most of it to load native libraries. */
+  /**
+   * Collects the facts and runs all checks. Takes a second or two, mostly to load native libraries.
+   */
   public static List<Finding> examine(PlannedNode wanted) {
     Natives natives = natives();
     List<Finding> findings =
@@ -69,7 +73,7 @@ public final class MachineReader {
 
   private static Natives natives() {
     try (ParameterVector vector = ParameterVector.allocate(1)) {
-      // Starts ND4J, which only networks of DL4J would.
+      // Forces ND4J to initialize, which otherwise only DL4J networks do.
       vector.array();
       return new Natives(OptionalInt.of(Kernels.blasThreads()), "", NativeCache.read());
     } catch (LinkageError | RuntimeException fault) {
@@ -132,7 +136,7 @@ public final class MachineReader {
         Path.of("/"), System.getProperty("user.name", "unknown"), user);
   }
 
-  /** The limit that is in force, of the text of {@code /proc/self/limits}. */
+  /** Parses the soft limit on open files from the contents of {@code /proc/self/limits}. */
   static OptionalLong openFiles(String limits) {
     return limits
         .lines()

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Judges what was read of the network. Stateless. */
+/** Checks socket buffers, ports, the bind address and the firewall. Stateless. */
 final class NetworkChecks {
-  /** What holds the frames of a lane's pause of several milliseconds at 1 Gbit/s. */
+  /** Buffers the frames that arrive at 1 Gbit/s while a lane pauses for several milliseconds. */
   private static final long GOOD_BUFFER_BYTES = 2L << 20;
 
   private NetworkChecks() {}

@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what there is of networks, and tries the ports. Stateless. */
+/** Reads the network configuration and tests whether the ports can be bound. Stateless. */
 final class NetworkReader {
   private static final Path CORE = Path.of("/proc/sys/net/core");
 
@@ -50,7 +50,8 @@ final class NetworkReader {
   }
 
   /**
-   * Those that nodes can be told, IPv4 first: link-local ones need the network's name beside them.
+   * Returns the addresses that a node can advertise, IPv4 first. Link-local addresses are skipped
+   * because they need an interface name.
    */
   private static List<Address> addresses() {
     List<Address> found = new ArrayList<>();

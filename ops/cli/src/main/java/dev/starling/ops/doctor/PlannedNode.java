@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The node that this machine shall run.
+ * Settings of the node for which this machine is checked.
  *
- * @param cluster name of its cluster
- * @param bind its address or name; empty when none is chosen yet
- * @param controlPort TCP port of the control plane, from 1; frames take the next one, over UDP
- * @param lanes threads that run learners; empty for the default
- * @param driverParent where the media driver keeps its files
+ * @param cluster the cluster name
+ * @param bind the node's address or host name; empty if not chosen yet
+ * @param controlPort TCP port of the control plane, at least 1; frames use the next port, over UDP
+ * @param lanes number of worker threads that run learners; empty for the default
+ * @param driverParent directory in which the media driver keeps its files
  */
 public record PlannedNode(
     String cluster, Optional<String> bind, int controlPort, OptionalInt lanes, Path driverParent) {}

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** What the system says of itself, in files and by small programs. Stateless. */
+/** Reads system information from small files and from the output of commands. Stateless. */
 final class SystemFiles {
   private static final long TIMEOUT_SECONDS = 2;
   private static final int MAX_FILE_BYTES = 1 << 14;
@@ -18,8 +18,8 @@ final class SystemFiles {
   private SystemFiles() {}
 
   /**
-   * The text of a small file; empty when it cannot be read. It is asked for at once: files of
-   * /proc/sys give nothing more to a second read.
+   * Returns the contents of a small file, or an empty string if it is unreadable. Uses a single
+   * read, because files in /proc/sys return nothing on a second one.
    */
   static String text(Path file) {
     byte[] buffer = new byte[MAX_FILE_BYTES];
@@ -30,7 +30,7 @@ final class SystemFiles {
     }
   }
 
-  /** The number that the file holds; absent when it cannot be read. */
+  /** Parses the file as one non-negative integer; empty if that fails. */
   static OptionalLong number(Path file) {
     String text = text(file).strip();
     return text.matches("[0-9]{1,18}")
@@ -38,7 +38,10 @@ final class SystemFiles {
         : OptionalLong.empty();
   }
 
-  /** What a program prints; absent when it is not there, fails, or takes more than two seconds. */
+  /**
+   * Runs a command and returns its output; empty if the command is missing, fails or exceeds the
+   * two-second timeout.
+   */
   static Optional<String> answer(String... command) {
     try {
       Process process =

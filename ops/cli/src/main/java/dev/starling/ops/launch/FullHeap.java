@@ -13,15 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Ends the process as it has to end when the heap is full, whichever thread finds that out: with
- * one line that names a larger heap, and {@link ExitCode#ENVIRONMENT}. Akka ends the JVM with a
- * code of its own when that happens in its threads, which only a shutdown hook hears of.
+ * Handles heap exhaustion in any thread: prints one line that suggests a larger heap, and exits
+ * with {@link ExitCode#ENVIRONMENT}. If the error occurs in one of Akka's threads, Akka exits the
+ * JVM with its own code, which only a shutdown hook can intercept.
  */
 public final class FullHeap {
-  /** The share of memory for what lives long that is taken even after a collection. */
+  /** Old-generation occupancy after a collection above which the heap counts as full. */
   private static final double FULL = 0.9;
 
-  /** Made while there is memory for them. */
+  /** The error message, allocated up front while memory is still available. */
   private final byte[] line;
 
   private final FileOutputStream people = new FileOutputStream(FileDescriptor.err);
@@ -41,7 +41,7 @@ public final class FullHeap {
             .toList();
   }
 
-  /** Begins to watch the threads of this process that nobody else watches. */
+  /** Installs the default uncaught-exception handler and the shutdown hook. */
   public static FullHeap watched() {
     FullHeap heap = new FullHeap();
     Thread.setDefaultUncaughtExceptionHandler(heap::onUncaught);
@@ -50,8 +50,9 @@ public final class FullHeap {
   }
 
   /**
-   * The code with which a process ends that ends by itself. One without memory fails in many ways:
-   * collecting what is left takes all its time, and nobody hears of it any more.
+   * Returns the exit code for an orderly exit: {@code own}, unless the command failed with a full
+   * heap. Heap exhaustion causes many kinds of failure, since garbage collection takes all the time
+   * and the process stops responding.
    */
   public int leave(int own) {
     isOver = true;
@@ -99,7 +100,7 @@ public final class FullHeap {
     try {
       people.write(line);
     } catch (IOException nobodyReads) {
-      // The code says it too.
+      // The exit code still reports the failure.
     }
   }
 }

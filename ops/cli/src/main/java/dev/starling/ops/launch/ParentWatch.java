@@ -8,15 +8,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends this process when its parent has ended, however that happened: reading from a pipe of the
- * parent then reaches its end, even after a kill, when no shutdown hook of the parent runs.
+ * Ends this process when its parent exits for any reason. A pipe from the parent reaches EOF even
+ * after a kill, when the parent's shutdown hooks do not run.
  */
 public final class ParentWatch {
   private static final long MAX_LEAVING_SECONDS = 20;
 
   private ParentWatch() {}
 
-  /** Starts to read {@code input}, which never says anything and ends with the parent. */
+  /** Starts a daemon thread that waits for EOF on {@code input}, a pipe that carries no data. */
   public static void start(InputStream input, Interruption interruption) {
     Thread reader =
         new Thread(
@@ -33,10 +33,10 @@ public final class ParentWatch {
   private static void awaitEnd(InputStream input) {
     try {
       while (input.read() >= 0) {
-        // Whatever the parent says is of no meaning.
+        // Any data from the parent is ignored.
       }
     } catch (IOException broken) {
-      // As good as its end.
+      // A broken pipe counts as EOF.
     }
   }
 

@@ -13,18 +13,20 @@ import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Says a warning of Akka's that comes again and again once, and then how often it has come: at ten
- * times, a hundred, a thousand, and when it still comes after an interval in which nothing was said
- * of it. A node that knocks with the wrong name of a cluster is turned away several times per
- * second for as long as it tries. Made by the logging configuration; any thread may use it.
+ * Logback filter that deduplicates Akka's warnings. A warning is logged once, then with its count
+ * at 10, 100, 1,000, … occurrences, and whenever it recurs after a set interval without a log line.
+ * For example, a node with the wrong cluster name is rejected several times per second for as long
+ * as it tries to join. Instantiated by the logging configuration. Thread-safe.
  */
 public final class RepeatedWarnings extends TurboFilter {
   private static final String AKKA = "akka.";
 
-  /** Warnings of which it is known how often they came; the oldest is forgotten, and said again. */
+  /** Maximum number of distinct warnings tracked. The oldest is evicted, and then counts as new. */
   static final int MAX_KNOWN = 100;
 
-  /** What comes for longer is said again: who reads the end of a log must find it there. */
+  /**
+   * Interval at which a persistent warning is repeated, so that it shows in the tail of the log.
+   */
   static final long SAID_AGAIN_NS = TimeUnit.MINUTES.toNanos(10);
 
   private final NanoClock clock;
@@ -40,12 +42,12 @@ public final class RepeatedWarnings extends TurboFilter {
       };
 
   /**
-   * @param times how often it came
-   * @param ns when it was last said
+   * @param times number of occurrences
+   * @param ns when the warning was last logged
    */
   private record Said(long times, long ns) {}
 
-  /** For the logging configuration, which names the class alone. */
+  /** Called by the logging configuration, which needs a no-argument constructor. */
   public RepeatedWarnings() {
     this(SystemNanoClock.INSTANCE);
   }
@@ -85,7 +87,7 @@ public final class RepeatedWarnings extends TurboFilter {
     return FilterReply.DENY;
   }
 
-  /** Counts a warning; returns what is to be said of it now, or null. */
+  /** Counts a warning, and returns its entry if it is due to be logged, otherwise null. */
   private synchronized Said note(String text, long nowNs) {
     Said before = known.get(text);
     long times = before == null ? 1 : before.times() + 1;

@@ -7,15 +7,15 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Brings Ctrl-C and the system's wish that the process end to an {@link Interruption}: the first
- * asks, the second ends the process where it stands.
+ * Forwards SIGINT (Ctrl-C), SIGTERM and SIGHUP to an {@link Interruption}. The first signal
+ * requests a graceful stop; the second halts the JVM immediately.
  */
 public final class Signals {
   private static final String[] ENDING = {"INT", "TERM", "HUP"};
 
   private Signals() {}
 
-  /** From now on signals are heard. To be called once, by the process's main. */
+  /** Installs the signal handlers. Must be called once, from {@code main}. */
   public static void bringTo(Interruption interruption) {
     AtomicInteger heard = new AtomicInteger();
     Runnable action =
@@ -31,10 +31,10 @@ public final class Signals {
   }
 
   /**
-   * A shutdown hook would not do: it cannot tell a second Ctrl-C from the first, and plots cannot
-   * be drawn once a shutdown has begun. The class that can is reached by its name because compilers
-   * warn of it wherever it is written. A system that lacks it, or the signal, ends the process in
-   * its own way.
+   * Registers a handler with {@code sun.misc.Signal}. A shutdown hook would not work: it cannot
+   * distinguish a second Ctrl-C from the first, and plots cannot be drawn once shutdown has begun.
+   * The class is accessed by reflection because compilers warn about every direct use. A platform
+   * that lacks the class or the signal keeps its default behaviour.
    */
   private static void handle(String name, Runnable action) {
     try {
@@ -54,7 +54,7 @@ public final class Signals {
           .getMethod("handle", signal, handler)
           .invoke(null, signal.getConstructor(String.class).newInstance(name), listener);
     } catch (ReflectiveOperationException absent) {
-      // Not a fault: see above.
+      // Not an error: the platform's default handling applies.
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.starling.ops.launch;
 import dev.starling.ops.process.Versions;
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code --version} prints. */
+/** Provides the output of {@code --version}. */
 public final class VersionLines implements IVersionProvider {
   @Override
   public String[] getVersion() {

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * A cluster of several JVMs on this machine. The first forms it, the others join; all end with
- * {@link #close}, or with this process however that ends. Used by one thread.
+ * A cluster of child JVMs on this machine. The first JVM forms the cluster and the others join it.
+ * All of them exit on {@link #close}, or when this process ends for any reason. Used by one thread.
  */
 public final class LocalCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
@@ -32,31 +32,32 @@ public final class LocalCluster implements AutoCloseable {
   private HostPort first;
 
   /**
-   * What is about to be started.
+   * Resource plan of a local cluster.
    *
-   * @param lanes of each JVM
-   * @param heapBytes that each may take
-   * @param driverParent where the JVMs' media driver keeps its files
-   * @param notes for people, before the start
+   * @param lanes worker threads per JVM
+   * @param heapBytes maximum heap per JVM
+   * @param driverParent directory in which the JVMs' media driver keeps its files
+   * @param notes messages to show the user before the start
    */
   public record Plan(int jvms, int lanes, long heapBytes, Path driverParent, List<String> notes) {
     private static final double HEAP_SHARE = 0.5;
     private static final long LEAST_HEAP_BYTES = 256L << 20;
 
-    /** Copies the list. */
     public Plan {
       notes = List.copyOf(notes);
     }
 
     /**
-     * Shares this machine's cores, half of its memory and the transport budget among the JVMs.
+     * Divides this machine's cores, half of its memory and the transport budget among the JVMs.
      *
-     * @param lanes of each JVM; empty for its share of the cores, but no more than the learners
-     * @throws dev.starling.cluster.aeron.DataPlaneException if the lanes do not fit the directory
+     * @param lanes lanes per JVM; empty for the JVM's share of the cores, capped at {@code
+     *     learners}
+     * @throws dev.starling.cluster.aeron.DataPlaneException if the directory has too little space
+     *     for the lanes
      */
     public static Plan of(int jvms, int learners, OptionalInt lanes, Path driverParent) {
       int cores = Runtime.getRuntime().availableProcessors();
-      // The cluster's name is new, so no driver of it exists yet.
+      // The cluster name is new, so no media driver exists for it yet.
       TransportBudget budget = TransportBudget.ofEmbeddedDriver(driverParent);
       int plannedNodes = Math.max(jvms, TransportBudget.PLANNED_NODES);
       LaneCount byDefault =
@@ -106,11 +107,12 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Returns when all JVMs are members of the cluster.
+   * Starts the JVMs and blocks until all are cluster members.
    *
-   * @param logs directory for the log of each JVM
-   * @param timeline where the timeline of all lanes is written at the end; empty for nowhere
-   * @throws NodeException when one of them did not start; the message names its log
+   * @param logs directory for the JVMs' log files
+   * @param timeline file to which the merged timeline of all lanes is written on close; empty for
+   *     none
+   * @throws NodeException if a JVM fails to start; the message names its log file
    */
   public static LocalCluster start(Plan plan, Path logs, Optional<Path> timeline) {
     LocalCluster cluster = new LocalCluster("local-" + ProcessHandle.current().pid(), timeline);
@@ -151,17 +153,17 @@ public final class LocalCluster implements AutoCloseable {
     return jvm;
   }
 
-  /** Reaches the cluster. */
+  /** Connects a client to the cluster. */
   public ClusterClient connect() {
     return ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
   }
 
-  /** The JVMs, in the order of their start. */
+  /** Returns the JVMs in start order. */
   public List<LocalJvm> jvms() {
     return List.copyOf(jvms);
   }
 
-  /** Lets all JVMs leave, and kills those that do not within {@value #MAX_LEAVING_SECONDS} s. */
+  /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
   @Override
   public void close() {
     jvms.forEach(LocalJvm::askToEnd);

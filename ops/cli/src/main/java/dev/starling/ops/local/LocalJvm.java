@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One JVM that this process has started, and its log. Used by one thread. */
+/** A child JVM that runs one node, and its log file. Used by one thread. */
 public final class LocalJvm {
   private static final long MAX_START_SECONDS = 90;
 
-  /** The line by which a node says where it is. */
+  /** Matches the output line in which a ready node announces its address. */
   private static final Pattern READY = Pattern.compile(".*: control (\\S+)/tcp.*");
 
   private final String name;
@@ -37,9 +37,9 @@ public final class LocalJvm {
   }
 
   /**
-   * Starts a JVM with this one's Java, class path and flags.
+   * Starts a JVM with the same Java installation, class path and flags as this one.
    *
-   * @param arguments of the command line
+   * @param arguments command-line arguments for {@code starling}
    */
   static LocalJvm launch(String name, long heapBytes, List<String> arguments, Path log) {
     List<String> command = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class LocalJvm {
     }
   }
 
-  /** Returns where its control plane is, once it is a member of the cluster. */
+  /** Blocks until the node is a cluster member, and returns its control-plane address. */
   HostPort awaitReady() {
     try {
       return ready.copy().orTimeout(MAX_START_SECONDS, TimeUnit.SECONDS).join();
@@ -98,21 +98,21 @@ public final class LocalJvm {
     return name;
   }
 
-  /** The process, for those who want to see it die. */
+  /** Returns the process handle, so that callers can observe the JVM's exit. */
   public ProcessHandle process() {
     return process.toHandle();
   }
 
-  /** Lets the node leave its cluster. */
+  /** Closes the node's standard input, which makes it leave the cluster. */
   void askToEnd() {
     try {
       process.getOutputStream().close();
     } catch (IOException gone) {
-      // It has ended already.
+      // The process has already exited.
     }
   }
 
-  /** Returns when the process has ended, which is brought about after a while. */
+  /** Waits for the process to exit, and kills it after the timeout. */
   void end(long patience, TimeUnit unit) {
     try {
       if (!process.waitFor(patience, unit)) {

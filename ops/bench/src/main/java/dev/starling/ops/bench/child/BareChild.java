@@ -18,18 +18,18 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What bounds a transfer of models: one of two JVMs with one thread that claims, copies and
- * commits, or polls, checks for finite values and mixes, and does nothing else; and raw Aeron,
- * where the sender offers and the receiver looks at nothing. The media driver is one of Starling's
- * own.
+ * Upper bound for model transfer: one of two JVMs whose single thread only claims, copies and
+ * commits frames, or polls, checks for finite values and mixes them. In the raw Aeron roles the
+ * sender offers frames and the receiver does not read their contents. Uses one of Starling's own
+ * media drivers.
  *
  * <pre>
- * go ROLE SECONDS   works after a tenth as long again to get going; answers bytes of model received
- *                   per second. Roles: send, receive, both, publish, poll, both-raw
+ * go ROLE SECONDS   warms up for a tenth of SECONDS, then measures; replies with the model bytes
+ *                   received per second. Roles: send, receive, both, publish, poll, both-raw
  * </pre>
  */
 public final class BareChild {
-  /** Frames sent, and polled, before the other is done. */
+  /** Maximum number of frames sent or polled before switching to the other direction. */
   private static final int BURST = 8;
 
   private static final int HEADER_BYTES = 8;
@@ -59,9 +59,9 @@ public final class BareChild {
   }
 
   /**
-   * Runs a loop until standard input ends.
+   * Serves commands until standard input ends.
    *
-   * @param arguments directory of the media driver, parameters, channel and stream to send to,
+   * @param arguments media driver directory, parameter count, channel and stream to send to,
    *     channel and stream to receive from
    */
   public static void main(String[] arguments) throws Exception {

@@ -19,13 +19,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One of two nodes of a cluster, each with one lane: all that {@code starling node} is, told what
- * to do by its parent.
+ * A benchmark cluster node with one lane: equivalent to {@code starling node}, but controlled by
+ * commands from its parent.
  *
  * <pre>
- * run KEY=VALUE …   submits a run and returns when its clocks run; for one of the nodes
- * read              nanoseconds of the machine's clock, learners here, pushes mixed, steps
- * end               ends that run; returns when it is over, with the shares of the lanes' time
+ * run KEY=VALUE …   submits a run and replies once its clocks are running; sent to one node only
+ * read              replies with the clock in nanoseconds, local learners, pushes mixed, steps
+ * end               ends the run and, once it has finished, replies with the lanes' time breakdown
  * </pre>
  */
 public final class NodeChild {
@@ -44,7 +44,7 @@ public final class NodeChild {
   /**
    * Runs a node until standard input ends.
    *
-   * @param arguments name of the cluster, of the node, its host, MTU, node to join or -
+   * @param arguments cluster name, node name, host, MTU, and the node to join or {@code -}
    */
   public static void main(String[] arguments) {
     try (ClusterNode node =

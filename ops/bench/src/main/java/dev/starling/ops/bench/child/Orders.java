@@ -5,26 +5,26 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The lines by which a child is told what to do. Used by its main thread. */
+/** Child side of the line-based command protocol. Used by the child's main thread. */
 public final class Orders {
-  /** What an answer begins with: libraries may say something too. */
+  /** Prefix that distinguishes replies from anything that libraries print. */
   public static final String ANSWER = "= ";
 
   private Orders() {}
 
-  /** What a child does with an order. */
+  /** A command handler. */
   @FunctionalInterface
   interface Obedience {
     /**
-     * Does what is said.
+     * Executes one command.
      *
-     * @param words of the line
-     * @return the answer, one line
+     * @param words the command line, split at spaces
+     * @return the reply, one line
      */
     String obey(List<String> words) throws Exception;
   }
 
-  /** Answers line by line until there are no more. */
+  /** Prints the greeting, then replies to each line of standard input until EOF. */
   static void take(String greeting, Obedience obedience) throws Exception {
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

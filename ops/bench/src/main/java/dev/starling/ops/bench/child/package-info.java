@@ -1,6 +1,6 @@
 /**
- * The JVMs that {@code starling bench} starts beside its own: nodes, and the loops that bound them.
- * Each is told what to do by lines on its standard input, answers with one line each on its
- * standard output, and ends when its input does.
+ * The child JVMs of {@code starling bench}: nodes, and the bare loops that give their upper bounds.
+ * Each reads commands line by line from standard input, writes a one-line reply to each on standard
+ * output, and exits at EOF.
  */
 package dev.starling.ops.bench.child;
