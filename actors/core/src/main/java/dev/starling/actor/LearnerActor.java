@@ -20,7 +20,7 @@ public final class LearnerActor extends AbstractBehavior<LearnerMessage> {
   private final int learner;
   private final LearnerLane lane;
 
-  private LearnerLane.VirtualSlot slot;
+  private LearnerLane.Slot slot;
   private LearnerMessage.Start start;
   private boolean handingOver;
 

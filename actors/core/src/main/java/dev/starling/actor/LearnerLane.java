@@ -29,7 +29,7 @@ public interface LearnerLane {
    * @param state the initial state; an incompatible saved state is reported and ignored
    * @param self receives {@link LearnerMessage.Step} when a mini-batch is due
    */
-  VirtualSlot learnerSlot(
+  Slot learnerSlot(
       String runId,
       int learner,
       int incarnation,
@@ -43,7 +43,7 @@ public interface LearnerLane {
   String describeFailure(int learner, Throwable fault);
 
   /** A learner's slot on its lane. */
-  interface VirtualSlot {
+  interface Slot {
 
     /** Returns the incarnation that took the slot. */
     int incarnation();

@@ -30,7 +30,7 @@ public final class LossyNetwork implements AutoCloseable {
   private final Topology topology;
   private final LearnerSettings settings;
   private final IntFunction<? extends LocalTask> tasks;
-  private final VirtualSlot[] slots;
+  private final Slot[] slots;
   private final RandomStream random;
   private final double loss;
   private final double doubling;
@@ -56,10 +56,10 @@ public final class LossyNetwork implements AutoCloseable {
     loss = 0.4 * random.nextDouble();
     doubling = 0.3 * random.nextDouble();
     learners = new Learner[topology.size()];
-    slots = new VirtualSlot[learners.length];
+    slots = new Slot[learners.length];
     for (int i = 0; i < learners.length; i++) {
       learners[i] = new Learner(i, settings, tasks.apply(i), topology, seed, 0);
-      slots[i] = new VirtualSlot(i);
+      slots[i] = new Slot(i);
     }
     memory = ParameterVector.allocate(learners[0].parameters().length());
     for (int i = 0; i < learners.length; i++) {
@@ -107,7 +107,7 @@ public final class LossyNetwork implements AutoCloseable {
   /** A learner that has stopped comes back without its model. */
   public void replace(int learner, BitSet live) {
     learners[learner].close();
-    slots[learner] = new VirtualSlot(learner);
+    slots[learner] = new Slot(learner);
     learners[learner] = new Learner(learner, settings, tasks.apply(learner), topology, seed, 1);
     tell(learner, live);
     learners[learner].awaitModel(0, nowNs, nowNs, slots[learner]);
@@ -135,11 +135,11 @@ public final class LossyNetwork implements AutoCloseable {
   }
 
   /** What hosts one learner. */
-  private final class VirtualSlot implements LearnerEffects {
+  private final class Slot implements LearnerEffects {
     private final int id;
     private final long[] wakeNumber = new long[Wake.values().length];
 
-    VirtualSlot(int id) {
+    Slot(int id) {
       this.id = id;
     }
 

@@ -35,12 +35,12 @@ public final class VirtualHost implements AutoCloseable {
   final StalenessGrid grid;
 
   private final QuadraticTask[] tasks;
-  private final VirtualSlot[] slots;
+  private final Slot[] slots;
   private final DeadlineQueue wakes;
   private final double loss;
   private final RandomStream losses;
   private final TestFrame frame = new TestFrame();
-  private final Queue<VirtualSlot> ready = new ArrayDeque<>();
+  private final Queue<Slot> ready = new ArrayDeque<>();
   private final long[] linkFreeNs;
   private long linkNs;
   private int learnersPerLink = 1;
@@ -74,11 +74,11 @@ public final class VirtualHost implements AutoCloseable {
     linkFreeNs = new long[count];
     learners = new Learner[count];
     tasks = new QuadraticTask[count];
-    slots = new VirtualSlot[count];
+    slots = new Slot[count];
     for (int i = 0; i < count; i++) {
       tasks[i] = task.apply(i);
       learners[i] = new Learner(i, settings.apply(i), tasks[i], topology, seed, 0);
-      slots[i] = new VirtualSlot(i, learners[i].versions().count());
+      slots[i] = new Slot(i, learners[i].versions().count());
     }
     Origins origins = learners[0].versions().origins();
     grid = new StalenessGrid(count, origins, SECOND / 4, 0);
@@ -185,9 +185,9 @@ public final class VirtualHost implements AutoCloseable {
     }
   }
 
-  private void deliverMessage(VirtualSlot from) {
+  private void deliverMessage(Slot from) {
     if (losses.nextDouble() >= loss) {
-      VirtualSlot target = slots[from.message.target()];
+      Slot target = slots[from.message.target()];
       TestFrames.of(from.message, from.id, FRAME_LENGTH, frame, target.receiver);
     }
     learners[from.id].onPushSent(Offer.SENT, nowNs, from);
@@ -195,7 +195,7 @@ public final class VirtualHost implements AutoCloseable {
   }
 
   private void beginPush(int id) {
-    VirtualSlot learnerSlot = slots[id];
+    Slot learnerSlot = slots[id];
     learnerSlot.capture(learners[id]);
     if (linkNs == 0) {
       endPush(id);
@@ -213,7 +213,7 @@ public final class VirtualHost implements AutoCloseable {
     learners[id].onPushSent(Offer.SENT, nowNs, slots[id]);
   }
 
-  private void deliver(Learner source, VirtualSlot from) {
+  private void deliver(Learner source, Slot from) {
     int peer = from.peer;
     frame
         .push(source.id(), peer, source.pushSequence())
@@ -251,7 +251,7 @@ public final class VirtualHost implements AutoCloseable {
   }
 
   /** Where one learner's effects go. */
-  private final class VirtualSlot implements LearnerEffects {
+  private final class Slot implements LearnerEffects {
     private final int id;
     private final Consumer<TestFrame> receiver = this::receive;
     private final long[] versions;
@@ -261,7 +261,7 @@ public final class VirtualHost implements AutoCloseable {
     private long ownVersion;
     private double trim;
 
-    VirtualSlot(int id, int columns) {
+    Slot(int id, int columns) {
       this.id = id;
       this.versions = new long[columns];
     }

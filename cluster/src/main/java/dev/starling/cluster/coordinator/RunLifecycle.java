@@ -77,7 +77,7 @@ final class RunLifecycle {
         new RunState(record.run(), record.secret(), record.submitter(), book, coordinator.parts());
     run.resume(record);
     coordinator.learners().sparing().goOnSparing(record.spared());
-    coordinator.log().warn("run {}: its keeper has gone, going on here", run.id());
+    coordinator.log().warn("run {}: its coordinator has gone, going on here", run.id());
     RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
     lifecycle.departures.takeOver(record);
     lifecycle.learnerStarter.retain(all);

@@ -178,7 +178,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   }
 
   @Override
-  public VirtualSlot learnerSlot(
+  public Slot learnerSlot(
       String runId,
       int learner,
       int incarnation,

@@ -32,7 +32,7 @@ import org.agrona.concurrent.NanoClock;
  * back-pressure from Aeron. If inputs are recorded, each is logged with the time passed to the
  * learner.
  */
-final class LearnerSlot implements LearnerLane.VirtualSlot, LearnerEffects, FrameRun.Taker {
+final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Taker {
   private final ActorRef<LearnerMessage> self;
   private final LaneRun run;
   private final NanoClock clock;

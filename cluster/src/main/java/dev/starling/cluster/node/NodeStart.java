@@ -161,7 +161,7 @@ final class NodeStart {
                               .onFailure(
                                   SupervisorStrategy.restart()
                                       .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
-                          "run-keeper"));
+                          "run-coordinator"));
           context.spawn(
               NodeGate.create(
                   singleton,

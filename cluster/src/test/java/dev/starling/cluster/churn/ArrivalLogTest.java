@@ -42,7 +42,7 @@ class ArrivalLogTest {
     assertThat(book.list().arrivalsNotKept()).isEqualTo(1);
     MembershipLog next = new MembershipLog(book.list());
     next.arrivals().add("e", 400, 401);
-    assertThat(next.list().arrivalsNotKept()).as("of the keeper after that").isEqualTo(2);
+    assertThat(next.list().arrivalsNotKept()).as("of the coordinator after that").isEqualTo(2);
   }
 
   private void move(int learner, String to, double nowSeconds) {

@@ -173,7 +173,7 @@ class RunCoordinatorTest {
                 new SparingAllocation(allocation, member.system.address())),
             new Membership(SystemNanoClock.INSTANCE),
             SystemNanoClock.INSTANCE),
-        "keeper",
+        "coordinator",
         Props.empty());
   }
 }

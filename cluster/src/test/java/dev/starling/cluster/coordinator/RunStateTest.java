@@ -108,7 +108,7 @@ class RunStateTest {
     assertThat(run.progress().updatesMin()).as("learner 2 is lost").isEqualTo(32);
     run.learnerSlot(2, first, 9);
     run.report(first, report("first", 2, 88));
-    assertThat(run.progress().updatesMin()).as("told before it had its seat").isEqualTo(32);
+    assertThat(run.progress().updatesMin()).as("told before it had its slot").isEqualTo(32);
     run.report(first, report("first", 3, 34));
     assertThat(run.progress().updatesMin()).isEqualTo(34);
   }
@@ -125,7 +125,7 @@ class RunStateTest {
     assertThat(first.silentSeconds(TimeUnit.SECONDS.toNanos(14), 0.25)).isEqualTo(4);
     assertThat(first.silentSeconds(TimeUnit.SECONDS.toNanos(14), 2)).as("slow reports").isZero();
     assertThat(second.silentSeconds(TimeUnit.SECONDS.toNanos(99), 0.25))
-        .as("never heard by this keeper")
+        .as("never heard by this coordinator")
         .isZero();
   }
 

@@ -15,7 +15,7 @@ class UnheardLearnersTest {
     unheard.add(2);
     assertThat(least()).isEqualTo(32);
     unheard.hear(learners(0, 1), 1);
-    assertThat(least()).as("reported before learner 1 took its seat").isEqualTo(32);
+    assertThat(least()).as("reported before learner 1 took its slot").isEqualTo(32);
     unheard.hear(learners(0, 1), 2);
     assertThat(least()).isEqualTo(55);
     unheard.hear(learners(2, 3), 2);

@@ -76,7 +76,7 @@ class RunOverNodesTest {
         ClusterNode third = TestRun.startStanding(cluster, "third", first);
         ClusterClient client = clientOf(third)) {
       TestRun.awaitNodes(client, 3);
-      client.submit(paced("keeper-leaves", 600), run.events::add);
+      client.submit(paced("coordinator-leaves", 600), run.events::add);
       run.awaitUpdates(40);
       first.leave();
       CompletableFuture<NodeEnd> ended =
@@ -85,8 +85,8 @@ class RunOverNodesTest {
       do {
         status = client.status();
         assertThat(status)
-            .as("no keeper, old or new, denies the run")
-            .matches(told -> !told.isOfCoordinator() || told.runId().equals("keeper-leaves"));
+            .as("no coordinator, old or new, denies the run")
+            .matches(told -> !told.isOfCoordinator() || told.runId().equals("coordinator-leaves"));
       } while (!ended.isDone() || !status.isOfCoordinator());
       assertThat(ended.get()).isEqualTo(NodeEnd.LEFT);
       RunResult result = TestRun.resultOf(run.awaitEnd());

@@ -27,7 +27,7 @@ final class ModelHost implements AutoCloseable {
   private static final double NANOS = 1e9;
 
   private final Learner[] learners;
-  private final VirtualSlot[] slots;
+  private final Slot[] slots;
   private final FlatTask task = new FlatTask();
   private final DeadlineQueue wakes;
   private final Frame frame = new Frame();
@@ -42,11 +42,11 @@ final class ModelHost implements AutoCloseable {
             .withPace(UpdatePace.poisson(1))
             .withCapacity(new CapacitySettings.Fixed(gossipRate));
     learners = new Learner[count];
-    slots = new VirtualSlot[count];
+    slots = new Slot[count];
     wakes = new DeadlineQueue(2 * count);
     for (int i = 0; i < count; i++) {
       learners[i] = new Learner(i, settings, task, topology, seed, 0);
-      slots[i] = new VirtualSlot(i);
+      slots[i] = new Slot(i);
       learners[i].start(0, slots[i]);
     }
   }
@@ -91,7 +91,7 @@ final class ModelHost implements AutoCloseable {
   }
 
   private void tick(Learner learner) {
-    VirtualSlot learnerSlot = slots[learner.id()];
+    Slot learnerSlot = slots[learner.id()];
     learnerSlot.peer = -1;
     learner.onGossipTick(nowNs, learnerSlot);
     if (learnerSlot.peer >= 0) {
@@ -111,11 +111,11 @@ final class ModelHost implements AutoCloseable {
     task.gradient.close();
   }
 
-  private final class VirtualSlot implements LearnerEffects {
+  private final class Slot implements LearnerEffects {
     private final int id;
     private int peer = -1;
 
-    VirtualSlot(int id) {
+    Slot(int id) {
       this.id = id;
     }
 

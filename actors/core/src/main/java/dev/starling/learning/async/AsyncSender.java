@@ -140,7 +140,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
   /** Records the outcome of the message in flight. */
   void onSent(Offer outcome) {
     if (!isSending) {
-      throw new IllegalStateException("no parcel is under way");
+      throw new IllegalStateException("no message is under way");
     }
     isSending = false;
     if (peerMessage.type() != PeerMessage.Type.REQUEST) {

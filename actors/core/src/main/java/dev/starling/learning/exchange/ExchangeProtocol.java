@@ -142,7 +142,7 @@ public final class ExchangeProtocol implements GossipProtocol {
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
     if (!sending) {
       throw new IllegalStateException(
-          "learner " + model.versions().owner() + " has no parcel under way");
+          "learner " + model.versions().owner() + " has no message under way");
     }
     sending = false;
     answered.onSent();

@@ -59,7 +59,7 @@ final class RoundSender {
   /** Records the outcome of the message in flight. */
   void onSent(Offer outcome) {
     if (!isSending) {
-      throw new IllegalStateException("no parcel is under way");
+      throw new IllegalStateException("no message is under way");
     }
     isSending = false;
     isOfferLeaving = false;

@@ -33,7 +33,7 @@ final class ComparisonJvm {
             String.valueOf(pace.seconds()));
     try (ChildJvm child = ChildJvm.startSpeaking(ComparisonJvm.class, arguments)) {
       int contenders = Integer.parseInt(child.answer());
-      List<Interleaving.NumberFormats> figures = new ArrayList<>();
+      List<Interleaving.Measurements> figures = new ArrayList<>();
       for (int i = 0; i < contenders; i++) {
         figures.add(parse(child.answer()));
       }
@@ -58,7 +58,7 @@ final class ComparisonJvm {
             .comparisons(pace)
             .get(Integer.parseInt(arguments[1]));
     PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-    List<Interleaving.NumberFormats> figures = Interleaving.measure(comparison, pace);
+    List<Interleaving.Measurements> figures = Interleaving.measure(comparison, pace);
     out.println(Orders.ANSWER + figures.size());
     figures.forEach(each -> out.println(Orders.ANSWER + text(each)));
     out.flush();
@@ -86,7 +86,7 @@ final class ComparisonJvm {
     watch.start();
   }
 
-  static String text(Interleaving.NumberFormats figures) {
+  static String text(Interleaving.Measurements figures) {
     return figures.contender()
         + SEPARATOR
         + figures.note()
@@ -96,10 +96,10 @@ final class ComparisonJvm {
             .collect(Collectors.joining(SEPARATOR));
   }
 
-  static Interleaving.NumberFormats parse(String text) {
+  static Interleaving.Measurements parse(String text) {
     List<String> parts = List.of(text.split(SEPARATOR, -1));
     double[] rounds =
         parts.subList(2, parts.size()).stream().mapToDouble(Double::parseDouble).toArray();
-    return new Interleaving.NumberFormats(parts.get(0), rounds, parts.get(1));
+    return new Interleaving.Measurements(parts.get(0), rounds, parts.get(1));
   }
 }

@@ -14,14 +14,14 @@ final class Interleaving {
    * @param rounds the measurement of each round
    * @param note remark on the last round
    */
-  record NumberFormats(String contender, double[] rounds, String note) {}
+  record Measurements(String contender, double[] rounds, String note) {}
 
   static ComparisonResult run(String benchmark, Comparison comparison, Pace pace) {
     return result(benchmark, comparison, measure(comparison, pace));
   }
 
   /** Opens the contenders, measures them, and closes them. */
-  static List<NumberFormats> measure(Comparison comparison, Pace pace) {
+  static List<Measurements> measure(Comparison comparison, Pace pace) {
     List<Contender> contenders = comparison.contenders().get();
     try {
       double[][] figures = new double[contenders.size()][pace.rounds()];
@@ -33,9 +33,9 @@ final class Interleaving {
           }
         }
       }
-      List<NumberFormats> all = new ArrayList<>();
+      List<Measurements> all = new ArrayList<>();
       for (int i = 0; i < figures.length; i++) {
-        all.add(new NumberFormats(contenders.get(i).name(), figures[i], contenders.get(i).note()));
+        all.add(new Measurements(contenders.get(i).name(), figures[i], contenders.get(i).note()));
       }
       return all;
     } finally {
@@ -44,10 +44,10 @@ final class Interleaving {
   }
 
   static ComparisonResult result(
-      String benchmark, Comparison comparison, List<NumberFormats> figures) {
+      String benchmark, Comparison comparison, List<Measurements> figures) {
     double[] own = figures.get(0).rounds();
     List<ComparisonResult.Line> lines = new ArrayList<>();
-    for (NumberFormats each : figures) {
+    for (Measurements each : figures) {
       double[] ratios = new double[own.length];
       for (int round = 0; round < ratios.length; round++) {
         ratios[round] = own[round] / each.rounds()[round];

@@ -70,10 +70,10 @@ class InterleavingTest {
 
   @Test
   void shouldBringFiguresOverFromAnotherJvmAsTheyAre() {
-    Interleaving.NumberFormats figures =
-        new Interleaving.NumberFormats("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
+    Interleaving.Measurements figures =
+        new Interleaving.Measurements("bare loop", new double[] {0.1, 1e9 / 3, Double.NaN}, "");
 
-    Interleaving.NumberFormats brought = ComparisonJvm.parse(ComparisonJvm.text(figures));
+    Interleaving.Measurements brought = ComparisonJvm.parse(ComparisonJvm.text(figures));
 
     assertThat(brought.rounds()).isEqualTo(figures.rounds());
     assertThat(brought).extracting("contender", "note").containsExactly("bare loop", "");

@@ -37,7 +37,7 @@ public final class StatusText {
     status.nodes().forEach(node -> text.append(row(node)));
     text.append(System.lineSeparator());
     if (!status.isOfCoordinator()) {
-      return text.append("the keeper of runs does not answer; so node ")
+      return text.append("the coordinator of runs does not answer; so node ")
           .append(status.seenBy())
           .append(" sees the cluster. A run, if one is under way, goes on")
           .append(System.lineSeparator())
