@@ -9,7 +9,7 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <shutdownHook class="ch.qos.logback.core.hook.DefaultShutdownHook"/>
-  <turboFilter class="dev.starling.ops.process.AliasHandshakes"/>
+  <turboFilter class="dev.starling.ops.launch.AliasHandshakes"/>
   <turboFilter class="dev.starling.ops.launch.RepeatedWarnings"/>
 
   <appender name="JSON" class="ch.qos.logback.core.ConsoleAppender">

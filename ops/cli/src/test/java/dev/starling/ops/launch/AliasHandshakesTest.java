@@ -1,4 +1,4 @@
-package dev.starling.ops.process;
+package dev.starling.ops.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

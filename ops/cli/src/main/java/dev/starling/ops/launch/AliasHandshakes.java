@@ -1,4 +1,4 @@
-package dev.starling.ops.process;
+package dev.starling.ops.launch;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
