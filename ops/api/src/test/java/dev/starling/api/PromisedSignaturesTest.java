@@ -44,7 +44,7 @@ class PromisedSignaturesTest {
           RandomStream.class);
 
   /** Prefetch helpers of the simulator, which docs/own-model.md excludes from the promise. */
-  private static final Set<String> NOT_PROMISED = Set.of("peek", "likelyInt");
+  private static final Set<String> NOT_PROMISED = Set.of("prefetch", "likelyInt");
 
   @Test
   void shouldKeepWhatIsPromised() throws IOException {
