@@ -606,8 +606,6 @@
         <test.tags>system</test.tags>
         <!-- After packaging, because some of them unpack the archive. -->
         <test.phase>integration-test</test.phase>
-        <!-- Nodes in network namespaces need both cores to meet their timeouts. -->
-        <test.processes>1</test.processes>
       </properties>
     </profile>
     <profile>

@@ -154,6 +154,13 @@
 
   <profiles>
     <profile>
+      <id>system</id>
+      <properties>
+        <!-- Nodes in network namespaces need both cores to meet their timeouts. -->
+        <test.processes>1</test.processes>
+      </properties>
+    </profile>
+    <profile>
       <!-- Every module's src/jmh/java, compiled here beside the tests: what benchmarks need is on the class path of
            the module that sees all others, and JMH on no other. The peers in src/peers/java go into a jar of their
            own. -->
