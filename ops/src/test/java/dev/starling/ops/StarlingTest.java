@@ -71,7 +71,7 @@ class StarlingTest {
         "compare a b --x miles | USAGE | was 'miles'",
         "compare a b --outt c | USAGE | unknown option '--outt': did you mean --out?",
         "doctor --port 65535 | USAGE | --port must lie in [1, 65534], was 65535",
-        "doctor --lanes 0 | USAGE | --lanes must be at least 1, was 0",
+        "doctor --lanes 0 | USAGE | --lanes must lie in [1, 256], was 0",
         "evaluate no.npy | DATA | no.npy: there is no such model file",
       })
   void shouldSayInOneLineWhatIsWrong(String line, ExitCode code, String part) {

@@ -82,18 +82,6 @@ class StarlingNodeTest {
   }
 
   @Test
-  void shouldShowTheWholeErrorOfAModelWhenTheNodeIsAlone() {
-    TrainingPlan plan =
-        TrainingPlan.of(TrainingData.read("digits"))
-            .learners(1)
-            .model("class:dev.starling.ops.NodeErrorPrivacyTest$FailingModel");
-
-    assertThatThrownBy(() -> node.train(plan).await())
-        .isInstanceOf(StarlingException.class)
-        .hasMessageContaining("IllegalStateException: Zq7model");
-  }
-
-  @Test
   void shouldTrainOnNumbersAndKeepTheModel() {
     float[][] rows = rows();
     double[] targets = new double[SAMPLES];
