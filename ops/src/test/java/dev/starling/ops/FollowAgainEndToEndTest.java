@@ -28,10 +28,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run on a standing cluster whose submitter, a process of its own, is killed. */
+@Tag("system")
 class FollowAgainEndToEndTest {
   private static final int LEARNERS = 4;
 

@@ -17,10 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node in a process of its own, started and stopped in a row at the same ports. */
+@Tag("system")
 class NodeStartsAndStopsTest {
   private static final int TIMES = 4;
   private static final long TIMEOUT_SECONDS = 120;

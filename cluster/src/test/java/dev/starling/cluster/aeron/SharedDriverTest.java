@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Media drivers as processes of their own, which live, die and are cleaned up after. */
 @Timeout(300)
+@Tag("system")
 class SharedDriverTest {
   private static final long TIMEOUT_SECONDS = 60;
   private static final String HERE = "127.0.0.1";

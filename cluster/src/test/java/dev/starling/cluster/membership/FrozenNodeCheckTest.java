@@ -14,9 +14,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that stood still hears from the others whether it is still one of them. */
+@Tag("system")
 class FrozenNodeCheckTest {
   private static final long TIMEOUT_SECONDS = 30;
 

@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs on real nodes whose submitter ends, and which another program follows from then on. */
+@Tag("system")
 class RunFollowedByAnotherTest {
   private static final int LEARNERS = 6;
   private static final long UNTIL_STOPPED = 1_000_000;

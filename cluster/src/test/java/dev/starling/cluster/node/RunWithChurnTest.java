@@ -15,9 +15,11 @@ import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Learners come, go and change their speed in mid-run on a real node. */
+@Tag("system")
 class RunWithChurnTest {
   @Test
   void shouldLetLearnersComeGoComeBackAndSlowDown() {

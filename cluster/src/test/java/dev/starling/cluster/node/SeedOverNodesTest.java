@@ -9,9 +9,11 @@ import dev.starling.run.RunDescription;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the seed of a run decides does not depend on where its learners live. */
+@Tag("system")
 class SeedOverNodesTest {
   private static final int LEARNERS = 6;
   private static final long UPDATES = 150;

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that cannot read the data of a run. */
+@Tag("system")
 class UnfitNodeTest {
   private static final int LEARNERS = 6;
   private static final long MAX_UPDATES = 10_000;

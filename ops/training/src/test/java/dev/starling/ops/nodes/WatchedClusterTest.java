@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asking a cluster how it stands goes on by another node when the one that was asked has gone. */
+@Tag("system")
 class WatchedClusterTest {
   private final NodesHere nodes;
   private final List<String> told = new ArrayList<>();
