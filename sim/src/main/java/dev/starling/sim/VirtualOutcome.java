@@ -118,7 +118,7 @@ public record VirtualOutcome(
     /** The worst learner scored had the accuracy that was asked for. */
     ACCURACY("until"),
     /** The worst learner scored has not got better for as long as was asked for. */
-    TIMEOUT("patience"),
+    PATIENCE("patience"),
     /** It was told to stop. */
     INTERRUPTED("interrupted"),
     /** Nothing more could happen, because learners had diverged or were gone. */

@@ -145,7 +145,7 @@ public final class VirtualRun {
     if (early.isPresent()) {
       return switch (early.get()) {
         case ACCURACY -> VirtualOutcome.Exit.ACCURACY;
-        case TIMEOUT -> VirtualOutcome.Exit.TIMEOUT;
+        case PATIENCE -> VirtualOutcome.Exit.PATIENCE;
       };
     }
     return listener.isInterrupted() ? VirtualOutcome.Exit.INTERRUPTED : null;

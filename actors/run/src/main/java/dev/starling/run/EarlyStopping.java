@@ -16,7 +16,7 @@ public final class EarlyStopping {
   /** Why a run ends early. */
   public enum Cause {
     ACCURACY,
-    TIMEOUT
+    PATIENCE
   }
 
   public EarlyStopping(RunDescription.Limits limits) {
@@ -39,6 +39,6 @@ public final class EarlyStopping {
     }
     inVain = worstLoss < lowestLoss ? 0 : inVain + 1;
     lowestLoss = Math.min(lowestLoss, worstLoss);
-    return inVain >= patience ? Optional.of(Cause.TIMEOUT) : Optional.empty();
+    return inVain >= patience ? Optional.of(Cause.PATIENCE) : Optional.empty();
   }
 }

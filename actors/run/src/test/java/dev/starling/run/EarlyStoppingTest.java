@@ -14,7 +14,7 @@ class EarlyStoppingTest {
     assertThat(end.after(0.9, 0.9)).isEmpty();
     assertThat(end.after(0.9, 0.95)).isEmpty();
     assertThat(end.after(0.9, Double.NaN)).isEmpty();
-    assertThat(end.after(0.9, 0.9)).contains(EarlyStopping.Cause.TIMEOUT);
+    assertThat(end.after(0.9, 0.9)).contains(EarlyStopping.Cause.PATIENCE);
   }
 
   @Test

@@ -286,7 +286,7 @@ final class RunStatistics {
             cause ->
                 switch (cause) {
                   case ACCURACY -> RunResult.End.ACCURACY;
-                  case TIMEOUT -> RunResult.End.TIMEOUT;
+                  case PATIENCE -> RunResult.End.PATIENCE;
                 });
   }
 

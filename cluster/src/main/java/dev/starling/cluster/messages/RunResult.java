@@ -110,7 +110,7 @@ public record RunResult(
     /** The worst learner reached the accuracy that was asked for. */
     ACCURACY,
     /** The worst learner has not got better for as long as was asked for. */
-    TIMEOUT,
+    PATIENCE,
     /** It was told to stop. */
     STOPPED,
     /** No learner trains any more, because those that have not finished have diverged. */

@@ -201,7 +201,7 @@ public final class ClusterOutcome implements Outcome {
       case UPDATES -> "updates";
       case SECONDS -> "seconds";
       case ACCURACY -> "until";
-      case TIMEOUT -> "patience";
+      case PATIENCE -> "patience";
       case STOPPED -> "interrupted";
       case DIVERGED -> "failed";
     };
