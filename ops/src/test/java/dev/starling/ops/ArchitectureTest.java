@@ -77,9 +77,14 @@ class ArchitectureTest {
   static final ArchRule savedModelsShouldSeeModelsAndData = mayOnlySee("saved", "model", "data");
 
   @ArchTest
+  static final ArchRule keysShouldSeeOnlyWhatTheyConfigure =
+      mayOnlySee("keys", "algorithm", "learning");
+
+  @ArchTest
   static final ArchRule runsShouldBePutTogetherBelowTheHosts =
       mayOnlySee(
           "run",
+          "keys",
           "params",
           "random",
           "topology",

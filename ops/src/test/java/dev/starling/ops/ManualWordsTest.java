@@ -3,8 +3,7 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
-import dev.starling.config.KeyDoc;
-import dev.starling.config.RunConfig;
+import dev.starling.keys.Keys;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import dev.starling.summary.RunSummary;
@@ -58,7 +57,7 @@ class ManualWordsTest {
   @ParameterizedTest
   @MethodSource("pages")
   void shouldNameKeysThatExist(ManualPage page) {
-    Set<String> known = RunConfig.keys().stream().map(KeyDoc::key).collect(Collectors.toSet());
+    Set<String> known = new HashSet<>(Keys.names());
     Set<String> blocks = known.stream().map(ManualWordsTest::block).collect(Collectors.toSet());
     known.addAll(summaryKeys());
     AlgorithmRegistry.all().stream()

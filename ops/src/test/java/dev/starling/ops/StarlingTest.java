@@ -59,7 +59,7 @@ class StarlingTest {
         "node --bind 127.0.0.1 --data-port -1 | USAGE | --data-port must lie in [0, 65535]",
         "simulate --lerners 4 | USAGE | unknown option '--lerners': did you mean --learners?",
         "simulate --set network.los=1 | USAGE | did you mean network.loss?",
-        "simulate --set network.loss=2 | USAGE | network.loss must be a share in [0, 1], was 2.0",
+        "simulate --set network.loss=2 | USAGE | network.loss must lie in [0, 1], was 2",
         "simulate --model mpl:3 | USAGE | no model is called 'mpl:3'",
         "simulate --data digits --learners 100000 | DATA | 100000 learners are more than the 1258",
         "simulat | USAGE | did you mean simulate?",
@@ -153,7 +153,7 @@ class StarlingTest {
     Capture train = Capture.of("train", "--help");
     assertThat(train.exit()).isEqualTo(ExitCode.OK);
     assertThat(train.out())
-        .contains("--learners=N           How many learners train. Default: 4 for a table")
+        .containsPattern("--learners=N +Number of learners. Default: 4 for a table")
         .contains("Examples:", "Exit codes:", "130", "What is trained:", "Clocks and gossip:");
     assertThat(Capture.of("help", "train").out()).isEqualTo(train.out());
   }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
 import java.util.List;
 
 /**
@@ -18,12 +19,8 @@ public record Bursts(List<Double> shares, double periodSeconds) {
   /** Checks the numbers. */
   public Bursts {
     shares = List.copyOf(shares);
-    if (shares.isEmpty() || !shares.stream().allMatch(share -> share > 0 && share <= 1)) {
-      throw new IllegalArgumentException(
-          "virtual.bursts must list a share in (0, 1] for each machine, such as [0.1, 1, 1], was "
-              + shares);
-    }
-    OptionCheck.above0("virtual.burst-period", "seconds", periodSeconds);
+    Keys.BURSTS.require(shares);
+    Keys.BURST_PERIOD.require(periodSeconds);
   }
 
   /** Whether any machine ever stands still. */
@@ -34,7 +31,7 @@ public record Bursts(List<Double> shares, double periodSeconds) {
   /** The first time from {@code dueNs} on at which the machine of {@code learner} runs. */
   long runsAtNs(int learner, int learners, long dueNs) {
     int machine = (int) ((long) learner * shares.size() / learners);
-    long periodNs = Math.max(1, OptionCheck.nanos(periodSeconds));
+    long periodNs = Math.max(1, VirtualTime.nanos(periodSeconds));
     long sinceNs = Math.floorMod(dueNs - periodNs / shares.size() * machine, periodNs);
     boolean runs = sinceNs < shares.get(machine) * periodNs;
     return runs ? dueNs : Math.max(dueNs, dueNs - sinceNs + periodNs);

@@ -23,7 +23,7 @@ final class Checkpoints {
    * @param run that the images name; as none leaves the cluster, any one number does
    */
   Checkpoints(double intervalSeconds, int learners, long run) {
-    intervalNs = OptionCheck.nanos(intervalSeconds);
+    intervalNs = VirtualTime.nanos(intervalSeconds);
     this.run = run;
     images = new ByteBuffer[intervalNs == 0 ? 0 : learners];
   }

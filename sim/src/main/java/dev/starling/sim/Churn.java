@@ -81,12 +81,12 @@ final class Churn {
 
   /** Peers will hear of it after the time that detection takes. */
   void giveNotice(int learner, boolean live, long nowNs) {
-    notices.add(new Notice(nowNs + OptionCheck.nanos(options.detectionSeconds()), learner, live));
+    notices.add(new Notice(nowNs + VirtualTime.nanos(options.detectionSeconds()), learner, live));
   }
 
   private void schedule(int id, long nowNs) {
     double mean = syntheticallyAway.get(id) ? options.meanDownSeconds() : options.meanUpSeconds();
-    synthetic.set(id, nowNs + OptionCheck.nanos(mean * streams[id].nextExponential()));
+    synthetic.set(id, nowNs + VirtualTime.nanos(mean * streams[id].nextExponential()));
   }
 
   private long noticeNs() {
@@ -96,7 +96,7 @@ final class Churn {
   private long eventNs() {
     return nextEvent == events.size()
         ? Long.MAX_VALUE
-        : OptionCheck.nanos(events.get(nextEvent).seconds());
+        : VirtualTime.nanos(events.get(nextEvent).seconds());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
 import dev.starling.run.ChurnEvent;
 import java.util.List;
 
@@ -26,23 +27,13 @@ public record ChurnOptions(
   /** All learners stay for the whole run. */
   public static final ChurnOptions NONE = new ChurnOptions(List.of(), 0, 0, true, 0, 0);
 
-  /** Every one costs real time for each learner, and no virtual time. */
-  private static final double LEAST_CHECKPOINT_SECONDS = 1e-3;
-
   /** Checks the options and copies the list. */
   public ChurnOptions {
     events = List.copyOf(events);
-    OptionCheck.seconds("churn.mean-up", meanUpSeconds);
-    OptionCheck.seconds("churn.mean-down", meanDownSeconds);
-    OptionCheck.seconds("churn.detection", detectionSeconds);
-    OptionCheck.seconds("churn.checkpoint", checkpointSeconds);
-    if (checkpointSeconds > 0 && checkpointSeconds < LEAST_CHECKPOINT_SECONDS) {
-      throw new IllegalArgumentException(
-          "churn.checkpoint must be "
-              + LEAST_CHECKPOINT_SECONDS
-              + " s or more, or 0 for none, was "
-              + checkpointSeconds);
-    }
+    Keys.CHURN_MEAN_UP.require(meanUpSeconds);
+    Keys.CHURN_MEAN_DOWN.require(meanDownSeconds);
+    Keys.CHURN_DETECTION.require(detectionSeconds);
+    Keys.CHURN_CHECKPOINT.require(checkpointSeconds);
     if (meanUpSeconds > 0 != meanDownSeconds > 0) {
       throw new IllegalArgumentException(
           "churn.mean-up and churn.mean-down must both be above 0 s, or both be 0, were "

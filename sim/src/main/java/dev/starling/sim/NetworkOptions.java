@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
 import dev.starling.run.Latency;
 import java.util.List;
 
@@ -34,20 +35,16 @@ public record NetworkOptions(
 
   /** Checks every option and copies the list. */
   public NetworkOptions {
-    if (frameParameters < 0 || frameParameters == 1) {
-      throw new IllegalArgumentException(
-          "network.frame must be 2 parameters or more, or 0 for all in one frame, was "
-              + frameParameters);
-    }
+    Keys.NETWORK_FRAME.require(frameParameters);
     if (latency == null) {
       throw new IllegalArgumentException("network.latency must be given");
     }
-    OptionCheck.atLeast("network.bandwidth", "bytes per second (0: no limit)", bytesPerSecond, 0);
-    OptionCheck.share("network.loss", loss);
-    OptionCheck.share("network.frame-loss", frameLoss);
-    OptionCheck.share("network.duplication", duplication);
-    OptionCheck.share("network.reordering", reordering);
-    OptionCheck.seconds("network.reordering-delay", reorderingSeconds);
+    Keys.NETWORK_BANDWIDTH.require(bytesPerSecond);
+    Keys.NETWORK_LOSS.require(loss);
+    Keys.NETWORK_FRAME_LOSS.require(frameLoss);
+    Keys.NETWORK_DUPLICATION.require(duplication);
+    Keys.NETWORK_REORDERING.require(reordering);
+    Keys.NETWORK_REORDERING_DELAY.require(reorderingSeconds);
     if (reordering > 0 && reorderingSeconds == 0) {
       throw new IllegalArgumentException(
           "network.reordering needs a network.reordering-delay above 0 s");

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
 import java.util.BitSet;
 
 /**
@@ -13,8 +14,11 @@ import java.util.BitSet;
 public record NetworkPartition(double fromSeconds, double untilSeconds, BitSet inside) {
   /** Checks the interval and copies the set. */
   public NetworkPartition {
-    OptionCheck.seconds("network.partition.from", fromSeconds);
-    OptionCheck.seconds("network.partition.until", untilSeconds);
+    if (!(fromSeconds >= 0 && untilSeconds <= Keys.MAX_SIMULATED_SECONDS)) {
+      throw new IllegalArgumentException(
+          "a network partition must lie between 0 and %s s, was %s to %s"
+              .formatted(Keys.MAX_SIMULATED_SECONDS, fromSeconds, untilSeconds));
+    }
     if (untilSeconds <= fromSeconds) {
       throw new IllegalArgumentException(
           "network.partition.until must be later than "
@@ -31,8 +35,8 @@ public record NetworkPartition(double fromSeconds, double untilSeconds, BitSet i
   }
 
   boolean separates(int source, int target, long nowNs) {
-    return nowNs >= OptionCheck.nanos(fromSeconds)
-        && nowNs < OptionCheck.nanos(untilSeconds)
+    return nowNs >= VirtualTime.nanos(fromSeconds)
+        && nowNs < VirtualTime.nanos(untilSeconds)
         && inside.get(source) != inside.get(target);
   }
 }

@@ -58,7 +58,7 @@ final class PushFaults {
   /** By how much a frame is held up. */
   long delayNs() {
     return options.reordering() > 0 && delays.nextDouble() < options.reordering()
-        ? OptionCheck.nanos(options.reorderingSeconds() * delays.nextDouble())
+        ? VirtualTime.nanos(options.reorderingSeconds() * delays.nextDouble())
         : 0;
   }
 

@@ -37,7 +37,7 @@ final class StalenessMeter {
     this.cluster = cluster;
     this.burnInSeconds = burnInSeconds;
     closed = cluster.size() < 2;
-    long intervalNs = Math.max(1, OptionCheck.nanos(gridSeconds));
+    long intervalNs = Math.max(1, VirtualTime.nanos(gridSeconds));
     grid = new StalenessGrid(cluster.size(), origins, intervalNs, 0);
     index = (cluster.nowNs() + intervalNs - 1) / intervalNs;
     grid.expect(cluster.live());

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
 import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
@@ -73,8 +74,8 @@ public final class VirtualCluster implements AutoCloseable {
       double loss,
       LearnerSource source,
       VirtualOptions options) {
-    OptionCheck.atLeast("learners", "learners", learners, 1);
-    OptionCheck.share("loss", loss);
+    Keys.LEARNERS.require(learners);
+    Keys.FAULTS_LOSS.require(loss);
     wakes = new DeadlineQueue(CLOCKS * learners);
     bursts = options.bursts().hasPauses() ? options.bursts() : null;
     slots = new VirtualSlot[learners];

@@ -1,5 +1,7 @@
 package dev.starling.sim;
 
+import dev.starling.keys.Keys;
+
 /**
  * What virtual time needs to know beside the run's description. Immutable.
  *
@@ -26,9 +28,9 @@ public record VirtualOptions(
 
   /** Checks every option. */
   public VirtualOptions {
-    OptionCheck.above0("virtual.step-time", "seconds", stepSeconds);
-    OptionCheck.share("virtual.step-jitter", stepJitter);
-    OptionCheck.atLeast("virtual.evaluated-learners", "learners", evaluatedLearners, 1);
+    Keys.STEP_TIME.require(stepSeconds);
+    Keys.STEP_JITTER.require(stepJitter);
+    Keys.EVALUATED_LEARNERS.require(evaluatedLearners);
     if (network == null || churn == null) {
       throw new IllegalArgumentException("network and churn must be given");
     }

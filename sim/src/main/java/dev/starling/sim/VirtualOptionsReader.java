@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.config.LearnerRanges;
 import dev.starling.config.VirtualConfig;
+import dev.starling.keys.Keys;
 import dev.starling.run.Latency;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.stream.Stream;
 
 /** Makes the options of a run in virtual time from its configuration. Stateless. */
 public final class VirtualOptionsReader {
-  private static final String PARTITIONS = "network.partitions";
   private static final Pattern PARTITION = Pattern.compile("([0-9.]+)-([0-9.]+):([-,0-9]+)");
 
   private VirtualOptionsReader() {}
@@ -25,33 +25,35 @@ public final class VirtualOptionsReader {
    */
   public static VirtualOptions read(VirtualConfig config, RunDescription run) {
     config.requireSharedData(run);
-    Latency latency = config.make(keys -> Latency.parse("network.latency", keys.latency()));
+    Latency latency =
+        config.make(
+            () -> Latency.parse(Keys.NETWORK_LATENCY.name(), config.get(Keys.NETWORK_LATENCY)));
     List<NetworkPartition> partitions =
-        config.make(PARTITIONS, text -> partitions(text, run.learners()));
+        config.parse(Keys.NETWORK_PARTITIONS, text -> partitions(text, run.learners()));
     return config.make(
-        keys ->
+        () ->
             new VirtualOptions(
-                keys.stepSeconds(),
-                keys.stepJitter(),
-                keys.evaluatedLearners(),
+                config.get(Keys.STEP_TIME),
+                config.get(Keys.STEP_JITTER),
+                config.get(Keys.EVALUATED_LEARNERS),
                 new NetworkOptions(
-                    keys.frameParameters(),
+                    config.get(Keys.NETWORK_FRAME),
                     latency,
-                    keys.bytesPerSecond(),
-                    keys.loss(),
-                    keys.frameLoss(),
-                    keys.duplication(),
-                    keys.reordering(),
-                    keys.reorderingSeconds(),
+                    config.get(Keys.NETWORK_BANDWIDTH),
+                    config.get(Keys.NETWORK_LOSS),
+                    config.get(Keys.NETWORK_FRAME_LOSS),
+                    config.get(Keys.NETWORK_DUPLICATION),
+                    config.get(Keys.NETWORK_REORDERING),
+                    config.get(Keys.NETWORK_REORDERING_DELAY),
                     partitions),
                 new ChurnOptions(
                     run.churn().events(),
-                    keys.meanUpSeconds(),
-                    keys.meanDownSeconds(),
-                    keys.crashes(),
+                    config.get(Keys.CHURN_MEAN_UP),
+                    config.get(Keys.CHURN_MEAN_DOWN),
+                    config.get(Keys.CHURN_CRASHES),
                     run.churn().detectionSeconds(),
-                    keys.checkpointSeconds()),
-                new Bursts(keys.bursts(), keys.burstPeriodSeconds())));
+                    config.get(Keys.CHURN_CHECKPOINT)),
+                new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD))));
   }
 
   private static List<NetworkPartition> partitions(String text, int learners) {

@@ -103,7 +103,7 @@ public final class VirtualRun {
     listener.onPlaced(cluster);
     cluster.start();
     VirtualOutcome.Exit exit = null;
-    long evaluationNs = Math.max(1, OptionCheck.nanos(run.measuring().evaluationSeconds()));
+    long evaluationNs = Math.max(1, VirtualTime.nanos(run.measuring().evaluationSeconds()));
     long nextRowNs = evaluationNs;
     while (exit == null) {
       boolean halted = cluster.runUntil(Math.min(endNs(), Math.min(nextRowNs, meter.nextNs())));
@@ -161,7 +161,7 @@ public final class VirtualRun {
 
   private long endNs() {
     double seconds = run.limits().seconds();
-    return seconds == 0 ? Long.MAX_VALUE : OptionCheck.nanos(seconds);
+    return seconds == 0 ? Long.MAX_VALUE : VirtualTime.nanos(seconds);
   }
 
   private double share() {

@@ -134,7 +134,7 @@ class NetworkFaultsTest {
   void shouldNameAnOptionThatCannotBe() {
     assertThatThrownBy(() -> PERFECT.withLoss(1.5, 0))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("network.loss must be a share in [0, 1], was 1.5");
+        .hasMessageContaining("network.loss must lie in [0, 1], was 1.5");
     assertThatThrownBy(() -> PERFECT.withReordering(0.1, 0)).hasMessageContaining("above 0 s");
     assertThatThrownBy(() -> PERFECT.withFrameParameters(1)).hasMessageContaining("network.frame");
     assertThatThrownBy(() -> Latency.parse("network.latency", "slow:3"))
@@ -145,7 +145,7 @@ class NetworkFaultsTest {
     assertThatThrownBy(() -> new NetworkPartition(2, 1, new BitSet()))
         .hasMessageContaining("later than 2.0 s");
     assertThatThrownBy(() -> VirtualOptions.DEFAULT.withStepTime(0, 0))
-        .hasMessageContaining("virtual.step-time must be above 0 seconds");
+        .hasMessageContaining("virtual.step-time must be above 0");
   }
 
   private static BowlCluster run(NetworkOptions network, double seconds) {

@@ -83,17 +83,17 @@ class VirtualOptionsReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "network.loss=2 | network.loss must be a share in [0, 1], was 2.0",
+        "network.loss=2 | network.loss must lie in [0, 1], was 2",
         "network.latency=slow | network.latency must be none, fixed:SECONDS",
-        "network.frame=1 | network.frame must be 2 parameters or more",
+        "network.frame=1 | network.frame = 1: must be 0 or a whole number of at least 2",
         "network.reordering=0.1 | network.reordering needs a network.reordering-delay",
         "network.partitions=soon | network.partitions: must be FROM-UNTIL:LEARNERS",
         "network.partitions=1-2:8 | network.partitions: there is no learner 8",
         "network.partitions=2-1:0 | must be later than 2.0 s",
         "churn.mean-up=2s | churn.mean-up and churn.mean-down must both",
-        "churn.checkpoint=1us | churn.checkpoint must be 0.001 s or more, or 0 for none",
-        "virtual.step-time=0s | virtual.step-time must be above 0 seconds",
-        "virtual.bursts=[0] | virtual.bursts must list a share in (0, 1]",
+        "churn.checkpoint=1us | churn.checkpoint must be 0 or lie in [0.001, ",
+        "virtual.step-time=0s | virtual.step-time must be above 0, was 0",
+        "virtual.bursts=[0] | virtual.bursts must lie in (0, 1], was 0",
         "virtual.step-tim=1s | did you mean virtual.step-time?",
         "virtual.evaluated-learners=0 | must be a whole number of at least 1",
       })
@@ -108,7 +108,7 @@ class VirtualOptionsReaderTest {
     Path file = Files.writeString(folder.resolve("my.conf"), "network {\n  loss = 3\n}\n");
     RunConfig config = RunConfig.load(Optional.of(file), List.of());
     assertThatThrownBy(() -> VirtualOptionsReader.read(config.virtual(), config.describe("run")))
-        .hasMessageStartingWith(file + ":2: network.loss must be");
+        .hasMessageStartingWith(file + ":2: network.loss must lie");
   }
 
   @Test

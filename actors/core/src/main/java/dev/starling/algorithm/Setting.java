@@ -2,7 +2,6 @@ package dev.starling.algorithm;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,15 +12,11 @@ import java.util.regex.Pattern;
  */
 public final class Setting {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
-  private static final String BOUND = " *(-?inf|-?[0-9]+(?:\\.[0-9]+)?(?:e-?[0-9]+)?) *";
-  private static final Pattern INTERVAL = Pattern.compile("[\\[(]" + BOUND + "," + BOUND + "[])]");
 
   private final String name;
   private final boolean isInteger;
   private final double defaultValue;
-  private final String range;
-  private final double min;
-  private final double max;
+  private final Interval range;
   private final String help;
   private final String alias;
   private final Setting fallback;
@@ -30,7 +25,7 @@ public final class Setting {
       String name,
       boolean isInteger,
       double defaultValue,
-      String range,
+      Interval range,
       String help,
       String alias,
       Setting fallback) {
@@ -39,22 +34,14 @@ public final class Setting {
           "a setting cannot be called '%s': use a name such as mixing-weight, and none of %s"
               .formatted(name, String.join(", ", AlgorithmSettings.COMMON_KEYS)));
     }
-    Matcher interval = INTERVAL.matcher(range);
-    if (!interval.matches()) {
-      throw new IllegalArgumentException(
-          "the range of %s must be an interval such as (0, 1] or [1, inf), was '%s'"
-              .formatted(name, range));
-    }
     this.name = name;
     this.isInteger = isInteger;
     this.defaultValue = defaultValue;
     this.range = range;
-    min = Double.parseDouble(interval.group(1).replace("inf", "Infinity"));
-    max = Double.parseDouble(interval.group(2).replace("inf", "Infinity"));
     this.help = help;
     this.alias = alias;
     this.fallback = fallback;
-    if (!isInRange(defaultValue)) {
+    if (!range.contains(defaultValue)) {
       throw new IllegalArgumentException(
           "the default of %s must be %s, was %s".formatted(name, domain(), defaultValue));
     }
@@ -68,7 +55,7 @@ public final class Setting {
    * @param help one or more sentences for {@code starling algorithms}
    */
   public static Setting ofInt(String name, int defaultValue, String range, String help) {
-    return new Setting(name, true, defaultValue, range, help, null, null);
+    return new Setting(name, true, defaultValue, interval(name, range), help, null, null);
   }
 
   /**
@@ -79,7 +66,7 @@ public final class Setting {
    * @param help one or more sentences for {@code starling algorithms}
    */
   public static Setting ofDouble(String name, double defaultValue, String range, String help) {
-    return new Setting(name, false, defaultValue, range, help, null, null);
+    return new Setting(name, false, defaultValue, interval(name, range), help, null, null);
   }
 
   /** Returns a copy with another default. */
@@ -131,7 +118,7 @@ public final class Setting {
     try {
       BigDecimal number = new BigDecimal(text.strip());
       double value = isInteger ? number.intValueExact() : number.doubleValue();
-      if (isInRange(value)) {
+      if (range.contains(value)) {
         return value;
       }
     } catch (NumberFormatException | ArithmeticException e) {
@@ -145,9 +132,12 @@ public final class Setting {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 
-  private boolean isInRange(double value) {
-    return Double.isFinite(value)
-        && (range.startsWith("[") ? value >= min : value > min)
-        && (range.endsWith("]") ? value <= max : value < max);
+  private static Interval interval(String name, String range) {
+    return Interval.parse(range)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the range of %s must be an interval such as (0, 1] or [1, inf), was '%s'"
+                        .formatted(name, range)));
   }
 }

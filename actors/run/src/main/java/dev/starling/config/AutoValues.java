@@ -6,8 +6,8 @@ import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.data.source.DataSources;
-import dev.starling.run.RunDescription;
-import java.util.Map;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 
 /**
  * Puts values in the place of {@code auto} where other keys decide them. It looks at settings
@@ -21,7 +21,6 @@ import java.util.Map;
  * given without an optimizer means SGD, with that momentum.
  */
 final class AutoValues {
-  static final String AUTO = "auto";
   private static final String ORIGIN = "decided by other keys";
 
   /**
@@ -41,24 +40,6 @@ final class AutoValues {
   private static final String SIZE = "steps.size";
   private static final String MOMENTUM = "steps.momentum";
   private static final String DECAY = "steps.weight-decay";
-
-  /** What is taken where nothing speaks for another value; in messages, what a value looks like. */
-  private static final Map<String, String> USUAL =
-      Map.of(
-          LEARNERS,
-          "16",
-          SPLIT,
-          "dirichlet:0.1",
-          OPTIMIZER,
-          "sgd",
-          SIZE,
-          "0.3",
-          MOMENTUM,
-          "0",
-          DECAY,
-          "0",
-          LEAD,
-          "2");
 
   private final Settings settings;
   private final AlgorithmSpec algorithm;
@@ -83,35 +64,27 @@ final class AutoValues {
     return values.config;
   }
 
-  /** A value that a key may have whose default is decided here; else {@code otherwise}. */
-  static String exampleOf(String key, String otherwise) {
-    return USUAL.getOrDefault(key, otherwise);
-  }
-
   private void decideLearners() {
     // Each node with data of its own needs a learner, and how many nodes there are is not known.
     int stages = stages();
-    String whole = isTable && !isLocal ? "4" : USUAL.get(LEARNERS);
+    String whole = isTable && !isLocal ? "4" : Keys.LEARNERS.example();
     decide(LEARNERS, stages > 1 ? Integer.toString(2 * stages) : whole);
-    decide(SPLIT, isTable || stages > 1 ? "iid" : USUAL.get(SPLIT));
+    decide(SPLIT, isTable || stages > 1 ? "iid" : Keys.SPLIT.example());
   }
 
   private void decideLead() {
-    int learners =
-        isAuto(LEARNERS)
-            ? config.getInt(LEARNERS)
-            : settings.wholeWithin(LEARNERS, 1, Integer.MAX_VALUE);
+    int learners = isAuto(LEARNERS) ? config.getInt(LEARNERS) : settings.get(Keys.LEARNERS);
     boolean areFew =
         learners <= FEW_LEARNERS
             && stages() == 1
             && settings.text("clock.kind").equals("natural")
             && algorithm.timing() == Timing.GOSSIP;
-    decide(LEAD, areFew ? Integer.toString(LEADS_OF_FEW / learners) : USUAL.get(LEAD));
+    decide(LEAD, areFew ? Integer.toString(LEADS_OF_FEW / learners) : Keys.LEAD.example());
   }
 
   private void decideSteps() {
     boolean isOfSgd = !isAuto(SIZE) || !isAuto(MOMENTUM);
-    boolean hasMomentum = !isAuto(MOMENTUM) && settings.number(MOMENTUM) > 0;
+    boolean hasMomentum = !isAuto(MOMENTUM) && settings.get(Keys.MOMENTUM) > 0;
     boolean isNamed = !isAuto(OPTIMIZER);
     if (algorithm.has(Capability.MOMENTUM_BY_DEFAULT)) {
       decide(OPTIMIZER, "momentum");
@@ -145,7 +118,7 @@ final class AutoValues {
   }
 
   private boolean isAuto(String key) {
-    return settings.text(key).equals(AUTO);
+    return settings.text(key).equals(Key.AUTO);
   }
 
   private void decide(String key, String value) {
@@ -155,6 +128,6 @@ final class AutoValues {
   }
 
   private int stages() {
-    return settings.wholeWithin("run.stages", 1, RunDescription.MAX_LEARNERS / 2);
+    return settings.get(Keys.STAGES);
   }
 }

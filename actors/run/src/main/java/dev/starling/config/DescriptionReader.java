@@ -7,7 +7,7 @@ import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.data.partition.Partitioners;
-import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.keys.Keys;
 import dev.starling.model.Models;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 final class DescriptionReader {
   private static final String EXCHANGE = "exchange";
   private static final String ACCURACY = "accuracy:";
-  private static final int MANY = Integer.MAX_VALUE;
   private static final String UNNAMED = "unnamed";
 
   private final Settings settings;
@@ -45,8 +44,8 @@ final class DescriptionReader {
 
   /** Returns the model's name; run.normalizer travels to the nodes as an option of that name. */
   private String model() {
-    String model = FilePaths.absolute("run.model", settings.text("run.model"));
-    boolean ignores = settings.choice("run.normalizer", "use", "ignore").equals("ignore");
+    String model = FilePaths.absolute("run.model", settings.get(Keys.MODEL));
+    boolean ignores = settings.get(Keys.NORMALIZER).equals("ignore");
     String option = "normalizer=ignore";
     return ignores && model.startsWith("dl4j:") && !model.endsWith(option)
         ? model + (model.contains("?") ? "&" : "?") + option
@@ -56,32 +55,27 @@ final class DescriptionReader {
   private RunDescription describe() {
     return new RunDescription(
         UNNAMED,
-        settings.whole("run.seed"),
-        settings.wholeWithin("run.learners", 1, MANY),
+        settings.get(Keys.SEED),
+        settings.get(Keys.LEARNERS),
         data(),
         model(),
-        settings.text("run.topology"),
-        settings.choice("run.init", "common", "own").equals("common"),
+        settings.get(Keys.TOPOLOGY),
+        settings.get(Keys.INIT).equals("common"),
         limits(),
         steps(),
         clock(),
         gossip(),
-        new RunDescription.Versions(
-            settings.wholeWithin("versions.full-up-to", 1, MANY),
-            settings.wholeWithin("versions.tracked", 1, MANY)),
+        new RunDescription.Versions(settings.get(Keys.FULL_UP_TO), settings.get(Keys.TRACKED)),
         new RunDescription.Divergence(
-            settings.number("divergence.parameter-bound"),
-            settings.choice("divergence.recovery", "restart", "stay-out").equals("restart")),
+            settings.get(Keys.PARAMETER_BOUND), settings.get(Keys.RECOVERY).equals("restart")),
         new RunDescription.Measuring(
-            settings.seconds("measuring.evaluation"),
-            settings.seconds("measuring.grid"),
-            settings.seconds("measuring.window")),
+            settings.get(Keys.EVALUATION), settings.get(Keys.GRID), settings.get(Keys.WINDOW)),
         faults(),
         churn(),
-        new Checkpoints(settings.text("checkpoint.dir"), settings.seconds("checkpoint.interval")),
-        FilePaths.absolute("run.from", settings.text("run.from")),
-        settings.wholeWithin("run.stages", 1, MANY),
-        Stream.of(settings.text("run.stage-nodes").split("[,;]", -1))
+        new Checkpoints(settings.get(Keys.CHECKPOINT_DIR), settings.get(Keys.CHECKPOINT_INTERVAL)),
+        FilePaths.absolute("run.from", settings.get(Keys.FROM)),
+        settings.get(Keys.STAGES),
+        Stream.of(settings.get(Keys.STAGE_NODES).split("[,;]", -1))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .toList());
@@ -105,35 +99,28 @@ final class DescriptionReader {
           "algorithm.compression",
           () -> CompressedPush.requireFits(topology, run.gossip().algorithm().compression()));
     }
-    settings.checked(
-        "gossip.feedback-gain",
-        () ->
-            new CapacitySettings.Law(
-                run.gossip().stalenessTarget(),
-                run.gossip().feedback(),
-                run.gossip().feedbackGain()));
   }
 
   private RunDescription.Data data() {
-    boolean isLocal = settings.choice("data.placement", "shared", "local").equals("local");
+    boolean isLocal = settings.get(Keys.PLACEMENT).equals("local");
     return new RunDescription.Data(
         TableKeys.source(settings),
-        settings.text("data.split"),
+        settings.get(Keys.SPLIT),
         isLocal ? DataPlacement.LOCAL : DataPlacement.SHARED,
-        settings.choice("data.class-weights", "none", "balanced").equals("balanced"),
+        settings.get(Keys.CLASS_WEIGHTS).equals("balanced"),
         "");
   }
 
   private RunDescription.Limits limits() {
     return new RunDescription.Limits(
-        settings.whole("run.updates"),
-        settings.number("run.seconds"),
+        settings.get(Keys.UPDATES),
+        settings.get(Keys.SECONDS),
         untilAccuracy(),
-        settings.wholeWithin("run.patience", 0, MANY));
+        settings.get(Keys.PATIENCE));
   }
 
   private double untilAccuracy() {
-    String text = settings.text("run.until");
+    String text = settings.get(Keys.UNTIL);
     if (text.isEmpty()) {
       return 0;
     }
@@ -156,44 +143,44 @@ final class DescriptionReader {
 
   private RunDescription.Steps steps() {
     return new RunDescription.Steps(
-        settings.wholeWithin("steps.tau", 1, MANY),
-        settings.wholeWithin("steps.batch", 1, MANY),
-        settings.text("steps.optimizer"),
-        settings.number("steps.size"),
-        settings.text("steps.schedule"),
-        settings.number("steps.momentum"),
-        settings.number("steps.weight-decay"),
-        settings.flag("steps.atomic"),
-        settings.choice("steps.objective", "pooled", "per-learner").equals("pooled"));
+        settings.get(Keys.TAU),
+        settings.get(Keys.BATCH),
+        settings.get(Keys.OPTIMIZER),
+        settings.get(Keys.STEP_SIZE),
+        settings.get(Keys.SCHEDULE),
+        settings.get(Keys.MOMENTUM),
+        settings.get(Keys.WEIGHT_DECAY),
+        settings.get(Keys.ATOMIC),
+        settings.get(Keys.OBJECTIVE).equals("pooled"));
   }
 
   private RunDescription.Clock clock() {
     return new RunDescription.Clock(
-        settings.text("clock.kind"),
-        settings.number("clock.update-rate"),
-        settings.seconds("clock.compute-delay"),
-        settings.numbers("clock.speeds"),
-        settings.wholeWithin("clock.lead", 0, MANY),
-        settings.flag("clock.spare-slow-nodes"));
+        settings.get(Keys.CLOCK),
+        settings.get(Keys.UPDATE_RATE),
+        settings.get(Keys.COMPUTE_DELAY),
+        settings.get(Keys.SPEEDS),
+        settings.get(Keys.LEAD),
+        settings.get(Keys.SPARE_SLOW_NODES));
   }
 
   private RunDescription.Gossip gossip() {
     return new RunDescription.Gossip(
         protocol(),
-        settings.text("gossip.capacity"),
-        settings.number("gossip.rate"),
-        settings.number("gossip.staleness-target"),
-        settings.flag("gossip.feedback"),
-        settings.number("gossip.feedback-gain"),
-        settings.text("gossip.mixing"),
-        settings.number("gossip.weight"),
+        settings.get(Keys.CAPACITY),
+        settings.get(Keys.GOSSIP_RATE),
+        settings.get(Keys.STALENESS_TARGET),
+        settings.get(Keys.FEEDBACK),
+        settings.get(Keys.FEEDBACK_GAIN),
+        settings.get(Keys.MIXING),
+        settings.get(Keys.MIXING).equals("uniform") ? settings.get(Keys.WEIGHT) : 0.5,
         algorithm());
   }
 
   private String protocol() {
     return algorithm.spec().has(Capability.PAIRWISE_EXCHANGE)
         ? EXCHANGE
-        : settings.text("gossip.protocol");
+        : settings.get(Keys.PROTOCOL);
   }
 
   private AlgorithmSettings algorithm() {
@@ -208,14 +195,13 @@ final class DescriptionReader {
             "algorithm.compression",
             Compressors.NONE,
             "changes what is sent, and exchange keeps the exact sum of two models");
-      } else if (!settings.text("gossip.mixing").equals("uniform")
-          || settings.number("gossip.weight") != 0.5) {
+      } else if (!settings.get(Keys.MIXING).equals("uniform") || settings.get(Keys.WEIGHT) != 0.5) {
         requireUsual(
             "algorithm.compression",
             Compressors.NONE,
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
       }
-      return AlgorithmSettings.GOSSIP.packedBy(settings.text("algorithm.compression"));
+      return AlgorithmSettings.GOSSIP.packedBy(settings.get(Keys.COMPRESSION));
     }
     return algorithm.values();
   }
@@ -234,29 +220,29 @@ final class DescriptionReader {
 
   /** The events of the key and those of the file. */
   private ChurnPlan churn() {
-    int learners = settings.wholeWithin("run.learners", 1, MANY);
+    int learners = settings.get(Keys.LEARNERS);
     List<ChurnEvent> events =
         new ArrayList<>(
             settings.checked(
-                "churn.events", () -> ChurnTrace.ofKey(settings.text("churn.events"), learners)));
-    String trace = settings.text("churn.trace");
+                "churn.events", () -> ChurnTrace.ofKey(settings.get(Keys.CHURN_EVENTS), learners)));
+    String trace = settings.get(Keys.CHURN_TRACE);
     if (!trace.isEmpty()) {
       events.addAll(
           settings.checked("churn.trace", () -> ChurnTrace.ofFile(Path.of(trace), learners)));
     }
-    return new ChurnPlan(events, settings.seconds("churn.detection"));
+    return new ChurnPlan(events, settings.get(Keys.CHURN_DETECTION));
   }
 
   private RunDescription.Faults faults() {
     RunDescription.Faults faults =
         new RunDescription.Faults(
-            settings.number("faults.loss"),
-            settings.text("faults.delay"),
-            settings.number("faults.duplication"),
-            settings.text("faults.links"),
-            settings.number("faults.egress"),
-            settings.text("faults.attack"));
-    if (!settings.flag("faults.enabled")) {
+            settings.get(Keys.FAULTS_LOSS),
+            settings.get(Keys.FAULTS_DELAY),
+            settings.get(Keys.FAULTS_DUPLICATION),
+            settings.get(Keys.FAULTS_LINKS),
+            settings.get(Keys.FAULTS_EGRESS),
+            settings.get(Keys.FAULTS_ATTACK));
+    if (!settings.get(Keys.FAULTS_ENABLED)) {
       requireOff("faults.loss", faults.loss() == 0, "loses pushes");
       requireOff("faults.delay", faults.delayOfPush().isNone(), "holds pushes back");
       requireOff("faults.duplication", faults.duplication() == 0, "doubles pushes");

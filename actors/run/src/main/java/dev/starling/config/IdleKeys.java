@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,17 +47,17 @@ final class IdleKeys {
   private IdleKeys() {}
 
   /** One line for each key that is for real time alone, and for idle checkpoints. */
-  static List<String> warningsInVirtualTime(Settings settings, RunKeys keys) {
+  static List<String> warningsInVirtualTime(Settings settings) {
     List<String> lines = new ArrayList<>();
     for (String key : REAL_TIME_ALONE) {
       String like =
           key.equals(CHECKPOINTS) ? "churn.checkpoint is its like" : "network has its like";
-      if (isSet(key, settings, keys)) {
+      if (isSet(key, settings)) {
         lines.add(settings.idle(key, "it is for real time alone, " + like));
       }
     }
-    if (isSet("churn.checkpoint", settings, keys)
-        && CHURN.stream().noneMatch(churn -> isSet(churn, settings, keys))) {
+    if (isSet("churn.checkpoint", settings)
+        && CHURN.stream().noneMatch(churn -> isSet(churn, settings))) {
       lines.add(
           settings.idle(
               "churn.checkpoint",
@@ -65,29 +66,36 @@ final class IdleKeys {
     return lines;
   }
 
-  /** A real natural clock is as fast as its machine. */
-  static Stream<String> warningsInRealTime(Settings settings, RunKeys keys) {
-    return new Rule("clock.speeds", "clock.kind", "paced").warning(settings, keys);
+  /** Returns one line for each key that is set but has an effect only in a simulation. */
+  static List<String> warningsInRealTime(Settings settings) {
+    // In real time a natural clock is as fast as its machine.
+    Stream<String> speeds = new Rule("clock.speeds", "clock.kind", "paced").warning(settings);
+    return Stream.concat(
+            speeds,
+            Keys.all().stream()
+                .filter(key -> key.isSimulationOnly() && isSet(key.name(), settings))
+                .map(key -> settings.idle(key.name(), "it is for virtual time alone")))
+        .toList();
   }
 
   /** One line for each. */
-  static List<String> warnings(Settings settings, RunKeys keys) {
+  static List<String> warnings(Settings settings) {
     boolean isOpportunistic = !List.of("law", "fixed").contains(settings.text("gossip.capacity"));
     List<String> lines = new ArrayList<>();
     Stream.concat(RULES.stream(), Stream.of(TARGET_BESIDE_RATE).filter(rule -> isOpportunistic))
-        .flatMap(rule -> rule.warning(settings, keys))
+        .flatMap(rule -> rule.warning(settings))
         .forEach(lines::add);
-    if (isSet("checkpoint.interval", settings, keys) && !isSet(CHECKPOINTS, settings, keys)) {
+    if (isSet("checkpoint.interval", settings) && !isSet(CHECKPOINTS, settings)) {
       lines.add(settings.idle("checkpoint.interval", CHECKPOINTS + " names no directory"));
     }
-    if (isSet("run.init", settings, keys) && !settings.text("run.from").isEmpty()) {
+    if (isSet("run.init", settings) && !settings.text("run.from").isEmpty()) {
       lines.add(settings.idle("run.init", "all learners begin from the model that run.from names"));
     }
     return lines;
   }
 
-  private static boolean isSet(String key, Settings settings, RunKeys keys) {
-    return !settings.shown(key).equals(keys.exampleOf(key));
+  private static boolean isSet(String key, Settings settings) {
+    return !settings.shown(key).equals(Settings.exampleOf(key));
   }
 
   /** {@code key} has an effect only where {@code ruler} is one of {@code wanted}. */
@@ -96,9 +104,9 @@ final class IdleKeys {
       this(key, ruler, List.of(wanted));
     }
 
-    Stream<String> warning(Settings settings, RunKeys keys) {
+    Stream<String> warning(Settings settings) {
       String ruling = settings.text(ruler);
-      if (!isSet(key, settings, keys) || wanted.contains(ruling)) {
+      if (!isSet(key, settings) || wanted.contains(ruling)) {
         return Stream.empty();
       }
       return Stream.of(

@@ -3,6 +3,7 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.data.DataException;
+import dev.starling.keys.Keys;
 import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +19,9 @@ final class ModelBefore {
   private ModelBefore() {}
 
   /** The settings, with the kind of the saved model if there is one. */
-  static Config in(Settings settings, RunKeys keys) {
+  static Config in(Settings settings) {
     String from = settings.text(FROM);
-    boolean isSaid = !settings.shown(MODEL).equals(keys.defaultOf(MODEL));
+    boolean isSaid = !settings.shown(MODEL).equals(Keys.MODEL.defaultText());
     // Of a run that has ended the model before it may be gone; what was its kind is written there.
     if (from.isEmpty() || isSaid || !Files.exists(Path.of(from))) {
       return settings.config();

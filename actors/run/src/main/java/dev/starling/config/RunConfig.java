@@ -3,41 +3,37 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
-import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Setting;
 import dev.starling.baseline.BaselineCache;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The configuration of a run: defaults, under a user's file, under overrides; read once and checked
- * as a whole, so that what is wrong is said before anything starts. Which keys there are stands in
- * {@code starling-run.conf}. Immutable.
+ * as a whole, so that what is wrong is said before anything starts. {@link Keys} declares the keys.
+ * Immutable.
  */
 public final class RunConfig {
-  private static final int MAX_PORT = 65_535;
-  private static final String RECORDED = "record.learner";
   private static final String NOBODY = "none";
   private static final List<String> TLS =
       List.of("cluster.tls.key", "cluster.tls.certificate", "cluster.tls.authority");
 
-  private final RunKeys keys;
   private final Settings settings;
   private final AlgorithmKeys algorithm;
 
   /** Read once; it has its name from who makes a run of it. */
   private final RunDescription run;
 
-  private RunConfig(RunKeys keys, Settings settings, AlgorithmKeys algorithm) {
+  private RunConfig(Settings settings, AlgorithmKeys algorithm) {
     this.algorithm = algorithm;
-    this.keys = keys;
     this.settings = settings;
     run = new DescriptionReader(settings, algorithm).read();
   }
@@ -50,20 +46,13 @@ public final class RunConfig {
    * @throws RunConfigException when it cannot be used; the message is one line
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
-    RunKeys keys = RunKeys.load();
-    List<Config> layers = SettingLayers.read(keys, file, overrides);
-    Settings typed = new Settings(keys, SettingLayers.merge(keys, layers));
-    Settings given = new Settings(keys, ModelBefore.in(typed, keys));
+    List<Config> layers = SettingLayers.read(file, overrides);
+    Settings typed = new Settings(SettingLayers.merge(layers));
+    Settings given = new Settings(ModelBefore.in(typed));
     AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
-    RunConfig config =
-        new RunConfig(keys, new Settings(keys, AutoValues.in(given, algorithm)), algorithm);
+    RunConfig config = new RunConfig(new Settings(AutoValues.in(given, algorithm)), algorithm);
     config.requireValid();
     return config;
-  }
-
-  /** Every key that there is, in the order in which people should see them. */
-  public static List<KeyDoc> keys() {
-    return RunKeys.load().docs();
   }
 
   /** What decides how the run goes; it has no name of its own yet. */
@@ -83,30 +72,27 @@ public final class RunConfig {
 
   /** Name that all nodes of the cluster share. */
   public String clusterName() {
-    return settings.text("cluster.name");
+    return settings.get(Keys.CLUSTER_NAME);
   }
 
   /** Address of this node. */
   public String clusterHost() {
-    return settings.text("cluster.host");
+    return settings.get(Keys.CLUSTER_HOST);
   }
 
   /** Port of the control plane; 0 for a free one. */
   public int clusterPort() {
-    return settings.wholeWithin("cluster.port", 0, MAX_PORT);
+    return settings.get(Keys.CLUSTER_PORT);
   }
 
   /** Threads that run learners; empty for one per core. */
   public OptionalInt lanes() {
-    return settings
-        .wholeUnlessAuto("cluster.lanes", 1, Integer.MAX_VALUE)
-        .map(OptionalInt::of)
-        .orElse(OptionalInt.empty());
+    return settings.unlessAuto(Keys.LANES).map(OptionalInt::of).orElse(OptionalInt.empty());
   }
 
   /** Where the media driver keeps its files; empty when the program is to choose. */
   public Optional<Path> aeronDirectory() {
-    return settings.unlessAuto("aeron.directory").map(text -> path("aeron.directory", text));
+    return settings.unlessAuto(Keys.AERON_DIRECTORY).map(text -> path("aeron.directory", text));
   }
 
   /** Files for the control plane over TLS; empty when it is to run without. */
@@ -128,30 +114,36 @@ public final class RunConfig {
 
   /** The run directory; empty when the program is to choose. */
   public Optional<Path> outputDirectory() {
-    return settings.unlessAuto("output.directory").map(text -> path("output.directory", text));
+    return settings.unlessAuto(Keys.OUTPUT_DIRECTORY).map(text -> path("output.directory", text));
   }
 
   /** Whether plots and a page are drawn of what came of the run. */
   public boolean isReportDrawn() {
-    return settings.flag("output.report");
+    return settings.get(Keys.OUTPUT_REPORT);
   }
 
   /** The learner whose inputs are recorded in real time; empty for none. */
   public OptionalInt recordedLearner() {
-    String text = settings.text(RECORDED);
-    int last = settings.wholeWithin("run.learners", 1, Integer.MAX_VALUE) - 1;
-    return text.equals(NOBODY)
-        ? OptionalInt.empty()
-        : OptionalInt.of(settings.wholeWithin(RECORDED, 0, last));
+    if (settings.get(Keys.RECORDED_LEARNER).equals(NOBODY)) {
+      return OptionalInt.empty();
+    }
+    String key = Keys.RECORDED_LEARNER.name();
+    int last = run.learners() - 1;
+    return OptionalInt.of(
+        settings
+            .integer(key)
+            .filter(learner -> learner >= 0 && learner <= last)
+            .orElseThrow(
+                () -> settings.refused(key, "must be a whole number in [0, " + last + "]")));
   }
 
   public boolean boundsEnabled() {
-    return settings.flag("bounds.enabled");
+    return settings.get(Keys.BASELINES_ENABLED);
   }
 
   /** Where computed bounds are kept; empty for {@link BaselineCache#defaultDirectory}. */
   public Optional<Path> boundsCache() {
-    String text = settings.text("bounds.cache");
+    String text = settings.get(Keys.BASELINES_CACHE);
     return text.isEmpty() ? Optional.empty() : Optional.of(path("bounds.cache", text));
   }
 
@@ -162,7 +154,7 @@ public final class RunConfig {
 
   /** One line for each key that was set but has no effect, because another key rules it out. */
   public List<String> warnings() {
-    return Stream.concat(IdleKeys.warnings(settings, keys).stream(), algorithm.warnings().stream())
+    return Stream.concat(IdleKeys.warnings(settings).stream(), algorithm.warnings().stream())
         .toList();
   }
 
@@ -174,7 +166,7 @@ public final class RunConfig {
   public void requireRealTime() {
     if (run.churn().changesSpeeds() && !run.clock().isPaced()) {
       throw settings.refused(
-          settings.text("churn.events").contains("speed") ? "churn.events" : "churn.trace",
+          settings.get(Keys.CHURN_EVENTS).contains("speed") ? "churn.events" : "churn.trace",
           "a learner with a natural clock goes as fast as the machine; speeds change in real time"
               + " with clock.kind = paced alone");
     }
@@ -200,25 +192,23 @@ public final class RunConfig {
 
   /** One line for each key that was set but has an effect in virtual time alone. */
   public List<String> warningsInRealTime() {
-    return Stream.concat(
-            IdleKeys.warningsInRealTime(settings, keys),
-            VirtualConfig.warnings(settings, keys).stream())
-        .toList();
+    return IdleKeys.warningsInRealTime(settings);
   }
 
   /** One line for each key that was set but has an effect in real time alone. */
   public List<String> warningsInVirtualTime() {
-    return IdleKeys.warningsInVirtualTime(settings, keys);
+    return IdleKeys.warningsInVirtualTime(settings);
   }
 
   /**
-   * All keys with their values as HOCON, in the order of {@link #keys()}; can be loaded again, from
+   * All keys with their values as HOCON, in the order of {@link Keys}; can be loaded again, from
    * any directory.
    */
   public String render() {
     StringBuilder text = new StringBuilder();
     String section = "";
-    for (String key : keys.all()) {
+    for (Key<?> declared : Keys.all()) {
+      String key = declared.name();
       int dot = key.indexOf('.');
       if (!key.substring(0, dot).equals(section)) {
         text.append(section.isEmpty() ? "" : "}\n\n");
@@ -226,7 +216,7 @@ public final class RunConfig {
         text.append(section).append(" {\n");
       }
       text.append("  ").append(key, dot + 1, key.length()).append(" = ");
-      text.append(rendered(key)).append('\n');
+      text.append(rendered(declared)).append('\n');
       if (key.equals(AlgorithmKeys.NAME)) {
         for (AlgorithmSettings.Value value : algorithm.values().values()) {
           text.append("  %s = %s\n".formatted(value.name(), Setting.format(value.number())));
@@ -236,15 +226,12 @@ public final class RunConfig {
     return text.append("}\n").append(renderedAkka()).toString();
   }
 
-  private String rendered(String key) {
-    ConfigValueType type = keys.typeOf(key);
-    if (type == ConfigValueType.LIST) {
-      return settings.numbers(key).stream()
-          .map(Object::toString)
-          .collect(Collectors.joining(", ", "[", "]"));
+  private String rendered(Key<?> key) {
+    if (key.type() == Key.Type.NUMBERS) {
+      return settings.numbers(key.name()).toString();
     }
-    String text = FilePaths.absolute(key, settings.text(key));
-    return type == ConfigValueType.STRING ? ConfigUtil.quoteString(text) : text;
+    String text = FilePaths.absolute(key.name(), settings.text(key.name()));
+    return key.isNumber() || key.type() == Key.Type.BOOLEAN ? text : ConfigUtil.quoteString(text);
   }
 
   private String renderedAkka() {
@@ -267,18 +254,16 @@ public final class RunConfig {
   private void requireValid() {
     requireText("cluster.name", clusterName());
     requireText("cluster.host", clusterHost());
-    requireText("aeron.directory", settings.text("aeron.directory"));
-    requireText("output.directory", settings.text("output.directory"));
+    requireText("aeron.directory", settings.get(Keys.AERON_DIRECTORY));
+    requireText("output.directory", settings.get(Keys.OUTPUT_DIRECTORY));
     clusterPort();
     lanes();
     tls();
     aeronDirectory();
     outputDirectory();
-    isReportDrawn();
     recordedLearner();
-    boundsEnabled();
     boundsCache();
-    virtual().requireReadable();
+    settings.requireTypes();
   }
 
   private void requireText(String key, String text) {

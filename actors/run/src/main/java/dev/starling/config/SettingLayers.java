@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.keys.Keys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Lays the overrides over the user's file and that over the defaults, and refuses every key that
@@ -33,29 +35,37 @@ final class SettingLayers {
   /** Lies beside the configuration in every run directory. */
   private static final String METRICS = "metrics.csv";
 
-  private final RunKeys keys;
-
-  private SettingLayers(RunKeys keys) {
-    this.keys = keys;
-  }
+  private SettingLayers() {}
 
   /** Returns the user's file and each override, in ascending priority. */
-  static List<Config> read(RunKeys keys, Optional<Path> file, List<String> overrides) {
+  static List<Config> read(Optional<Path> file, List<String> overrides) {
     List<Config> layers = new ArrayList<>();
     layers.add(file.map(SettingLayers::readFile).orElse(ConfigFactory.empty()));
-    overrides.stream().map(new SettingLayers(keys)::override).forEach(layers::add);
+    overrides.stream().map(SettingLayers::override).forEach(layers::add);
     return layers;
   }
 
   /** Merges the layers over the defaults. */
-  static Config merge(RunKeys keys, List<Config> layers) {
-    Config config = keys.defaults();
+  static Config merge(List<Config> layers) {
+    Config config = defaults();
     for (Config layer : layers) {
       config = layer.withFallback(config);
     }
     config = resolved(config);
-    new SettingLayers(keys).requireKnown(config.root(), "");
+    requireKnown(config.root(), "");
     return config;
+  }
+
+  private static Config defaults() {
+    return ConfigFactory.parseString(
+        Keys.all().stream()
+            .map(key -> key.name() + " = " + ConfigReference.defaultLiteral(key))
+            .collect(Collectors.joining("\n")));
+  }
+
+  private static boolean isSection(String path) {
+    String prefix = path + ".";
+    return Keys.names().stream().anyMatch(name -> name.startsWith(prefix));
   }
 
   /** A run directory from before there was a choice means what was done then. */
@@ -93,7 +103,7 @@ final class SettingLayers {
     }
   }
 
-  private Config override(String text) {
+  private static Config override(String text) {
     int equals = text.indexOf('=');
     String key = equals < 0 ? "" : text.substring(0, equals).strip();
     if (key.isEmpty()) {
@@ -105,11 +115,11 @@ final class SettingLayers {
       return ConfigFactory.empty().withValue(key, OverrideValue.of(text.substring(equals + 1)));
     } catch (ConfigException.BadPath e) {
       throw new RunConfigException(
-          "cannot set '" + key + "': a key looks like " + NearestKey.of(key, keys.all()), e);
+          "cannot set '" + key + "': a key looks like " + NearestKey.of(key, Keys.names()), e);
     }
   }
 
-  private void requireKnown(ConfigObject tree, String path) {
+  private static void requireKnown(ConfigObject tree, String path) {
     // In the order of the file: the first fault is the one that people fix first.
     List<Map.Entry<String, ConfigValue>> entries =
         tree.entrySet().stream()
@@ -125,10 +135,10 @@ final class SettingLayers {
     }
   }
 
-  private void requireKnown(ConfigValue value, String key) {
+  private static void requireKnown(ConfigValue value, String key) {
     boolean branches = value.valueType() == ConfigValueType.OBJECT;
     String place = Place.prefix(value.origin());
-    if (key.equals(AKKA) || keys.isSection(key)) {
+    if (key.equals(AKKA) || isSection(key)) {
       if (!branches) {
         throw new RunConfigException(
             place + key + " is a section: write " + key + " { … } with its keys inside");
@@ -136,11 +146,17 @@ final class SettingLayers {
       if (!key.equals(AKKA)) {
         requireKnown((ConfigObject) value, key);
       }
-    } else if (!keys.contains(key) && !AlgorithmKeys.isSetting(key)) {
+    } else if (Keys.find(key).isEmpty() && !AlgorithmKeys.isSetting(key)) {
       throw new RunConfigException(
-          place + "unknown key " + key + "; did you mean " + NearestKey.of(key, keys.all()) + "?");
+          place
+              + "unknown key "
+              + key
+              + "; did you mean "
+              + NearestKey.of(key, Keys.names())
+              + "?");
     } else if (branches || value.valueType() == ConfigValueType.NULL) {
-      throw new RunConfigException(place + key + " needs a value, such as " + keys.exampleOf(key));
+      throw new RunConfigException(
+          place + key + " needs a value, such as " + Settings.exampleOf(key));
     }
   }
 }

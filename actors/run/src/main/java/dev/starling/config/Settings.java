@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,22 +16,20 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The values of all keys by their type. Every number is read from text, so that a file, a quoted
- * value and an override obey one rule: 16, "16" and 1.6e1 are the same whole number, 16.5 is none.
- * Immutable.
+ * Reads the values of the merged configuration as their keys declare them. Every number is parsed
+ * from text, so that a file, a quoted value and an override obey one rule: 16, "16" and 1.6e1 are
+ * the same integer, and 16.5 is none. Immutable.
  */
 final class Settings {
   private static final Pattern BARE_NUMBER = Pattern.compile("[-+0-9.eE]+");
   private static final double NANOS = 1e9;
 
-  private final RunKeys keys;
   private final Config config;
 
   /**
    * @param config holds every key
    */
-  Settings(RunKeys keys, Config config) {
-    this.keys = keys;
+  Settings(Config config) {
     this.config = config;
   }
 
@@ -40,53 +40,95 @@ final class Settings {
   String text(String key) {
     ConfigValueType type = config.getValue(key).valueType();
     if (type == ConfigValueType.LIST || type == ConfigValueType.OBJECT) {
-      throw refused(key, "must be text, such as " + keys.exampleOf(key));
+      throw refused(key, "must be text, such as " + exampleOf(key));
     }
     return config.getString(key);
   }
 
-  /** Text, or nothing where the program is to choose. */
-  Optional<String> unlessAuto(String key) {
-    String text = text(key);
-    return text.equals(AutoValues.AUTO) ? Optional.empty() : Optional.of(text);
+  /**
+   * Returns a key's value, checked for type and range.
+   *
+   * @throws RunConfigException naming the key and its place
+   */
+  <T> T get(Key<T> key) {
+    T value = parse(key);
+    if (value instanceof Integer whole && !key.accepts(whole)) {
+      throw notAnInteger(key, whole > key.range().max());
+    }
+    return checked(() -> key.require(value));
   }
 
-  /** One of {@code choices}. */
-  String choice(String key, String... choices) {
-    String text = text(key);
-    if (!Arrays.asList(choices).contains(text)) {
-      throw refused(key, "must be one of " + String.join(", ", choices));
+  /** Returns a key's value like {@link #get}, or empty if it is {@code auto}. */
+  <T> Optional<T> unlessAuto(Key<T> key) {
+    return text(key.name()).equals(Key.AUTO) ? Optional.empty() : Optional.of(get(key));
+  }
+
+  /** Checks the type of every value, including those that this run does not use. */
+  void requireTypes() {
+    for (Key<?> key : Keys.all()) {
+      if (!(key.defaultText().equals(Key.AUTO) && text(key.name()).equals(Key.AUTO))) {
+        parse(key);
+      }
+    }
+  }
+
+  /** Returns a valid value of a key or of an algorithm's setting, for error messages. */
+  static String exampleOf(String key) {
+    return Keys.find(key).map(Key::example).orElse(Key.AUTO);
+  }
+
+  @SuppressWarnings("unchecked") // The factories of Keys pair each type with its T.
+  private <T> T parse(Key<T> key) {
+    String name = key.name();
+    Object value =
+        switch (key.type()) {
+          case TEXT -> text(name);
+          case CHOICE -> choice(key);
+          case BOOLEAN -> Boolean.valueOf(choice(key));
+          case INT -> integer(name).orElseThrow(() -> notAnInteger(key, false));
+          case LONG -> longInteger(name);
+          case NUMBER -> decimal(name, "must be a number, such as ").doubleValue();
+          case DURATION -> seconds(name);
+          case NUMBERS -> numbers(name);
+        };
+    return (T) value;
+  }
+
+  private String choice(Key<?> key) {
+    String text = text(key.name());
+    if (!key.choices().contains(text)) {
+      throw refused(key.name(), "must be one of " + String.join(", ", key.choices()));
     }
     return text;
   }
 
-  boolean flag(String key) {
-    return choice(key, "true", "false").equals("true");
-  }
-
-  long whole(String key) {
+  /** Returns a key's value as an integer; empty if it is none. */
+  Optional<Integer> integer(String key) {
     try {
-      return decimal(key, "must be a whole number, such as ").longValueExact();
-    } catch (ArithmeticException e) {
-      throw refused(key, "must be a whole number, such as " + keys.exampleOf(key));
+      return Optional.of(new BigDecimal(text(key).strip()).intValueExact());
+    } catch (NumberFormatException | ArithmeticException e) {
+      return Optional.empty();
     }
   }
 
-  /** A whole number within [least, most]. */
-  int wholeWithin(String key, int least, int most) {
-    return wholeWithin(key, text(key), least, most);
+  private RunConfigException notAnInteger(Key<?> key, boolean isTooLarge) {
+    int min = (int) key.range().min();
+    return refused(
+        key.name(),
+        (min > 0 && key.accepts(0) ? "must be 0 or" : "must be")
+            + " a whole number "
+            + (isTooLarge ? "in " + key.range() : "of at least " + min));
   }
 
-  /** A whole number within [least, most], or nothing where the program is to choose. */
-  Optional<Integer> wholeUnlessAuto(String key, int least, int most) {
-    return unlessAuto(key).map(text -> wholeWithin(key, text, least, most));
+  private long longInteger(String key) {
+    try {
+      return decimal(key, "must be a whole number, such as ").longValueExact();
+    } catch (ArithmeticException e) {
+      throw refused(key, "must be a whole number, such as " + exampleOf(key));
+    }
   }
 
-  double number(String key) {
-    return decimal(key, "must be a number, such as ").doubleValue();
-  }
-
-  /** A list of numbers; one number alone and numbers parted by commas are lists too. */
+  /** Parses a list; a single number and comma-separated numbers are lists too. */
   List<Double> numbers(String key) {
     ConfigValue value = config.getValue(key);
     List<String> texts =
@@ -100,10 +142,10 @@ final class Settings {
     }
   }
 
-  /** A length of time, in seconds; must be written with its unit. */
-  double seconds(String key) {
+  /** Parses a duration into seconds; only 0 may be written without a unit. */
+  private double seconds(String key) {
     String text = text(key);
-    String right = "must be a time with its unit, such as " + keys.exampleOf(key);
+    String right = "must be a time with its unit, such as " + exampleOf(key);
     if (BARE_NUMBER.matcher(text).matches() && !text.equals("0")) {
       throw refused(key, right);
     }
@@ -148,7 +190,8 @@ final class Settings {
       throw e;
     } catch (IllegalArgumentException e) {
       String first = e.getMessage().split(" ", 2)[0];
-      throw new RunConfigException((keys.contains(first) ? place(first) : "") + e.getMessage(), e);
+      throw new RunConfigException(
+          (Keys.find(first).isPresent() ? place(first) : "") + e.getMessage(), e);
     }
   }
 
@@ -161,29 +204,11 @@ final class Settings {
     }
   }
 
-  private int wholeWithin(String key, String text, int least, int most) {
-    try {
-      int whole = new BigDecimal(text.strip()).intValueExact();
-      if (whole >= least && whole <= most) {
-        return whole;
-      }
-    } catch (NumberFormatException | ArithmeticException e) {
-      throw refused(key, wholeNeeded(least, most));
-    }
-    throw refused(key, wholeNeeded(least, most));
-  }
-
-  private static String wholeNeeded(int least, int most) {
-    return most == Integer.MAX_VALUE
-        ? "must be a whole number of at least " + least
-        : "must be a whole number in [" + least + ", " + most + "]";
-  }
-
   private BigDecimal decimal(String key, String right) {
     try {
       return new BigDecimal(text(key).strip());
     } catch (NumberFormatException e) {
-      throw refused(key, right + keys.exampleOf(key));
+      throw refused(key, right + exampleOf(key));
     }
   }
 }

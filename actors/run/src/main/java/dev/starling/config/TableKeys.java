@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import dev.starling.data.source.DataSources;
+import dev.starling.keys.Keys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ final class TableKeys {
 
   private static final String READING = "reading";
   private static final int FIRST_READING = 1;
-  private static final int LATEST_READING = 2;
 
   private TableKeys() {}
 
@@ -34,14 +34,9 @@ final class TableKeys {
       String value = settings.text(SECTION + key);
       options.put(key, SILENT.contains(value) ? "" : value);
     }
-    if (isFirstReading(settings) && DataSources.isTable(source)) {
+    if (settings.get(Keys.READING) == FIRST_READING && DataSources.isTable(source)) {
       options.put(READING, Integer.toString(FIRST_READING));
     }
     return settings.checked(SOURCE, () -> DataSources.with(source, options));
-  }
-
-  private static boolean isFirstReading(Settings settings) {
-    int reading = settings.wholeWithin(SECTION + READING, FIRST_READING, LATEST_READING);
-    return reading == FIRST_READING;
   }
 }

@@ -1,24 +1,15 @@
 package dev.starling.config;
 
+import dev.starling.keys.Key;
 import dev.starling.run.RunDescription;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * The keys that only virtual time knows, by their type: {@code virtual}, {@code network} and some
- * of {@code churn}. Their ranges are checked by what is made of them, which must be made by {@link
- * #make}, so that the message tells the place of the key. Immutable.
+ * Gives the simulator access to its keys. Their ranges are checked only when a simulation reads
+ * them, because a real-time run ignores these keys with a warning. Immutable.
  */
 public final class VirtualConfig {
-  private static final List<String> SECTIONS = List.of("virtual.", "network.", "churn.");
-
-  /** Of these sections, what real time knows too. */
-  private static final Set<String> IN_BOTH =
-      Set.of("churn.events", "churn.trace", "churn.detection");
-
-  private static final int MANY = Integer.MAX_VALUE;
-
   private final Settings settings;
 
   VirtualConfig(Settings settings) {
@@ -26,122 +17,32 @@ public final class VirtualConfig {
   }
 
   /**
-   * Makes something of these settings.
+   * Returns a key's value.
    *
-   * @throws RunConfigException when {@code maker} refuses one of them: "FILE:LINE: " before its
-   *     message, if that begins with the key
+   * @throws RunConfigException if it is out of range
    */
-  public <T> T make(Function<VirtualConfig, T> maker) {
-    return settings.checked(() -> maker.apply(this));
+  public <T> T get(Key<T> key) {
+    return settings.get(key);
   }
 
-  /** The same for one key, which the message of {@code maker} does not begin with. */
-  public <T> T make(String key, Function<String, T> maker) {
-    return settings.checked(key, () -> maker.apply(settings.text(key)));
+  /**
+   * Builds an object from several keys.
+   *
+   * @throws RunConfigException if {@code factory} rejects a value; a message that begins with a
+   *     key's name is prefixed with that key's "FILE:LINE: "
+   */
+  public <T> T make(Supplier<T> factory) {
+    return settings.checked(factory);
   }
 
-  /** Refuses data that nodes keep to themselves: virtual time has none. */
+  /** Parses one key's text, and prefixes the parser's error with the key and its place. */
+  public <T> T parse(Key<String> key, Function<String, T> parser) {
+    String text = get(key);
+    return settings.checked(key.name(), () -> parser.apply(text));
+  }
+
+  /** Rejects node-local data, which a simulation does not have. */
   public void requireSharedData(RunDescription run) {
     RunConfig.requireShared(run, settings);
-  }
-
-  public double stepSeconds() {
-    return settings.seconds("virtual.step-time");
-  }
-
-  public double stepJitter() {
-    return settings.number("virtual.step-jitter");
-  }
-
-  public List<Double> bursts() {
-    return settings.numbers("virtual.bursts");
-  }
-
-  public double burstPeriodSeconds() {
-    return settings.seconds("virtual.burst-period");
-  }
-
-  public int evaluatedLearners() {
-    return settings.wholeWithin("virtual.evaluated-learners", 1, MANY);
-  }
-
-  /** A law of latency, as it was typed. */
-  public String latency() {
-    return settings.text("network.latency");
-  }
-
-  public double bytesPerSecond() {
-    return settings.number("network.bandwidth");
-  }
-
-  public int frameParameters() {
-    return settings.wholeWithin("network.frame", 0, MANY);
-  }
-
-  public double loss() {
-    return settings.number("network.loss");
-  }
-
-  public double frameLoss() {
-    return settings.number("network.frame-loss");
-  }
-
-  public double duplication() {
-    return settings.number("network.duplication");
-  }
-
-  public double reordering() {
-    return settings.number("network.reordering");
-  }
-
-  public double reorderingSeconds() {
-    return settings.seconds("network.reordering-delay");
-  }
-
-  public double meanUpSeconds() {
-    return settings.seconds("churn.mean-up");
-  }
-
-  public double meanDownSeconds() {
-    return settings.seconds("churn.mean-down");
-  }
-
-  public boolean crashes() {
-    return settings.flag("churn.crashes");
-  }
-
-  public double checkpointSeconds() {
-    return settings.seconds("churn.checkpoint");
-  }
-
-  /** Refuses what has the wrong type, also where nobody is going to use it. */
-  void requireReadable() {
-    stepSeconds();
-    stepJitter();
-    bursts();
-    burstPeriodSeconds();
-    evaluatedLearners();
-    latency();
-    bytesPerSecond();
-    frameParameters();
-    loss();
-    frameLoss();
-    duplication();
-    reordering();
-    reorderingSeconds();
-    settings.text("network.partitions");
-    meanUpSeconds();
-    meanDownSeconds();
-    crashes();
-    checkpointSeconds();
-  }
-
-  static List<String> warnings(Settings settings, RunKeys keys) {
-    return keys.all().stream()
-        .filter(key -> SECTIONS.stream().anyMatch(key::startsWith))
-        .filter(key -> !IN_BOTH.contains(key))
-        .filter(key -> !settings.shown(key).equals(keys.defaultOf(key)))
-        .map(key -> settings.idle(key, "it is for virtual time alone"))
-        .toList();
   }
 }

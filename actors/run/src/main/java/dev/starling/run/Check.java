@@ -1,8 +1,6 @@
 package dev.starling.run;
 
-import java.util.Arrays;
-
-/** Refuses a setting outside its range with a message that names it, its value, and the range. */
+/** Range checks for values that are not configuration keys, or are only a part of one. */
 final class Check {
   private Check() {}
 
@@ -30,13 +28,6 @@ final class Check {
     if (!(value >= least && value <= most)) {
       throw new IllegalArgumentException(
           key + " must lie in [" + plain(least) + ", " + plain(most) + "], was " + plain(value));
-    }
-  }
-
-  static void oneOf(String key, String value, String... choices) {
-    if (!Arrays.asList(choices).contains(value)) {
-      throw new IllegalArgumentException(
-          key + " must be one of " + String.join(", ", choices) + ", was '" + value + "'");
     }
   }
 

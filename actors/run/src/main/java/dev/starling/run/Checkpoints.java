@@ -1,5 +1,7 @@
 package dev.starling.run;
 
+import dev.starling.keys.Keys;
+
 /**
  * Where and how often learners are saved, and which part of its run this is: a run that was stopped
  * goes on in a next part.
@@ -10,8 +12,6 @@ package dev.starling.run;
  * @param fromSeconds run time at which this part begins
  */
 public record Checkpoints(String directory, double intervalSeconds, int part, double fromSeconds) {
-  private static final double LEAST_INTERVAL_SECONDS = 0.1;
-  private static final double MOST_INTERVAL_SECONDS = 86_400;
   private static final int MAX_PARTS = 2_047;
 
   /** How often a learner may come back in one part: incarnations have 23 bits for both. */
@@ -21,8 +21,7 @@ public record Checkpoints(String directory, double intervalSeconds, int part, do
   public static final Checkpoints NONE = new Checkpoints("", 10, 0, 0);
 
   public Checkpoints {
-    Check.within(
-        "checkpoint.interval", intervalSeconds, LEAST_INTERVAL_SECONDS, MOST_INTERVAL_SECONDS);
+    Keys.CHECKPOINT_INTERVAL.require(intervalSeconds);
     Check.within("part of the run", part, 0, MAX_PARTS);
     Check.atLeast("start of the part", fromSeconds, 0);
   }

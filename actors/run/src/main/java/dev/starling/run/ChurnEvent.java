@@ -1,5 +1,7 @@
 package dev.starling.run;
 
+import dev.starling.keys.Keys;
+
 /**
  * Something happens to one learner. Immutable.
  *
@@ -12,7 +14,7 @@ package dev.starling.run;
 public record ChurnEvent(double seconds, int learner, Kind kind, double speed) {
   /** Checks time, learner and speed. */
   public ChurnEvent {
-    Check.within("the time of an event", seconds, 0, RunDescription.Limits.MAX_SECONDS);
+    Check.within("the time of an event", seconds, 0, Keys.MAX_RUN_SECONDS);
     Check.above("the speed of a learner", speed, 0);
     Check.atLeast("the number of a learner", learner, 0);
     if (kind == null) {

@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.keys.Keys;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
   /** Copies the events and sorts them by time; those of one time keep their order. */
   public ChurnPlan {
     events = events.stream().sorted(Comparator.comparingDouble(ChurnEvent::seconds)).toList();
-    Check.within("churn.detection", detectionSeconds, 0, RunDescription.Limits.MAX_SECONDS);
+    Keys.CHURN_DETECTION.require(detectionSeconds);
   }
 
   /** Those of {@code learners} that are there from the start: whose first event is not to come. */

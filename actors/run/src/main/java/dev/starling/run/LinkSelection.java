@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class LinkSelection {
       }
       firsts[i] = Integer.parseInt(ends.group(1));
       lasts[i] = ends.group(2) == null ? firsts[i] : Integer.parseInt(ends.group(2));
-      if (lasts[i] < firsts[i] || lasts[i] > RunDescription.MAX_LEARNERS) {
+      if (lasts[i] < firsts[i] || lasts[i] > Keys.MAX_LEARNERS) {
         throw refused(key, ranges[i]);
       }
     }

@@ -3,17 +3,19 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.keys.Keys;
 import java.util.List;
 
 /**
  * Everything that decides how a run goes, as plain values: what the submitter writes, what every
  * node receives, and what the run directory keeps. Both hosts build their learners from it, so a
  * run moves between real and virtual time unchanged. Names such as {@code mlp:64} or {@code
- * dirichlet:0.1} are parsed where they are used; the numbers are checked here.
+ * dirichlet:0.1} are parsed where they are used; {@link Keys} declares the valid ranges; the
+ * constructors apply them, so that a description decoded from a message is checked too.
  *
  * @param id names the run in the cluster and its directory
  * @param seed decides the partitions and every random stream of every learner
- * @param learners n, from 1 to {@value #MAX_LEARNERS}
+ * @param learners n, from 1 to {@value Keys#MAX_LEARNERS}
  * @param model such as {@code softmax} or {@code mlp:64}
  * @param topology such as {@code complete} or {@code random-regular:4}
  * @param commonInit whether all learners start from one θ
@@ -47,21 +49,18 @@ public record RunDescription(
     String from,
     int stages,
     List<String> stageNodes) {
-  /** Ten times what virtual time was made for: beyond it a typing error is likelier than a run. */
-  public static final int MAX_LEARNERS = 10_000_000;
-
   public RunDescription {
     Check.text("run.id", id);
     Check.text("run.model", model);
     Check.text("run.topology", topology);
-    Check.within("run.learners", learners, 1, MAX_LEARNERS);
+    Keys.LEARNERS.require(learners);
     int highest = faults.selectedLinks().highest();
     if (highest >= learners) {
       throw new IllegalArgumentException(
           "faults.links names learner " + highest + ": they are 0 to " + (learners - 1));
     }
     requireCanAttack(faults.attacks(), learners, gossip);
-    Check.atLeast("run.stages", stages, 1);
+    Keys.STAGES.require(stages);
     stageNodes = List.copyOf(stageNodes);
     StageRules.requireNodes(stages, learners, stageNodes);
     if (stages > 1) {
@@ -287,14 +286,11 @@ public record RunDescription(
    * @param patience evaluations in a row without a lower loss that end the run; 0 for never
    */
   public record Limits(long updates, double seconds, double untilAccuracy, int patience) {
-    /** Some 230 days: as far ahead as timers go. */
-    public static final double MAX_SECONDS = 20_000_000;
-
     public Limits {
-      Check.atLeast("run.updates", (double) updates, 0);
-      Check.within("run.seconds", seconds, 0, MAX_SECONDS);
-      Check.within("run.until", untilAccuracy, 0, 1);
-      Check.atLeast("run.patience", patience, 0);
+      Keys.UPDATES.require(updates);
+      Keys.SECONDS.require(seconds);
+      Check.within("the target accuracy", untilAccuracy, 0, 1);
+      Keys.PATIENCE.require(patience);
       if (updates == 0 && seconds == 0) {
         throw new IllegalArgumentException(
             "a run needs an end: set run.updates or run.seconds above 0");
@@ -329,13 +325,13 @@ public record RunDescription(
       boolean atomic,
       boolean pooled) {
     public Steps {
-      Check.atLeast("steps.tau", perUpdate, 1);
-      Check.atLeast("steps.batch", batch, 1);
-      Check.oneOf("steps.optimizer", optimizer, "sgd", "momentum", "adam");
-      Check.above("steps.size", stepSize, 0);
-      Check.oneOf("steps.schedule", schedule, "constant", "cosine");
-      Check.within("steps.momentum", momentum, 0, 0.9999);
-      Check.atLeast("steps.weight-decay", weightDecay, 0);
+      Keys.TAU.require(perUpdate);
+      Keys.BATCH.require(batch);
+      Keys.OPTIMIZER.require(optimizer);
+      Keys.STEP_SIZE.require(stepSize);
+      Keys.SCHEDULE.require(schedule);
+      Keys.MOMENTUM.require(momentum);
+      Keys.WEIGHT_DECAY.require(weightDecay);
       if (optimizer.equals("sgd") && momentum > 0) {
         throw new IllegalArgumentException(
             "steps.momentum = "
@@ -397,17 +393,13 @@ public record RunDescription(
     }
 
     public Clock {
-      Check.oneOf("clock.kind", kind, "natural", "paced");
-      Check.above("clock.update-rate", updateRate, 0);
-      Check.atLeast("clock.compute-delay", computeDelaySeconds, 0);
-      Check.atLeast("clock.lead", lead, 0);
+      Keys.CLOCK.require(kind);
+      Keys.UPDATE_RATE.require(updateRate);
+      Keys.COMPUTE_DELAY.require(computeDelaySeconds);
+      Keys.LEAD.require(lead);
       speeds = List.copyOf(speeds);
-      if (speeds.isEmpty()) {
-        throw new IllegalArgumentException(
-            "clock.speeds must name at least one speed, such as [1]");
-      }
+      Keys.SPEEDS.require(speeds);
       for (double speed : speeds) {
-        Check.above("clock.speeds", speed, 0);
         if (computeDelaySeconds * updateRate * speed >= 1) {
           throw new IllegalArgumentException(
               "clock.compute-delay of "
@@ -457,14 +449,13 @@ public record RunDescription(
       double weight,
       AlgorithmSettings algorithm) {
     public Gossip {
-      Check.oneOf("gossip.protocol", protocol, "push", "exchange");
-      Check.oneOf(
-          "gossip.capacity", capacity, "law", "fixed", "own-model", "freshest", "last-updater");
-      Check.atLeast("gossip.rate", rate, 0);
-      Check.above("gossip.staleness-target", stalenessTarget, 0);
-      Check.above("gossip.feedback-gain", feedbackGain, 0);
-      Check.oneOf("gossip.mixing", mixing, "uniform", "age", "staleness");
-      Check.within("gossip.weight", weight, 0, 1);
+      Keys.PROTOCOL.require(protocol);
+      Keys.CAPACITY.require(capacity);
+      Keys.GOSSIP_RATE.require(rate);
+      Keys.STALENESS_TARGET.require(stalenessTarget);
+      Keys.FEEDBACK_GAIN.require(feedbackGain);
+      Keys.MIXING.require(mixing);
+      Keys.WEIGHT.require(weight);
       if (protocol.equals("exchange") && !(mixing.equals("uniform") && weight == 0.5)) {
         throw new IllegalArgumentException(
             "gossip.protocol = exchange keeps the sum of two models, which takes gossip.mixing ="
@@ -547,8 +538,8 @@ public record RunDescription(
    */
   public record Versions(int fullUpTo, int tracked) {
     public Versions {
-      Check.atLeast("versions.full-up-to", fullUpTo, 1);
-      Check.atLeast("versions.tracked", tracked, 1);
+      Keys.FULL_UP_TO.require(fullUpTo);
+      Keys.TRACKED.require(tracked);
     }
   }
 
@@ -560,7 +551,7 @@ public record RunDescription(
    */
   public record Divergence(double parameterBound, boolean restart) {
     public Divergence {
-      Check.above("divergence.parameter-bound", parameterBound, 0);
+      Keys.PARAMETER_BOUND.require(parameterBound);
     }
   }
 
@@ -573,15 +564,11 @@ public record RunDescription(
    */
   public record Measuring(double evaluationSeconds, double gridSeconds, double windowSeconds) {
     private static final double DEFAULT_WINDOW_SECONDS = 5;
-    private static final double LEAST_EVALUATION_SECONDS = 0.01;
-    private static final double LEAST_GRID_SECONDS = 0.001;
-    private static final double MOST_SECONDS = 3_600;
 
     public Measuring {
-      Check.within(
-          "measuring.evaluation", evaluationSeconds, LEAST_EVALUATION_SECONDS, MOST_SECONDS);
-      Check.within("measuring.grid", gridSeconds, LEAST_GRID_SECONDS, MOST_SECONDS);
-      Check.within("measuring.window", windowSeconds, LEAST_EVALUATION_SECONDS, MOST_SECONDS);
+      Keys.EVALUATION.require(evaluationSeconds);
+      Keys.GRID.require(gridSeconds);
+      Keys.WINDOW.require(windowSeconds);
     }
 
     /** With the default window. */
@@ -607,23 +594,15 @@ public record RunDescription(
       String links,
       double egressBytesPerSecond,
       String attack) {
-    /**
-     * Bytes per second: below this a frame takes a day, and far below it more than clocks count.
-     */
-    private static final double LEAST_EGRESS_RATE = 1;
-
     /** No faults. */
     public static final Faults NONE = new Faults(0, "none", 0, "", 0);
 
     public Faults {
-      Check.within("faults.loss", loss, 0, 1);
+      Keys.FAULTS_LOSS.require(loss);
       Latency.parse("faults.delay", delay);
-      Check.within("faults.duplication", duplication, 0, 1);
+      Keys.FAULTS_DUPLICATION.require(duplication);
       LinkSelection.parse("faults.links", links);
-      Check.atLeast("faults.egress", egressBytesPerSecond, 0);
-      if (egressBytesPerSecond > 0) {
-        Check.atLeast("faults.egress", egressBytesPerSecond, LEAST_EGRESS_RATE);
-      }
+      Keys.FAULTS_EGRESS.require(egressBytesPerSecond);
       AttackPlan.parse(attack);
     }
 

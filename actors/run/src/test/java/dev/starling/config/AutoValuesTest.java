@@ -89,7 +89,7 @@ class AutoValuesTest {
   @CsvSource(
       delimiter = '§',
       value = {
-        "steps.optimizer=adm § steps.optimizer must be one of sgd, momentum, adam, was 'adm'",
+        "steps.optimizer=adm § steps.optimizer = adm: must be one of sgd, momentum, adam",
         "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an option; options"
             + " look like ?name=value&name=value",
         "steps.size=big § steps.size = big: must be a number, such as 0.3",

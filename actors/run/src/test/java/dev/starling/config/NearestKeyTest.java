@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.keys.Keys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class NearestKeyTest {
     "cluster.lane, cluster.lanes"
   })
   void shouldGuessWhatWasMeant(String typed, String meant) {
-    assertThat(NearestKey.of(typed, RunKeys.load().all())).isEqualTo(meant);
+    assertThat(NearestKey.of(typed, Keys.names())).isEqualTo(meant);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.starling.keys.Keys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class RunConfigErrorTest {
         "steps.size = 0 § steps.size must be above 0, was 0",
         "steps.momentum = 1 § steps.momentum must lie in [0, 0.9999], was 1",
         "steps.atomic = maybe § steps.atomic = maybe: must be one of true, false",
-        "steps.schedule = linear § steps.schedule must be one of constant, cosine, was 'linear'",
+        "steps.schedule = linear § steps.schedule = linear: must be one of constant, cosine",
         "run.init = mine § run.init = mine: must be one of common, own",
         "clock.speeds = [1, fast] § clock.speeds = [1, fast]: must be a list of numbers, such as"
             + " [0.5, 1.5]",
@@ -60,7 +61,7 @@ class RunConfigErrorTest {
         "faults.duplication = 0.1 § faults.duplication = 0.1: doubles pushes on purpose, for tests"
             + " and experiments only; set faults.enabled = true if that is meant",
         "faults.links = \"3-99>*\" § faults.links names learner 99: they are 0 to 15",
-        "faults.egress = 0.5 § faults.egress must be at least 1, was 0.5",
+        "faults.egress = 0.5 § faults.egress must be 0 or be at least 1, was 0.5",
         "faults.egress = 1000 § faults.egress = 1000: slows a node's link on purpose, for tests and"
             + " experiments only; set faults.enabled = true if that is meant",
         "record.learner = 16 § record.learner = 16: must be a whole number in [0, 15]",
@@ -72,7 +73,10 @@ class RunConfigErrorTest {
         "output.directory = \"\" § output.directory = : must not be empty",
         "run.model = tree § run.model: no model is called 'tree'; there are linear, logistic,"
             + " softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet, dl4j:FILE and class:NAME",
-        "gossip.feedback-gain = 2 § gossip.feedback-gain: feedback gain must be in (0, 1], was 2.0",
+        "gossip.feedback-gain = 2 § gossip.feedback-gain must lie in (0, 1], was 2",
+        "gossip.weight = 0 § gossip.weight must lie in (0, 1], was 0",
+        "run.learners = 2e7 § run.learners = 2e7: must be a whole number in [1, 10000000]",
+        "clock.speeds = [] § clock.speeds must list at least one number, such as [1]",
         "data.split = dirichle § data.split: unknown split 'dirichle' (did you mean dirichlet?);"
             + " known: iid, dirichlet:ALPHA, shards:K, sorted, ranges, quantity:ALPHA,"
             + " copies:Q:SPLIT",
@@ -116,7 +120,7 @@ class RunConfigErrorTest {
   }
 
   static Stream<String> keys() {
-    return RunConfig.keys().stream().map(KeyDoc::key);
+    return Keys.names().stream();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.keys.Keys;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
@@ -265,25 +266,28 @@ class RunConfigTest {
 
   @Test
   void shouldDocumentEveryKey() {
-    List<KeyDoc> keys = RunConfig.keys();
-
-    assertThat(keys.get(0).key()).isEqualTo("run.learners");
-    assertThat(keys.get(0).defaultValue()).isEqualTo("auto");
-    assertThat(keys)
+    assertThat(Keys.all())
         .hasSizeGreaterThan(60)
         .allSatisfy(
-            doc ->
-                assertThat(doc.comment())
-                    .as(doc.key())
-                    .hasSizeGreaterThanOrEqualTo(20)
-                    .endsWith(".")
-                    .doesNotContain("\n"));
-    assertThat(keys)
-        .contains(
-            new KeyDoc(
-                "faults.enabled",
-                "false",
-                "true lets the faults below happen. Only for tests and experiments."));
+            key -> {
+              assertThat(key.summary()).as(key.name()).endsWith(".");
+              assertThat(key.description())
+                  .as(key.name())
+                  .hasSizeGreaterThanOrEqualTo(20)
+                  .endsWith(".")
+                  .doesNotContain("\n");
+            });
+  }
+
+  @Test
+  void shouldPrintAReferenceThatChangesNothing() throws IOException {
+    assertThat(load(ConfigReference.hocon()).render()).isEqualTo(set().render());
+  }
+
+  @Test
+  void shouldTolerateAValueOutOfRangeThatTheRunDoesNotUse() {
+    assertThat(set("network.loss=2").warningsInRealTime()).hasSize(1);
+    assertThat(set("gossip.mixing=age", "gossip.weight=0").warnings()).hasSize(1);
   }
 
   private static RunConfig set(String... overrides) {

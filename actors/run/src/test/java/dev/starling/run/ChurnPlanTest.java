@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.starling.keys.Keys;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,10 +45,10 @@ class ChurnPlanTest {
   void shouldTakeNoMemoryForLearnersWithoutEvents() {
     ChurnPlan plan = new ChurnPlan(List.of(COMES), 0);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    plan.requireFits(RunDescription.MAX_LEARNERS, 10);
+    plan.requireFits(Keys.MAX_LEARNERS, 10);
     long before = threads.getCurrentThreadAllocatedBytes();
-    plan.requireFits(RunDescription.MAX_LEARNERS, 10);
+    plan.requireFits(Keys.MAX_LEARNERS, 10);
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
-        .isLessThan(RunDescription.MAX_LEARNERS / Byte.SIZE);
+        .isLessThan(Keys.MAX_LEARNERS / Byte.SIZE);
   }
 }

@@ -9,7 +9,8 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.config.RunConfigException;
-import dev.starling.config.RunKeys;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ final class LearnerReader {
           "algorithm.share",
           "algorithm.least-share");
 
-  private final RunKeys keys;
   private final Map<String, ConfigValue> settings;
   private final Function<ConfigOrigin, String> place;
   private final int learners;
@@ -41,9 +41,7 @@ final class LearnerReader {
    * @param settings the values by key
    * @param place formats a value's location; given null, the location to cite for an unset key
    */
-  LearnerReader(
-      RunKeys keys, Map<String, ConfigValue> settings, Function<ConfigOrigin, String> place) {
-    this.keys = keys;
+  LearnerReader(Map<String, ConfigValue> settings, Function<ConfigOrigin, String> place) {
     this.settings = settings;
     this.place = place;
     learners = (int) number("run.learners", 0, Double.NaN);
@@ -57,7 +55,7 @@ final class LearnerReader {
     List<String> overrides = new ArrayList<>();
     texts.forEach(
         (key, text) -> {
-          if (keys.contains(key) || AlgorithmKeys.isSetting(key)) {
+          if (Keys.find(key).isPresent() || AlgorithmKeys.isSetting(key)) {
             overrides.add(key + "=" + text);
           }
         });
@@ -150,7 +148,7 @@ final class LearnerReader {
     if (AlgorithmKeys.isSetting(key)) {
       return !VERBATIM.contains(key) && !ExperimentText.text(value).equals(AlgorithmSpec.AUTO);
     }
-    return keys.contains(key) && keys.typeOf(key) == ConfigValueType.NUMBER;
+    return Keys.find(key).filter(Key::isNumber).isPresent();
   }
 
   private double number(String key, int n, double rate, double fallback) {

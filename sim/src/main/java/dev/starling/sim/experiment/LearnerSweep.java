@@ -3,10 +3,10 @@ package dev.starling.sim.experiment;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueType;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
-import dev.starling.config.RunKeys;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +37,6 @@ final class LearnerSweep implements SweepEngine {
           STEP_SIZES, "step sizes, of which the best on the validation part counts",
           CONDITION, "what runs are put to, with the step size that is best without it");
 
-  private final RunKeys keys = RunKeys.load();
   private final TrialHost host;
 
   LearnerSweep(TrialHost host) {
@@ -46,7 +45,7 @@ final class LearnerSweep implements SweepEngine {
 
   @Override
   public List<String> known() {
-    List<String> known = new ArrayList<>(keys.all());
+    List<String> known = new ArrayList<>(Keys.names());
     known.remove("run.seed");
     // The learner count varies fastest, so that the points of a curve are adjacent.
     known.remove(LEARNERS);
@@ -88,13 +87,12 @@ final class LearnerSweep implements SweepEngine {
 
   @Override
   public Map<String, String> fallbacks() {
-    return Map.of(LEARNERS, keys.exampleOf(LEARNERS));
+    return Map.of(LEARNERS, Keys.LEARNERS.example());
   }
 
   @Override
   public boolean isOneValue(String key, ConfigValue value) {
-    return keys.contains(key)
-        && keys.typeOf(key) == ConfigValueType.LIST
+    return Keys.find(key).filter(declared -> declared.type() == Key.Type.NUMBERS).isPresent()
         && value instanceof ConfigList list
         && list.stream().noneMatch(ConfigList.class::isInstance);
   }
@@ -116,7 +114,7 @@ final class LearnerSweep implements SweepEngine {
       Set<SweptFigure> wanted,
       Function<ConfigOrigin, String> place) {
     LearnerTrial trial =
-        new LearnerReader(keys, settings, place)
+        new LearnerReader(settings, place)
             .trial(
                 host,
                 Arrays.stream(LearnerFigure.values()).filter(wanted::contains).toList(),
@@ -128,13 +126,7 @@ final class LearnerSweep implements SweepEngine {
     if (AlgorithmKeys.isSetting(key)) {
       return key;
     }
-    return OWN.containsKey(key)
-        ? OWN.get(key)
-        : keys.docs().stream()
-            .filter(doc -> doc.key().equals(key))
-            .findFirst()
-            .orElseThrow()
-            .comment();
+    return OWN.containsKey(key) ? OWN.get(key) : Keys.named(key).description();
   }
 
   /** A run configuration key or a {@code trial} key. */

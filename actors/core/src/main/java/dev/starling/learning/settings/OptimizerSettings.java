@@ -5,14 +5,17 @@ package dev.starling.learning.settings;
  *
  * @param rule of stepping, with its formula
  * @param schedule η over the run
- * @param momentum β in [0, 1): 0 for plain SGD, β₁ for Adam
+ * @param momentum β in [0, {@value #MAX_MOMENTUM}]: 0 for plain SGD, β₁ for Adam
  * @param weightDecay d, at least 0
  */
 public record OptimizerSettings(
     Rule rule, StepSchedule schedule, double momentum, double weightDecay) {
+  public static final double MAX_MOMENTUM = 0.9999;
+
   public OptimizerSettings {
-    if (!(momentum >= 0 && momentum < 1)) {
-      throw new IllegalArgumentException("momentum must be in [0, 1), was " + momentum);
+    if (!(momentum >= 0 && momentum <= MAX_MOMENTUM)) {
+      throw new IllegalArgumentException(
+          "momentum must be in [0, " + MAX_MOMENTUM + "], was " + momentum);
     }
     if (!(weightDecay >= 0) || Double.isInfinite(weightDecay)) {
       throw new IllegalArgumentException("weight decay must be 0 or more, was " + weightDecay);

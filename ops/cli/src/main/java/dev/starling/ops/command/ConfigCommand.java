@@ -1,14 +1,10 @@
 package dev.starling.ops.command;
 
-import dev.starling.config.RunConfig;
+import dev.starling.config.ConfigReference;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.AlgorithmsText;
-import java.io.FileNotFoundException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -25,8 +21,6 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = VersionLines.class)
 public final class ConfigCommand implements Callable<Integer> {
-  private static final String REFERENCE = "/starling-run.conf";
-
   private final Console console;
 
   public ConfigCommand(Console console) {
@@ -34,15 +28,10 @@ public final class ConfigCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
-    try (InputStream in = RunConfig.class.getResourceAsStream(REFERENCE)) {
-      if (in == null) {
-        throw new FileNotFoundException("no resource " + REFERENCE + " in this installation");
-      }
-      console.result().print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      console.result().print(AlgorithmsText.configComments());
-      console.result().flush();
-    }
+  public Integer call() {
+    console.result().print(ConfigReference.hocon());
+    console.result().print(AlgorithmsText.configComments());
+    console.result().flush();
     return ExitCode.OK.number();
   }
 }

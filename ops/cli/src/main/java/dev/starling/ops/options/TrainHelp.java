@@ -33,7 +33,6 @@ public final class TrainHelp {
   public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     Arrays.stream(TrainKeyOption.values()).map(TrainKeyOption::spec).forEach(spec::addOption);
-    command.setResourceBundle(new KeyDefaults());
     command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, TrainHelp::options);
   }
 
@@ -59,7 +58,7 @@ public final class TrainHelp {
   private static TrainKeyOption.Group group(OptionSpec option) {
     String name = option.longestName();
     for (TrainKeyOption known : TrainKeyOption.values()) {
-      if (known.option().equals(name)) {
+      if (Arrays.asList(option.names()).contains(known.option())) {
         return known.group();
       }
     }

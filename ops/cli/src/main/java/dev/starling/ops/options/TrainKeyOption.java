@@ -1,205 +1,77 @@
 package dev.starling.ops.options;
 
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The options of a run that stand for a key of its configuration. They carry no meaning of their
- * own: what an option is given becomes the key's value, and is checked where keys are.
+ * The options that set a configuration key. The key's declaration provides the help text and the
+ * default, and checks the value.
  */
+@SuppressWarnings("ImmutableEnumChecker") // A key does not change once Keys is initialized.
 public enum TrainKeyOption {
-  LEARNERS(Group.TRAINED, "run.learners", "N", "How many learners train."),
-  DATA(
-      Group.TRAINED,
-      "data.source",
-      "SOURCE",
-      "FILE, a table such as my.csv or LIBSVM's, or DIR of IDX files, told by their content"
-          + " (csv:FILE, libsvm:FILE or idx:DIR decide it); fashion-mini, digits, fashion-mnist,"
-          + " synthetic:linear, synthetic:sine or synthetic:two-means."),
-  TARGET(
-      Group.TRAINED,
-      "data.target",
-      "COLUMN",
-      "Of a table: the column to tell, by name or number from 1; none: the last."),
-  WITHOUT(
-      Group.TRAINED,
-      "data.without",
-      "COLUMN[,COLUMN...]",
-      "Of a table: columns to leave out, by name or number."),
-  TASK(
-      Group.TRAINED,
-      "data.task",
-      "TASK",
-      "Of a table: classification or regression, where the target leaves it in doubt."),
-  HEADER(
-      Group.TRAINED,
-      "data.header",
-      "yes|no",
-      "Of a table: whether its first row names the columns, where that is in doubt."),
-  ENCODING(
-      Group.TRAINED,
-      "data.encoding",
-      "NAME",
-      "Of a table: the encoding of its text, where letters look wrong."),
-  MISSING(
-      Group.TRAINED,
-      "data.missing",
-      "fill|drop|refuse",
-      "Of a table: whether gaps are filled, their rows left out, or the file is refused."),
-  VALIDATION(
-      Group.TRAINED,
-      "data.validation",
-      "FILE",
-      "Of a table: a file that validates, with the same columns, instead of a part of the data."),
-  TEST(
-      Group.TRAINED,
-      "data.test",
-      "FILE",
-      "Of a table: a file that tests, instead of a part of the data."),
-  CLASS_WEIGHTS(
-      Group.TRAINED,
-      "data.class-weights",
-      "balanced|none",
-      "Whether rare classes weigh as much as others."),
-  SPLIT(
-      Group.TRAINED,
-      "data.split",
-      "HOW",
-      "How learners share the training data: iid, dirichlet:ALPHA (small: each knows few classes),"
-          + " shards:K, sorted, ranges (of the first feature), quantity:ALPHA, or copies:Q:SPLIT."),
-  PLACEMENT(
-      Group.TRAINED,
-      "data.placement",
-      "shared|local",
-      "Where the training data lie: with all nodes, or with each node its own, which trusts the"
-          + " submitter (train --cluster only; --data then names held-out data to judge by)."),
-  MODEL(
-      Group.TRAINED,
-      "run.model",
-      "MODEL",
-      "linear, logistic, softmax, mlp:WIDTH[,WIDTH...][:relu|:tanh], lenet, dl4j:FILE of a network"
-          + " that DL4J has saved, or class:NAME of your own."),
-  STAGES(
-      Group.TRAINED,
-      "run.stages",
-      "N",
-      "Learners that hold one copy of the model together, each some of its layers; for a model too"
-          + " large for one machine."),
-  FROM(
-      Group.TRAINED,
-      "run.from",
-      "SAVED",
-      "Goes on from a saved model: a run directory, its model.npy, one of its models/, or a zip of"
-          + " it."),
-  TOPOLOGY(
-      Group.TRAINED,
-      "run.topology",
-      "GRAPH",
-      "Who may push to whom: complete, ring, random-regular:K, edges:FILE or another graph that"
-          + " 'starling topology' lists."),
-  INIT(
-      Group.TRAINED,
-      "run.init",
-      "common|own",
-      "Whether all learners start from one model, or each from its own."),
-  SEED(Group.TRAINED, "run.seed", "N", "Decides the split and every random draw."),
+  LEARNERS(Group.TRAINED, Keys.LEARNERS, "N"),
+  DATA(Group.TRAINED, Keys.SOURCE, "SOURCE"),
+  TARGET(Group.TRAINED, Keys.TARGET, "COLUMN"),
+  WITHOUT(Group.TRAINED, Keys.WITHOUT, "COLUMN[,COLUMN...]"),
+  TASK(Group.TRAINED, Keys.TASK, "TASK"),
+  HEADER(Group.TRAINED, Keys.HEADER, "yes|no"),
+  ENCODING(Group.TRAINED, Keys.ENCODING, "NAME"),
+  MISSING(Group.TRAINED, Keys.MISSING, "fill|drop|refuse"),
+  VALIDATION(Group.TRAINED, Keys.VALIDATION, "FILE"),
+  TEST(Group.TRAINED, Keys.TEST, "FILE"),
+  CLASS_WEIGHTS(Group.TRAINED, Keys.CLASS_WEIGHTS, "balanced|none"),
+  SPLIT(Group.TRAINED, Keys.SPLIT, "HOW", "--partition"),
+  PLACEMENT(Group.TRAINED, Keys.PLACEMENT, "shared|local"),
+  MODEL(Group.TRAINED, Keys.MODEL, "MODEL"),
+  STAGES(Group.TRAINED, Keys.STAGES, "N"),
+  FROM(Group.TRAINED, Keys.FROM, "SAVED"),
+  TOPOLOGY(Group.TRAINED, Keys.TOPOLOGY, "GRAPH"),
+  INIT(Group.TRAINED, Keys.INIT, "common|own"),
+  SEED(Group.TRAINED, Keys.SEED, "N"),
 
-  UPDATES(
-      Group.LENGTH,
-      "run.updates",
-      "N",
-      "Updates of each learner; the run ends when the slowest has made them."),
-  SECONDS(
-      Group.LENGTH,
-      "run.seconds",
-      "S",
-      "Length of the run, whichever comes first; without --updates it is the only limit."),
-  UNTIL(
-      Group.LENGTH,
-      "run.until",
-      "accuracy:A",
-      "Ends early when the worst learner's validation accuracy is there, such as accuracy:0.85."),
-  PATIENCE(
-      Group.LENGTH,
-      "run.patience",
-      "N",
-      "Ends early when the worst learner's validation loss has not fallen for N evaluations."),
+  UPDATES(Group.LENGTH, Keys.UPDATES, "N"),
+  SECONDS(Group.LENGTH, Keys.SECONDS, "S"),
+  UNTIL(Group.LENGTH, Keys.UNTIL, "accuracy:A"),
+  PATIENCE(Group.LENGTH, Keys.PATIENCE, "N"),
 
-  TAU(Group.STEPS, "steps.tau", "N", "SGD steps that make one update."),
-  BATCH(Group.STEPS, "steps.batch", "N", "Samples of a mini-batch."),
-  OPTIMIZER(Group.STEPS, "steps.optimizer", "sgd|momentum|adam", "How a gradient becomes a step."),
-  STEP_SIZE(Group.STEPS, "steps.size", "ETA", "Step size at the start."),
-  STEP_SCHEDULE(
-      Group.STEPS, "steps.schedule", "cosine|constant", "Falls to 0 over the run, or stays."),
+  TAU(Group.STEPS, Keys.TAU, "N"),
+  BATCH(Group.STEPS, Keys.BATCH, "N", "--batch-size"),
+  OPTIMIZER(Group.STEPS, Keys.OPTIMIZER, "sgd|momentum|adam"),
+  STEP_SIZE(Group.STEPS, Keys.STEP_SIZE, "ETA", "--lr"),
+  STEP_SCHEDULE(Group.STEPS, Keys.SCHEDULE, "cosine|constant"),
 
-  ALGORITHM(
-      Group.GOSSIP,
-      "algorithm.name",
-      "NAME",
-      "gossip, exchange, another that 'starling algorithms' lists, such as dsgd or swift, or"
-          + " class:NAME for your own."),
-  CLOCK(
-      Group.GOSSIP,
-      "clock.kind",
-      "natural|paced",
-      "Updates one after the other, or at random times of a given rate."),
-  UPDATE_RATE(
-      Group.GOSSIP,
-      "clock.update-rate",
-      "R",
-      "Updates per second of a learner; makes the clock paced."),
-  STALENESS_TARGET(
-      Group.GOSSIP,
-      "gossip.staleness-target",
-      "S",
-      "Mean staleness wanted, in updates; the gossip rate follows by the law."),
-  GOSSIP_RATE(
-      Group.GOSSIP,
-      "gossip.rate",
-      "LAMBDA",
-      "Pushes per second of a learner, instead of a staleness target; 0 for no gossip."),
-  MIXING(
-      Group.GOSSIP,
-      "gossip.mixing",
-      "RULE",
-      "How much of a received model is taken: uniform, age or staleness."),
-  WEIGHT(Group.GOSSIP, "gossip.weight", "W", "That share, in [0, 1], for uniform mixing."),
+  ALGORITHM(Group.GOSSIP, Keys.ALGORITHM, "NAME"),
+  CLOCK(Group.GOSSIP, Keys.CLOCK, "natural|paced"),
+  UPDATE_RATE(Group.GOSSIP, Keys.UPDATE_RATE, "R"),
+  STALENESS_TARGET(Group.GOSSIP, Keys.STALENESS_TARGET, "S"),
+  GOSSIP_RATE(Group.GOSSIP, Keys.GOSSIP_RATE, "LAMBDA"),
+  MIXING(Group.GOSSIP, Keys.MIXING, "RULE"),
+  WEIGHT(Group.GOSSIP, Keys.WEIGHT, "W"),
 
-  LANES(Group.MACHINE, "cluster.lanes", "N", "Threads that run learners."),
-  NO_BOUNDS(
-      Group.MACHINE,
-      "bounds.enabled",
-      "",
-      "Does not compute what learners alone and centralised SGD reach.") {
-    @Override
-    boolean isFlag() {
-      return true;
-    }
-  },
-  RECORD(
-      Group.RESULTS,
-      "record.learner",
-      "LEARNER",
-      "Writes all that this learner hears to the run directory, for 'starling replay'; train"
-          + " only."),
-  OUT(Group.RESULTS, "output.directory", "DIR", "The run directory, new or empty.");
+  LANES(Group.MACHINE, Keys.LANES, "N", "--threads"),
+  NO_BOUNDS(Group.MACHINE, Keys.BASELINES_ENABLED, "", "--no-baselines"),
+  RECORD(Group.RESULTS, Keys.RECORDED_LEARNER, "LEARNER"),
+  OUT(Group.RESULTS, Keys.OUTPUT_DIRECTORY, "DIR");
 
   private final Group group;
-  private final String key;
+  private final Key<?> key;
   private final String label;
-  private final String description;
+  private final List<String> aliases;
 
-  TrainKeyOption(Group group, String key, String label, String description) {
+  TrainKeyOption(Group group, Key<?> key, String label, String... aliases) {
     this.group = group;
     this.key = key;
     this.label = label;
-    this.description = description;
+    this.aliases = List.of(aliases);
   }
 
   /** Headings of the help text, in its order. */
@@ -230,28 +102,42 @@ public enum TrainKeyOption {
   }
 
   public String key() {
-    return key;
+    return key.name();
   }
 
   Group group() {
     return group;
   }
 
-  /** Whether it takes no value: it switches its key off. */
-  boolean isFlag() {
-    return false;
+  /** Returns whether the option takes no value and sets its key to false. */
+  private boolean isFlag() {
+    return label.isEmpty();
   }
 
   OptionSpec spec() {
-    OptionSpec.Builder builder = OptionSpec.builder(option());
-    return isFlag()
-        ? builder.arity("0").type(boolean.class).description(description).build()
-        : builder
-            .arity("1")
-            .type(String.class)
-            .paramLabel(label)
-            .description(description + " Default: ${bundle:" + key + "}")
-            .build();
+    OptionSpec.Builder builder =
+        OptionSpec.builder(
+            Stream.concat(Stream.of(option()), aliases.stream()).toArray(String[]::new));
+    if (isFlag()) {
+      return builder
+          .arity("0")
+          .type(boolean.class)
+          .description(help(key.summary(), "This option turns that off."))
+          .build();
+    }
+    String defaultText = key.autoRule().orElse(key.defaultText());
+    return builder
+        .arity("1")
+        .type(String.class)
+        .paramLabel(label)
+        .description(
+            help(key.summary(), "Default: " + (defaultText.isEmpty() ? "none" : defaultText)))
+        .build();
+  }
+
+  /** Joins two sentences, and escapes them for picocli, which treats the text as a format. */
+  private static String help(String first, String second) {
+    return (first + " " + second).replace("%", "%%");
   }
 
   /** Configuration keys and values that were typed as options, in an order that means nothing. */
@@ -280,7 +166,7 @@ public enum TrainKeyOption {
               + " lets the law decide");
     }
     if (given.containsKey(UPDATE_RATE) && !given.containsKey(CLOCK)) {
-      implied.put(CLOCK.key, "paced");
+      implied.put(CLOCK.key(), "paced");
     }
     if (given.containsKey(GOSSIP_RATE)) {
       implied.put("gossip.capacity", "fixed");
@@ -289,12 +175,12 @@ public enum TrainKeyOption {
       implied.put("gossip.capacity", "law");
     }
     if (given.containsKey(SECONDS) && !given.containsKey(UPDATES)) {
-      implied.put(UPDATES.key, "0");
+      implied.put(UPDATES.key(), "0");
     }
     sets.forEach(set -> implied.remove(keyOf(set)));
     List<String> overrides = new ArrayList<>(sets);
     implied.forEach((key, value) -> overrides.add(key + "=" + value));
-    given.forEach((option, value) -> overrides.add(option.key + "=" + value));
+    given.forEach((option, value) -> overrides.add(option.key() + "=" + value));
     return overrides;
   }
 

@@ -3,7 +3,6 @@ package dev.starling.ops.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.starling.config.KeyDoc;
 import dev.starling.config.RunConfig;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
@@ -17,15 +16,28 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 class TrainKeyOptionTest {
 
-  @ParameterizedTest
-  @EnumSource
-  void shouldStandForAKeyThatExists(TrainKeyOption option) {
-    assertThat(RunConfig.keys()).extracting(KeyDoc::key).contains(option.key());
+  @Test
+  void shouldAcceptTheStandardNamesAsAliases() {
+    CommandLine command = new CommandLine(CommandSpec.create());
+    TrainHelp.addTo(command);
+
+    Map<TrainKeyOption, String> given =
+        TrainKeyOption.given(
+            command.parseArgs(
+                "--lr=0.2", "--batch-size=8", "--threads=3", "--partition=iid", "--no-baselines"));
+
+    assertThat(TrainKeyOption.overrides(List.of(), given))
+        .containsExactlyInAnyOrder(
+            "steps.size=0.2",
+            "steps.batch=8",
+            "cluster.lanes=3",
+            "data.split=iid",
+            "bounds.enabled=false");
   }
 
   @Test

@@ -1,0 +1,842 @@
+package dev.starling.keys;
+
+import dev.starling.learning.settings.OptimizerSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Declares every configuration key. The order here is the order of {@code starling config}, of the
+ * reference page and of a run's {@code config.conf}; the keys of a section must stay together.
+ */
+public final class Keys {
+  /** Ten times the simulator's design size; a larger number is most likely a typing error. */
+  public static final int MAX_LEARNERS = 10_000_000;
+
+  /** About 230 days, the longest delay that the timers support. */
+  public static final int MAX_RUN_SECONDS = 20_000_000;
+
+  private static final String RUN_SECONDS = "[0, " + MAX_RUN_SECONDS + "]";
+
+  /** About 146 years, so that the sum of two times in nanoseconds fits a {@code long}. */
+  public static final long MAX_SIMULATED_SECONDS = 4_600_000_000L;
+
+  private static final String SIMULATED_SECONDS = "[0, " + MAX_SIMULATED_SECONDS + "]";
+
+  private static final String UNBOUNDED = "(-inf, inf)";
+
+  private static final Map<String, Key<?>> BY_NAME = new LinkedHashMap<>();
+
+  // run
+
+  public static final Key<Integer> LEARNERS =
+      integer("run.learners", "auto", "[1, " + MAX_LEARNERS + "]")
+          .help(
+              "Number of learners.",
+              "A single learner trains without gossip. Each learner needs at least one"
+                  + " sample.")
+          .auto(
+              "16",
+              "4 for a table that all nodes read, else 16; with run.stages, two replicas of"
+                  + " the model");
+
+  public static final Key<Long> SEED =
+      longInteger("run.seed", "7", UNBOUNDED)
+          .help(
+              "Seed of the partitioning and of every random draw.",
+              "The same seed repeats a simulation exactly; in real time it repeats the"
+                  + " partitions, mini-batches and peers.");
+
+  public static final Key<Long> UPDATES =
+      longInteger("run.updates", "2000", "[0, inf)")
+          .help(
+              "Updates per learner; the run ends when the slowest learner has made them.",
+              "0 for no limit, which requires run.seconds.");
+
+  public static final Key<Double> SECONDS =
+      number("run.seconds", "0", RUN_SECONDS)
+          .help(
+              "Time limit of the run in seconds; 0 for none.",
+              "The run ends at this limit or at run.updates, whichever comes first. The"
+                  + " option --seconds without --updates lifts the limit on updates.");
+
+  public static final Key<String> UNTIL =
+      text("run.until", "")
+          .help(
+              "Stops early when the worst learner reaches a validation accuracy, such as"
+                  + " accuracy:0.85.",
+              "The accuracy is in (0, 1]. Empty for no target.");
+
+  public static final Key<Integer> PATIENCE =
+      integer("run.patience", "0", "[0, inf)")
+          .help(
+              "Early stopping: ends the run when the worst learner's validation loss has not"
+                  + " improved for this many evaluations; 0 disables it.",
+              "Evaluations are measuring.evaluation apart. With a small value, noise ends the"
+                  + " run.");
+
+  public static final Key<String> MODEL =
+      text("run.model", "mlp:64")
+          .help(
+              "The model: linear, logistic, softmax, mlp:WIDTH[,WIDTH...][:relu|:tanh],"
+                  + " lenet, dl4j:FILE for a network saved by DL4J, or class:NAME for your own.",
+              "Wider layers add capacity, and bytes to each push.");
+
+  public static final Key<String> NORMALIZER =
+      choice("run.normalizer", "use", "use", "ignore")
+          .help(
+              "Whether the normalizer stored in dl4j:FILE scales the data.",
+              "ignore: the data are scaled as for any other model. A run directory without"
+                  + " this key means ignore.");
+
+  public static final Key<Integer> STAGES =
+      integer("run.stages", "1", "[1, " + MAX_LEARNERS / 2 + "]")
+          .help(
+              "Pipeline parallelism: number of learners that share the layers of one replica"
+                  + " of the model.",
+              "For a model that is too large for one machine. Learners 0 to stages - 1 hold"
+                  + " the first replica, the next ones the second. 1: each learner holds the whole"
+                  + " model.");
+
+  public static final Key<String> STAGE_NODES =
+      text("run.stage-nodes", "")
+          .help(
+              "On a cluster, the node of each stage, replica by replica, such as \"a,b,c;"
+                  + " d,e,f\".",
+              "Empty: placed by the memory, speed and links of the nodes.");
+
+  public static final Key<String> FROM =
+      text("run.from", "")
+          .help(
+              "Warm start from a saved model: a run directory, its model.npy, one of its"
+                  + " models/, or a zip of it.",
+              "The data are preprocessed as for that model, and run.model defaults to its"
+                  + " kind. On a cluster every node must see the path. Empty: a new model.");
+
+  public static final Key<String> TOPOLOGY =
+      text("run.topology", "complete")
+          .help(
+              "The communication graph: complete, ring, random-regular:K, edges:FILE, or"
+                  + " another that 'starling topology' lists.",
+              "Sparse graphs mix slowly. The log n law of the gossip rate holds only on the"
+                  + " complete graph.");
+
+  public static final Key<String> INIT =
+      choice("run.init", "common", "common", "own")
+          .help(
+              "Whether all learners start from the same parameters, or each from its own.",
+              "Independently initialized models average badly until gossip has brought them"
+                  + " together.");
+
+  // data
+
+  public static final Key<String> SOURCE =
+      text("data.source", "fashion-mini")
+          .help(
+              "The data set: a CSV or LIBSVM FILE or a DIR of IDX files, detected by content"
+                  + " (csv:FILE, libsvm:FILE or idx:DIR force the format); or fashion-mini, digits,"
+                  + " fashion-mnist, synthetic:linear, synthetic:sine or synthetic:two-means.");
+
+  public static final Key<String> TARGET =
+      text("data.target", "")
+          .help(
+              "Target column of a table, by name or by number from 1; the last column if not"
+                  + " set.");
+
+  public static final Key<String> WITHOUT =
+      text("data.without", "")
+          .help("Columns of a table to drop, by name or number, separated by commas.");
+
+  public static final Key<String> TASK =
+      text("data.task", "")
+          .help(
+              "Task of a table: classification or regression; inferred from the target if not"
+                  + " set.");
+
+  public static final Key<String> HEADER =
+      text("data.header", "auto")
+          .help(
+              "Whether the first row of a table names the columns: yes, no, or auto to infer"
+                  + " it.");
+
+  public static final Key<String> ENCODING =
+      text("data.encoding", "")
+          .help("Character encoding of a table, such as windows-1252; detected if not set.");
+
+  public static final Key<String> MISSING =
+      text("data.missing", "fill")
+          .help(
+              "Missing values in a table: fill imputes them, drop removes their rows, refuse"
+                  + " rejects the file.",
+              "Imputation uses the median for numeric columns and a separate category for"
+                  + " categorical ones.");
+
+  public static final Key<String> VALIDATION =
+      text("data.validation", "")
+          .help(
+              "Validation set of a table: a file with the same columns; held out from the"
+                  + " data if not set.");
+
+  public static final Key<String> TEST =
+      text("data.test", "")
+          .help(
+              "Test set of a table: a file with the same columns; held out from the data if"
+                  + " not set.");
+
+  public static final Key<String> CLASS_WEIGHTS =
+      choice("data.class-weights", "none", "none", "balanced")
+          .help(
+              "balanced gives each class the same weight in the loss, however rare; none"
+                  + " gives each sample the same weight.");
+
+  public static final Key<Integer> READING =
+      integer("data.reading", "2", "[1, 2]")
+          .help(
+              "Version of the parsing and scaling of tables.",
+              "Models of the first release depend on version 1. A run directory without this"
+                  + " key means 1.");
+
+  public static final Key<String> SPLIT =
+      text("data.split", "auto")
+          .help(
+              "Partitioning of the training set among the learners: iid, dirichlet:ALPHA"
+                  + " (label skew), shards:K, sorted (by label), ranges (of the first feature),"
+                  + " quantity:ALPHA or copies:Q:SPLIT.",
+              "A small ALPHA leaves each learner few classes, which is harder.")
+          .auto("dirichlet:0.1", "iid for a table or with run.stages, else dirichlet:0.1");
+
+  public static final Key<String> PLACEMENT =
+      choice("data.placement", "shared", "shared", "local")
+          .help(
+              "Location of the training data. shared: every node reads the source. local"
+                  + " (train --cluster only): each node trains on its own --data and trusts the"
+                  + " submitter; the source is then held-out data for evaluation.",
+              "With local, a node's data are partitioned among its learners, and the source,"
+                  + " which every node reads, defines the classes, features and scaling. The"
+                  + " submitter can recover rows from the models.");
+
+  // steps
+
+  public static final Key<Integer> TAU =
+      integer("steps.tau", "1", "[1, inf)")
+          .help(
+              "Local SGD steps per update.",
+              "More local steps (τ) need less gossip per step, but let learners with non-IID"
+                  + " data drift further apart.");
+
+  public static final Key<Integer> BATCH =
+      integer("steps.batch", "32", "[1, inf)")
+          .help(
+              "Batch size: samples per mini-batch.",
+              "Small batches give noisy gradients; large ones give fewer steps in the same"
+                  + " time.");
+
+  public static final Key<String> OPTIMIZER =
+      choice("steps.optimizer", "auto", "sgd", "momentum", "adam")
+          .help(
+              "The optimizer.",
+              "Adam copes with features of any scale, but converges badly on strongly non-IID"
+                  + " data.")
+          .auto(
+              "sgd",
+              "adam for a table that is partitioned iid or by quantity, else sgd; sgd or"
+                  + " momentum if steps.size or steps.momentum is set");
+
+  public static final Key<Double> STEP_SIZE =
+      number("steps.size", "auto", "(0, inf)")
+          .help(
+              "Initial learning rate.",
+              "Too small a rate (η) leaves the model undertrained; too large a rate pulls"
+                  + " learners with non-IID data apart, or diverges.")
+          .auto(
+              "0.3",
+              "0.01 for adam; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
+                  + " momentum");
+
+  public static final Key<String> SCHEDULE =
+      choice("steps.schedule", "cosine", "constant", "cosine")
+          .help(
+              "Learning-rate schedule: cosine decay to 0 over the run, or constant.",
+              "The decay follows the time or the learners' mean number of updates, as far as"
+                  + " each learner knows it. At a constant rate, learners with non-IID data keep"
+                  + " pulling apart.");
+
+  public static final Key<Double> MOMENTUM =
+      number("steps.momentum", "auto", "[0, " + OptimizerSettings.MAX_MOMENTUM + "]")
+          .help(
+              "Momentum β, or β₁ of Adam.",
+              "The momentum optimizer scales its steps by 1/(1 − β), so lower steps.size"
+                  + " accordingly. Optimizer state stays local and is not mixed.")
+          .auto("0", "0 for sgd, else 0.9");
+
+  public static final Key<Double> WEIGHT_DECAY =
+      number("steps.weight-decay", "auto", "[0, inf)")
+          .help(
+              "Weight decay: an L2 penalty for sgd and momentum, where 1e-4 is typical;"
+                  + " decoupled, as in AdamW, for adam.",
+              "Too large a value underfits.")
+          .auto("0", "0.1 for adam, else 0; always 0 for dl4j:FILE, which declares its own");
+
+  public static final Key<Boolean> ATOMIC =
+      flag("steps.atomic", false)
+          .help(
+              "Whether the local steps of an update run without mixing in between.",
+              "Incoming frames wait for that long.");
+
+  public static final Key<String> OBJECTIVE =
+      choice("steps.objective", "pooled", "pooled", "per-learner")
+          .help(
+              "pooled scales the steps so that every sample has the same weight. per-learner"
+                  + " gives every update the same weight.",
+              "per-learner biases the model towards fast learners and small partitions.");
+
+  // clock
+
+  public static final Key<String> CLOCK =
+      choice("clock.kind", "natural", "natural", "paced")
+          .help(
+              "natural (free-running): an update starts when the last one ends. paced"
+                  + " (rate-limited): updates come at random times of a given rate.",
+              "The staleness law assumes paced clocks.");
+
+  public static final Key<Double> UPDATE_RATE =
+      number("clock.update-rate", "20", "(0, inf)")
+          .help(
+              "Updates per second of a paced learner of speed 1.",
+              "If the machine cannot sustain this rate (r), updates are late, which the"
+                  + " report shows. The option --update-rate also selects the paced clock.");
+
+  public static final Key<Double> COMPUTE_DELAY =
+      duration("clock.compute-delay", "0s", "[0, inf)")
+          .help(
+              "Fixed part of the time between two updates of a paced learner; must be below"
+                  + " 1/r.",
+              "0s gives a Poisson process; near 1/r the updates are regular.");
+
+  public static final Key<List<Double>> SPEEDS =
+      numbers("clock.speeds", "[1]", "(0, inf)")
+          .help(
+              "Factors of the update rate, for equal blocks of learners; in real time only"
+                  + " for paced clocks.",
+              "[0.5, 1.5] runs the first half of the learners at half speed and the second"
+                  + " half at one and a half.");
+
+  public static final Key<Integer> LEAD =
+      integer("clock.lead", "auto", "[0, inf)")
+          .help(
+              "Staleness bound, as in SSP: updates by which a learner with a natural clock"
+                  + " may be ahead of a third of the others before it waits, 10 to 320 ms at a time.",
+              "0, or divergence.recovery = stay-out, removes the bound, which favours the"
+                  + " fastest learners' data.")
+          .auto("2", "2, or 32/n for gossip among n learners up to 4");
+
+  public static final Key<Boolean> SPARE_SLOW_NODES =
+      flag("clock.spare-slow-nodes", true)
+          .help(
+              "Excludes stragglers: a node with less than a quarter of the fastest node's"
+                  + " speed gets no learners.",
+              "Applies if a run with natural clocks and shared data is more than twice as"
+                  + " fast without that node.");
+
+  // algorithm
+
+  public static final Key<String> ALGORITHM =
+      text("algorithm.name", "gossip")
+          .help(
+              "The algorithm: gossip, exchange, another that 'starling algorithms' lists,"
+                  + " such as dsgd or swift, or class:NAME for your own.",
+              "gossip pushes models at random times; exchange is short for gossip.protocol ="
+                  + " exchange. An algorithm's own settings, such as sync-period, also go into this"
+                  + " block; 'starling config' lists them at its end.");
+
+  public static final Key<String> AGGREGATION =
+      text("algorithm.mixing", "mean")
+          .help(
+              "Aggregation rule: mean; the Byzantine-robust clipped, trimmed, median, krum or"
+                  + " geometric-median; or same-spread, for run.init = own.",
+              "trimmed:2 tolerates two Byzantine neighbours. Too low a number lets attackers"
+                  + " win; too high a number discards honest models.");
+
+  public static final Key<String> COMPRESSION =
+      text("algorithm.compression", "auto")
+          .help(
+              "Compression of models: none, half, top-k:FRACTION, random-k:FRACTION,"
+                  + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip).",
+              "Stronger compression leaves the received models staler or coarser.")
+          .auto("auto", "none, unless the algorithm declares another");
+
+  // gossip
+
+  public static final Key<String> PROTOCOL =
+      choice("gossip.protocol", "push", "push", "exchange")
+          .help(
+              "push sends a model one way, and the receiver mixes it in. exchange averages"
+                  + " two models and preserves their sum.",
+              "exchange has about three times the traffic and half the staleness.");
+
+  public static final Key<String> CAPACITY =
+      choice("gossip.capacity", "law", "law", "fixed", "own-model", "freshest", "last-updater")
+          .help(
+              "Gossip-rate policy.",
+              "law: the rate λ follows gossip.staleness-target and grows like log n. fixed: λ"
+                  + " is gossip.rate. The other three are schemes to compare with, and use"
+                  + " gossip.rate, or the target if that is 0: own-model and freshest carry the"
+                  + " version of the sender only, so λ grows like n; last-updater carries all"
+                  + " versions.");
+
+  public static final Key<Double> GOSSIP_RATE =
+      number("gossip.rate", "0", "[0, inf)")
+          .help(
+              "Pushes per second of a learner, instead of a staleness target; 0 for no"
+                  + " gossip.",
+              "Applies to every gossip.capacity but law; the option --gossip-rate also"
+                  + " selects fixed. Too low a rate (λ) leaves models stale; too high a rate"
+                  + " saturates the links.");
+
+  public static final Key<Double> STALENESS_TARGET =
+      number("gossip.staleness-target", "1.0", "(0, inf)")
+          .help(
+              "Target for the mean staleness, in updates; the gossip rate follows from it.",
+              "Halving the target (S*) doubles the gossip. Above about 10 the learners hardly"
+                  + " mix.");
+
+  public static final Key<Boolean> FEEDBACK =
+      flag("gossip.feedback", true)
+          .help(
+              "Whether an integral controller corrects the gossip rate by the observed"
+                  + " staleness.",
+              "The correction compensates for lost pushes.");
+
+  public static final Key<Double> FEEDBACK_GAIN =
+      number("gossip.feedback-gain", "0.01", "(0, 1]")
+          .help(
+              "Gain of that controller, per push.",
+              "A low gain adapts slowly; a high gain oscillates.");
+
+  public static final Key<String> MIXING =
+      choice("gossip.mixing", "uniform", "uniform", "age", "staleness")
+          .help(
+              "Weight of a received model. uniform: gossip.weight. age: by its number of"
+                  + " updates. staleness: by the updates in it that are new to the receiver.");
+
+  public static final Key<Double> WEIGHT =
+      number("gossip.weight", "0.5", "(0, 1]")
+          .help(
+              "Mixing weight of a received model, for uniform mixing.",
+              "0.5 averages the two models; 1 replaces the receiver's model.");
+
+  // versions
+
+  public static final Key<Integer> FULL_UP_TO =
+      integer("versions.full-up-to", "1024", "[1, inf)")
+          .help(
+              "Largest number of learners for which a push carries the full version vector.",
+              "The vector takes 8 bytes per learner and push.");
+
+  public static final Key<Integer> TRACKED =
+      integer("versions.tracked", "64", "[1, inf)")
+          .help(
+              "Number of learners whose versions are tracked in larger runs.",
+              "A smaller sample gives a noisier estimate of the staleness.");
+
+  // divergence
+
+  public static final Key<Double> PARAMETER_BOUND =
+      number("divergence.parameter-bound", "1e6", "(0, inf)")
+          .help(
+              "Mean absolute parameter above which a model counts as diverged.",
+              "Too low a bound stops healthy learners; too high a bound lets diverged models"
+                  + " be mixed.");
+
+  public static final Key<String> RECOVERY =
+      choice("divergence.recovery", "restart", "restart", "stay-out")
+          .help(
+              "restart: a diverged learner continues from the next model that it receives."
+                  + " stay-out: it stops.");
+
+  // measuring
+
+  public static final Key<Double> EVALUATION =
+      duration("measuring.evaluation", "250ms", "[0.01, 3600]")
+          .help(
+              "Interval between evaluations of every learner on the validation set.",
+              "A short interval takes time from training; a long one gives coarse curves.");
+
+  public static final Key<Double> GRID =
+      duration("measuring.grid", "20ms", "[0.001, 3600]")
+          .help(
+              "Interval between samples of the exact staleness.",
+              "An interval much shorter than an update adds cost and no information.");
+
+  public static final Key<Double> WINDOW =
+      duration("measuring.window", "5s", "[0.01, 3600]")
+          .help(
+              "Window over which staleness is averaged to decide whether it has settled after"
+                  + " a churn event.",
+              "A short window mistakes noise for change; a long one detects settling late.");
+
+  // faults
+
+  public static final Key<Boolean> FAULTS_ENABLED =
+      flag("faults.enabled", false)
+          .help("Enables the fault injection of this section, for tests and experiments only.");
+
+  public static final Key<Double> FAULTS_LOSS =
+      number("faults.loss", "0", "[0, 1]").help("Fraction of the pushes that receivers drop.");
+
+  public static final Key<String> FAULTS_DELAY =
+      text("faults.delay", "none")
+          .help(
+              "Delay that receivers add to a push, in seconds: none, fixed:0.01,"
+                  + " uniform:0.01,0.03 or exponential:0.02.",
+              "Each lane buffers up to 64 MiB; further frames are lost, and the summary"
+                  + " warns. Real time only; simulations use network.latency.");
+
+  public static final Key<Double> FAULTS_DUPLICATION =
+      number("faults.duplication", "0", "[0, 1]")
+          .help(
+              "Fraction of the pushes that receivers get twice.",
+              "Real time only; simulations use network.duplication.");
+
+  public static final Key<String> FAULTS_LINKS =
+      text("faults.links", "")
+          .help(
+              "Links on which pushes are dropped, delayed and duplicated, as SOURCES>TARGETS"
+                  + " separated by semicolons, such as \"3>5; 0-7,12>*\".",
+              "Empty for every link. Real time only.");
+
+  public static final Key<Double> FAULTS_EGRESS =
+      number("faults.egress", "0", "[1, inf)")
+          .orZero()
+          .help(
+              "Outbound bandwidth of each node in bytes per second; 0 for no limit.",
+              "If gossip needs more, pushes wait and staleness grows. Real time only;"
+                  + " simulations use network.bandwidth.");
+
+  public static final Key<String> FAULTS_ATTACK =
+      text("faults.attack", "")
+          .help(
+              "Byzantine learners and their attacks, such as \"sign-flip 3; alie:1.5 0-1\";"
+                  + " empty for none.",
+              "The attacks are sign-flip, noise:DEVIATION and alie:Z, the mean of the"
+                  + " received models minus Z standard deviations. Requires an algorithm that mixes"
+                  + " after updates. Also applies to simulations.");
+
+  // virtual
+
+  public static final Key<Double> STEP_TIME =
+      duration("virtual.step-time", "1ms", "(0, inf)")
+          .simulationOnly()
+          .help(
+              "Mean compute time of one mini-batch of a learner with a natural clock.",
+              "Under a paced clock, computing takes no time.");
+
+  public static final Key<Double> STEP_JITTER =
+      number("virtual.step-jitter", "0.1", "[0, 1]")
+          .simulationOnly()
+          .help(
+              "Fraction of that time that is random.",
+              "At 0, learners of equal speed run in lockstep, which real ones do not.");
+
+  public static final Key<List<Double>> BURSTS =
+      numbers("virtual.bursts", "[1]", "(0, 1]")
+          .simulationOnly()
+          .help(
+              "Duty cycle of each machine; the learners are assigned to the machines in equal"
+                  + " blocks.",
+              "[0.1, 1, 1] pauses a third of the learners for nine tenths of each period.");
+
+  public static final Key<Double> BURST_PERIOD =
+      duration("virtual.burst-period", "100ms", "(0, inf)")
+          .simulationOnly()
+          .help(
+              "Period of those duty cycles.",
+              "A longer period lets learners get further ahead of each other.");
+
+  public static final Key<Integer> EVALUATED_LEARNERS =
+      integer("virtual.evaluated-learners", "100", "[1, inf)")
+          .simulationOnly()
+          .help(
+              "Largest number of learners, sampled by the seed, that are evaluated for a row"
+                  + " of metrics.",
+              "The final scores cover all learners.");
+
+  // network
+
+  public static final Key<String> NETWORK_LATENCY =
+      text("network.latency", "none")
+          .simulationOnly()
+          .help(
+              "Latency of a push in seconds: none, fixed:0.01, uniform:0.01,0.03 or"
+                  + " exponential:0.02.",
+              "A random latency lets pushes overtake each other.");
+
+  public static final Key<Double> NETWORK_BANDWIDTH =
+      number("network.bandwidth", "0", "[0, inf)")
+          .simulationOnly()
+          .help(
+              "Outbound bandwidth of each learner in bytes per second; 0 for no limit.",
+              "A learner skips a push while it is still sending the previous one.");
+
+  public static final Key<Integer> NETWORK_FRAME =
+      integer("network.frame", "0", "[2, inf)")
+          .orZero()
+          .simulationOnly()
+          .help("Parameters per frame; 0 sends the whole model in one frame.");
+
+  public static final Key<Double> NETWORK_LOSS =
+      number("network.loss", "0", "[0, 1]")
+          .simulationOnly()
+          .help("Fraction of the pushes that are lost entirely.");
+
+  public static final Key<Double> NETWORK_FRAME_LOSS =
+      number("network.frame-loss", "0", "[0, 1]")
+          .simulationOnly()
+          .help("Fraction of the frames that are lost; the rest of such a push is still mixed.");
+
+  public static final Key<Double> NETWORK_DUPLICATION =
+      number("network.duplication", "0", "[0, 1]")
+          .simulationOnly()
+          .help("Fraction of the pushes that arrive twice.");
+
+  public static final Key<Double> NETWORK_REORDERING =
+      number("network.reordering", "0", "[0, 1]")
+          .simulationOnly()
+          .help("Fraction of the frames that are delayed by up to network.reordering-delay.");
+
+  public static final Key<Double> NETWORK_REORDERING_DELAY =
+      duration("network.reordering-delay", "0s", SIMULATED_SECONDS)
+          .simulationOnly()
+          .help("Largest extra delay of a reordered frame.");
+
+  public static final Key<String> NETWORK_PARTITIONS =
+      text("network.partitions", "")
+          .simulationOnly()
+          .help(
+              "Network partitions, separated by semicolons; empty for none.",
+              "\"10-20:0-7,12\" cuts learners 0 to 7 and 12 off from all others between 10 s"
+                  + " and 20 s.");
+
+  // churn
+
+  public static final Key<String> CHURN_EVENTS =
+      text("churn.events", "")
+          .help(
+              "Scheduled churn, such as \"40s join 32-63; 60s speed:0.5 0-7,12\"; empty for"
+                  + " none.",
+              "The events are join, leave, crash and speed:FACTOR, which in real time needs"
+                  + " paced clocks. A learner whose first event is join is absent until then."
+                  + " Joining requires run.seconds.");
+
+  public static final Key<String> CHURN_TRACE =
+      text("churn.trace", "")
+          .help(
+              "CSV file of further events, with the columns seconds,learner,event; empty for"
+                  + " none.");
+
+  public static final Key<Double> CHURN_MEAN_UP =
+      duration("churn.mean-up", "0s", SIMULATED_SECONDS)
+          .simulationOnly()
+          .help(
+              "Mean of a learner's exponentially distributed uptime; 0s disables random"
+                  + " churn.",
+              "A run in which learners return requires run.seconds.");
+
+  public static final Key<Double> CHURN_MEAN_DOWN =
+      duration("churn.mean-down", "0s", SIMULATED_SECONDS)
+          .simulationOnly()
+          .help(
+              "Mean of a learner's exponentially distributed downtime; above 0s if"
+                  + " churn.mean-up is.");
+
+  public static final Key<Boolean> CHURN_CRASHES =
+      flag("churn.crashes", true)
+          .simulationOnly()
+          .help(
+              "Whether random churn crashes a learner, which loses its model.",
+              "false: the learner leaves gracefully, and its peers know at once.");
+
+  public static final Key<Double> CHURN_DETECTION =
+      duration("churn.detection", "0s", RUN_SECONDS)
+          .help("Delay until peers detect a crashed or a joined learner.");
+
+  public static final Key<Double> CHURN_CHECKPOINT =
+      duration("churn.checkpoint", "0s", "[0.001, " + MAX_SIMULATED_SECONDS + "]")
+          .orZero()
+          .simulationOnly()
+          .help(
+              "Interval between checkpoints of each learner; a returning learner resumes from"
+                  + " its last one, as a new incarnation.",
+              "0s for none: a returning learner adopts the mean of the first models that it"
+                  + " receives.");
+
+  // checkpoint
+
+  public static final Key<String> CHECKPOINT_DIR =
+      text("checkpoint.dir", "")
+          .help(
+              "Directory of the learners' checkpoints, for train --resume and for learners"
+                  + " whose node is lost; empty for none.",
+              "Relative to the run directory; train --cluster requires an absolute path that"
+                  + " all nodes can read and write. Real time only.");
+
+  public static final Key<Double> CHECKPOINT_INTERVAL =
+      duration("checkpoint.interval", "10s", "[0.1, 86400]")
+          .help(
+              "Interval between checkpoints of a learner; the learners take turns.",
+              "A crash loses the training since the last checkpoint. A slow disk lengthens"
+                  + " the interval.");
+
+  // record
+
+  public static final Key<String> RECORDED_LEARNER =
+      text("record.learner", "none")
+          .help(
+              "Id of the learner, from 0, whose inputs are recorded for 'starling replay', or"
+                  + " none; train only.",
+              "At most 128 MiB are buffered. If the disk falls further behind, the recording"
+                  + " stops and the run continues.");
+
+  // bounds
+
+  public static final Key<Boolean> BASELINES_ENABLED =
+      flag("bounds.enabled", true)
+          .help(
+              "Whether to compute the baselines: local-only training and centralised SGD on"
+                  + " the same data.",
+              "They cost about twice the run's own compute, and are cached.");
+
+  public static final Key<String> BASELINES_CACHE =
+      text("bounds.cache", "")
+          .help(
+              "Directory of the cached baselines; empty for starling/bounds in the user's"
+                  + " cache directory.");
+
+  // cluster
+
+  public static final Key<String> CLUSTER_NAME =
+      text("cluster.name", "starling")
+          .help(
+              "Name that all nodes of a cluster share: letters, digits, - and _, beginning"
+                  + " with a letter.");
+
+  public static final Key<String> CLUSTER_HOST =
+      text("cluster.host", "127.0.0.1")
+          .help(
+              "Address at which other nodes reach this node; 127.0.0.1 serves a single"
+                  + " machine.");
+
+  public static final Key<Integer> CLUSTER_PORT =
+      integer("cluster.port", "0", "[0, 65535]")
+          .help("Port of the control plane; 0 picks a free port.");
+
+  public static final Key<Integer> LANES =
+      integer("cluster.lanes", "auto", "[1, inf)")
+          .help(
+              "Worker threads (lanes) that run learners.",
+              "A lane that shares its core leaves its learners stale.")
+          .auto(
+              "auto",
+              "one per core but one, or fewer if the transport's buffers would not fit in"
+                  + " aeron.directory");
+
+  public static final Key<String> TLS_KEY =
+      text("cluster.tls.key", "")
+          .help(
+              "PEM file of this node's private key: RSA, without a password.",
+              "The three cluster.tls files put the control plane on mutual TLS, and let train"
+                  + " --cluster encrypt models between machines. Set all three or none.");
+
+  public static final Key<String> TLS_CERTIFICATE =
+      text("cluster.tls.certificate", "")
+          .help(
+              "PEM file of that key's certificate, followed by any intermediates.",
+              "All nodes share a subject name.");
+
+  public static final Key<String> TLS_AUTHORITY =
+      text("cluster.tls.authority", "")
+          .help("PEM file of one or more trusted certificate authorities.");
+
+  // aeron
+
+  public static final Key<String> AERON_DIRECTORY =
+      text("aeron.directory", "auto")
+          .help("Directory of the media driver's files, preferably in memory, or auto.");
+
+  // output
+
+  public static final Key<String> OUTPUT_DIRECTORY =
+      text("output.directory", "auto")
+          .help("The run directory, new or empty.")
+          .auto("auto", "a new directory");
+
+  public static final Key<Boolean> OUTPUT_REPORT =
+      flag("output.report", true)
+          .help(
+              "Whether to render the plots and report.html after training, which takes a"
+                  + " second or two.");
+
+  private Keys() {}
+
+  /** Returns all keys in the order of their declaration. */
+  public static List<Key<?>> all() {
+    return List.copyOf(BY_NAME.values());
+  }
+
+  /** Returns the names of all keys in the order of their declaration. */
+  public static List<String> names() {
+    return List.copyOf(BY_NAME.keySet());
+  }
+
+  public static Optional<Key<?>> find(String name) {
+    return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** Returns the key of a name that is known to be declared. */
+  public static Key<?> named(String name) {
+    return find(name).orElseThrow(() -> new IllegalStateException("undeclared key " + name));
+  }
+
+  private static Key<String> text(String name, String defaultText) {
+    return declare(name, Key.Type.TEXT, defaultText, UNBOUNDED);
+  }
+
+  private static Key<String> choice(String name, String defaultText, String... choices) {
+    return declare(name, Key.Type.CHOICE, defaultText, UNBOUNDED, choices);
+  }
+
+  private static Key<Boolean> flag(String name, boolean defaultValue) {
+    return declare(
+        name, Key.Type.BOOLEAN, Boolean.toString(defaultValue), UNBOUNDED, "true", "false");
+  }
+
+  private static Key<Integer> integer(String name, String defaultText, String range) {
+    return declare(name, Key.Type.INT, defaultText, range);
+  }
+
+  private static Key<Long> longInteger(String name, String defaultText, String range) {
+    return declare(name, Key.Type.LONG, defaultText, range);
+  }
+
+  private static Key<Double> number(String name, String defaultText, String range) {
+    return declare(name, Key.Type.NUMBER, defaultText, range);
+  }
+
+  private static Key<Double> duration(String name, String defaultText, String rangeSeconds) {
+    return declare(name, Key.Type.DURATION, defaultText, rangeSeconds);
+  }
+
+  private static Key<List<Double>> numbers(String name, String defaultText, String range) {
+    return declare(name, Key.Type.NUMBERS, defaultText, range);
+  }
+
+  private static <T> Key<T> declare(
+      String name, Key.Type type, String defaultText, String range, String... choices) {
+    Key<T> key = new Key<>(name, type, defaultText, range, List.of(choices));
+    if (BY_NAME.put(name, key) != null) {
+      throw new IllegalStateException(name + " is declared twice");
+    }
+    return key;
+  }
+}
