@@ -41,11 +41,8 @@ final class MessageGenerator {
   /** What components of these names may say; others say anything. */
   private static final Map<String, String[]> WORDS =
       Map.of(
-          "schedule", new String[] {"constant", "cosine"},
-          "optimizer", new String[] {"sgd", "momentum", "adam"},
           "protocol", new String[] {"push", "exchange"},
           "capacity", new String[] {"law", "fixed", "own-model", "freshest", "last-updater"},
-          "mixing", new String[] {"uniform", "age", "staleness"},
           "kind", new String[] {"natural", "paced"},
           "delay", new String[] {"none", "fixed:0.05", "uniform:0,0.1", "exponential:0.05"},
           "links", new String[] {"", "*>*", "0>0-0", "0,0-0>*;*>0", "0-1000000>*"});

@@ -154,7 +154,8 @@ public final class VirtualRun {
   /** Whether nobody trains, and those that have not finished can be helped by nobody. */
   private boolean isStuck() {
     boolean nobodyTrains = cluster.count(LearnerState.RUNNING) == 0;
-    boolean helpless = !run.divergence().restart() || cluster.count(LearnerState.FINISHED) == 0;
+    boolean helpless =
+        !run.divergence().restartsFromPush() || cluster.count(LearnerState.FINISHED) == 0;
     return cluster.isIdle()
         || (nobodyTrains && cluster.count(LearnerState.QUARANTINED) > 0 && helpless);
   }

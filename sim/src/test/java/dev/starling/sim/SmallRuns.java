@@ -1,5 +1,11 @@
 package dev.starling.sim;
 
+import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
@@ -30,11 +36,13 @@ final class SmallRuns {
         "complete",
         true,
         limits,
-        new RunDescription.Steps(1, 16, 0.3, "constant", 0, 0, false, true),
+        new RunDescription.Steps(
+            1, 16, new OptimizerSettings(StepSchedule.constant(0.3), 0, 0), false, true),
         new RunDescription.Clock(clock, 10, 0, List.of(1.0)),
-        new RunDescription.Gossip("push", "law", 0, 1, false, 0.01, "uniform", 0.5),
-        new RunDescription.Versions(1024, 64),
-        new RunDescription.Divergence(1e6, true),
+        new RunDescription.Gossip(
+            "push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half()),
+        new VersionSettings(1024, 64),
+        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
         new RunDescription.Measuring(5, 0.1),
         RunDescription.Faults.NONE);
   }

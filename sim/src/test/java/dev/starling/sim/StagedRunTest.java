@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.RunAssembly;
@@ -103,11 +109,22 @@ class StagedRunTest {
             "complete",
             true,
             new RunDescription.Limits(UPDATES, 0, 0),
-            new RunDescription.Steps(1, 16, 0.3, "cosine", 0, 0, false, true),
+            new RunDescription.Steps(
+                1,
+                16,
+                new OptimizerSettings(StepSchedule.cosine(0.3, UPDATES, 0), 0, 0),
+                false,
+                true),
             new RunDescription.Clock("natural", 10, 0, List.of(1.0), 2, false),
-            new RunDescription.Gossip("push", "law", 0, 1, false, 0.01, "uniform", 0.5, algorithm),
-            new RunDescription.Versions(1024, 64),
-            new RunDescription.Divergence(1e6, true),
+            new RunDescription.Gossip(
+                "push",
+                "law",
+                0,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                algorithm),
+            new VersionSettings(1024, 64),
+            DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
             new RunDescription.Measuring(5, 0.1),
             RunDescription.Faults.NONE,
             ChurnPlan.NONE,

@@ -7,7 +7,13 @@ import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.data.partition.Partitioners;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.Models;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
@@ -19,12 +25,14 @@ import dev.starling.topology.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Makes the description of a run from its settings, key by key. */
 final class DescriptionReader {
   private static final String EXCHANGE = "exchange";
   private static final String ACCURACY = "accuracy:";
+  private static final double NANOS_PER_SECOND = 1e9;
   private static final String UNNAMED = "unnamed";
 
   private final Settings settings;
@@ -53,6 +61,7 @@ final class DescriptionReader {
   }
 
   private RunDescription describe() {
+    RunDescription.Limits limits = limits();
     return new RunDescription(
         UNNAMED,
         settings.get(Keys.SEED),
@@ -61,13 +70,12 @@ final class DescriptionReader {
         model(),
         settings.get(Keys.TOPOLOGY),
         settings.get(Keys.INIT).equals("common"),
-        limits(),
-        steps(),
+        limits,
+        steps(limits),
         clock(),
         gossip(),
-        new RunDescription.Versions(settings.get(Keys.FULL_UP_TO), settings.get(Keys.TRACKED)),
-        new RunDescription.Divergence(
-            settings.get(Keys.PARAMETER_BOUND), settings.get(Keys.RECOVERY).equals("restart")),
+        new VersionSettings(settings.get(Keys.FULL_UP_TO), settings.get(Keys.TRACKED)),
+        divergence(),
         new RunDescription.Measuring(
             settings.get(Keys.EVALUATION), settings.get(Keys.GRID), settings.get(Keys.WINDOW)),
         faults(),
@@ -141,17 +149,50 @@ final class DescriptionReader {
         "run.until", "must be accuracy:SHARE with a share in (0, 1], such as accuracy:0.85");
   }
 
-  private RunDescription.Steps steps() {
+  private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
         settings.get(Keys.TAU),
         settings.get(Keys.BATCH),
-        settings.get(Keys.OPTIMIZER),
-        settings.get(Keys.STEP_SIZE),
-        settings.get(Keys.SCHEDULE),
-        settings.get(Keys.MOMENTUM),
-        settings.get(Keys.WEIGHT_DECAY),
+        new OptimizerSettings(
+            optimizerRule(),
+            schedule(limits),
+            settings.get(Keys.MOMENTUM),
+            settings.get(Keys.WEIGHT_DECAY)),
         settings.get(Keys.ATOMIC),
         settings.get(Keys.OBJECTIVE).equals("pooled"));
+  }
+
+  private OptimizerSettings.Rule optimizerRule() {
+    String optimizer = settings.get(Keys.OPTIMIZER);
+    double momentum = settings.get(Keys.MOMENTUM);
+    if (optimizer.equals("sgd") && momentum > 0) {
+      throw new IllegalArgumentException(
+          "steps.momentum = "
+              + momentum
+              + " is nothing for steps.optimizer = sgd: say momentum there, or nothing");
+    }
+    if (optimizer.equals("momentum") && momentum == 0) {
+      throw new IllegalArgumentException(
+          "steps.momentum must be above 0 for steps.optimizer = momentum; 0.9 is usual");
+    }
+    return OptimizerSettings.Rule.valueOf(optimizer.toUpperCase(Locale.ROOT));
+  }
+
+  private StepSchedule schedule(RunDescription.Limits limits) {
+    double learningRate = settings.get(Keys.STEP_SIZE);
+    return settings.get(Keys.SCHEDULE).equals("constant")
+        ? StepSchedule.constant(learningRate)
+        : StepSchedule.cosine(
+            learningRate, limits.updates(), (long) (limits.seconds() * NANOS_PER_SECOND));
+  }
+
+  private DivergenceSettings divergence() {
+    return new DivergenceSettings(
+        settings.get(Keys.PARAMETER_BOUND),
+        DivergenceSettings.DEFAULT_LOSS_BOUND,
+        settings.get(Keys.RECOVERY).equals("restart")
+            ? DivergenceSettings.Recovery.RESTART_FROM_PUSH
+            : DivergenceSettings.Recovery.STAY_OUT);
   }
 
   private RunDescription.Clock clock() {
@@ -169,12 +210,20 @@ final class DescriptionReader {
         protocol(),
         settings.get(Keys.CAPACITY),
         settings.get(Keys.GOSSIP_RATE),
-        settings.get(Keys.STALENESS_TARGET),
-        settings.get(Keys.FEEDBACK),
-        settings.get(Keys.FEEDBACK_GAIN),
-        settings.get(Keys.MIXING),
-        settings.get(Keys.MIXING).equals("uniform") ? settings.get(Keys.WEIGHT) : 0.5,
+        new CapacitySettings.Law(
+            settings.get(Keys.STALENESS_TARGET),
+            settings.get(Keys.FEEDBACK),
+            settings.get(Keys.FEEDBACK_GAIN)),
+        mixing(),
         algorithm());
+  }
+
+  private GossipMixingRule mixing() {
+    return switch (settings.get(Keys.MIXING)) {
+      case "age" -> new GossipMixingRule.AgeWeighted();
+      case "staleness" -> new GossipMixingRule.StalenessWeighted();
+      default -> new GossipMixingRule.Uniform(settings.get(Keys.WEIGHT));
+    };
   }
 
   private String protocol() {
@@ -195,7 +244,7 @@ final class DescriptionReader {
             "algorithm.compression",
             Compressors.NONE,
             "changes what is sent, and exchange keeps the exact sum of two models");
-      } else if (!settings.get(Keys.MIXING).equals("uniform") || settings.get(Keys.WEIGHT) != 0.5) {
+      } else if (!mixing().equals(GossipMixingRule.half())) {
         requireUsual(
             "algorithm.compression",
             Compressors.NONE,

@@ -5,16 +5,11 @@ import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.StalenessLaw;
-import dev.starling.learning.settings.DivergenceSettings;
-import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
-import dev.starling.learning.settings.OptimizerSettings;
-import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
-import dev.starling.learning.settings.VersionSettings;
 
 /** Turns a run's description into the settings of one learner. */
 final class LearnerPlan {
@@ -31,25 +26,14 @@ final class LearnerPlan {
                 run.steps().atomic(),
                 pace(run, learner),
                 lead(run)))
-        .withOptimizer(
-            new OptimizerSettings(
-                rule(run.steps()),
-                schedule(run),
-                run.steps().momentum(),
-                run.steps().weightDecay()))
+        .withOptimizer(run.steps().optimizer())
         .withObjective(
             new Objective(run.steps().pooled(), meanSamples, Objective.DEFAULT_SCALE_CAP))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
-        .withMixing(mixing(run.gossip()))
+        .withMixing(run.gossip().mixing())
         .withCapacity(capacity(run.gossip()))
-        .withDivergence(
-            new DivergenceSettings(
-                run.divergence().parameterBound(),
-                DivergenceSettings.DEFAULT_LOSS_BOUND,
-                run.divergence().restart()
-                    ? DivergenceSettings.Recovery.RESTART_FROM_PUSH
-                    : DivergenceSettings.Recovery.STAY_OUT))
-        .withVersions(new VersionSettings(run.versions().fullUpTo(), run.versions().tracked()))
+        .withDivergence(run.divergence())
+        .withVersions(run.versions())
         .withCommonInit(run.commonInit());
   }
 
@@ -69,7 +53,7 @@ final class LearnerPlan {
 
   /** By how much a learner may be ahead: the more, the older is what is known of others. */
   private static int lead(RunDescription run) {
-    if (!run.divergence().restart()) {
+    if (!run.divergence().restartsFromPush()) {
       // Who diverges stands still for good, and would hold up all others.
       return 0;
     }
@@ -100,40 +84,13 @@ final class LearnerPlan {
     return new UpdatePace(rate, (long) (clock.computeDelaySeconds() * NANOS));
   }
 
-  private static OptimizerSettings.Rule rule(RunDescription.Steps steps) {
-    return switch (steps.optimizer()) {
-      case "adam" -> OptimizerSettings.Rule.ADAM;
-      case "momentum" -> OptimizerSettings.Rule.MOMENTUM;
-      default -> OptimizerSettings.Rule.SGD;
-    };
-  }
-
-  private static StepSchedule schedule(RunDescription run) {
-    double stepSize = run.steps().stepSize();
-    if (run.steps().schedule().equals("constant")) {
-      return StepSchedule.constant(stepSize);
-    }
-    return StepSchedule.cosine(
-        stepSize, run.limits().updates(), (long) (run.limits().seconds() * NANOS));
-  }
-
-  private static GossipMixingRule mixing(RunDescription.Gossip gossip) {
-    return switch (gossip.mixing()) {
-      case "age" -> new GossipMixingRule.AgeWeighted();
-      case "staleness" -> new GossipMixingRule.StalenessWeighted();
-      default -> new GossipMixingRule.Uniform(gossip.weight());
-    };
-  }
-
   private static CapacitySettings capacity(RunDescription.Gossip gossip) {
     return switch (gossip.capacity()) {
       case "fixed" -> new CapacitySettings.Fixed(gossip.rate());
       case "own-model" -> opportunistic(CapacitySettings.Scheme.OWN_MODEL, gossip);
       case "freshest" -> opportunistic(CapacitySettings.Scheme.FRESHEST, gossip);
       case "last-updater" -> opportunistic(CapacitySettings.Scheme.LAST_UPDATER, gossip);
-      default ->
-          new CapacitySettings.Law(
-              gossip.stalenessTarget(), gossip.feedback(), gossip.feedbackGain());
+      default -> gossip.law();
     };
   }
 

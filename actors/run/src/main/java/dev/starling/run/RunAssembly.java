@@ -10,6 +10,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.learning.stage.StageNetwork;
 import dev.starling.learning.stage.StagePlace;
@@ -189,7 +190,7 @@ public final class RunAssembly {
 
   /** The tracked learners of a run, which its description alone decides. */
   public static Origins originsOf(RunDescription run) {
-    RunDescription.Versions versions = run.versions();
+    VersionSettings versions = run.versions();
     return Origins.of(run.learners(), versions.fullUpTo(), versions.tracked(), run.seed());
   }
 

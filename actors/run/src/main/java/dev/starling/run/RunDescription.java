@@ -3,8 +3,14 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.VersionSettings;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Everything that decides how a run goes, as plain values: what the submitter writes, what every
@@ -40,8 +46,8 @@ public record RunDescription(
     Steps steps,
     Clock clock,
     Gossip gossip,
-    Versions versions,
-    Divergence divergence,
+    VersionSettings versions,
+    DivergenceSettings divergence,
     Measuring measuring,
     Faults faults,
     ChurnPlan churn,
@@ -67,7 +73,7 @@ public record RunDescription(
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
     churn.requireFits(learners, limits.seconds());
-    if (gossip.isInRounds() && !divergence.restart()) {
+    if (gossip.isInRounds() && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
           "divergence.recovery = stay-out does not go with "
               + gossip.algorithm().name()
@@ -168,8 +174,8 @@ public record RunDescription(
       Steps steps,
       Clock clock,
       Gossip gossip,
-      Versions versions,
-      Divergence divergence,
+      VersionSettings versions,
+      DivergenceSettings divergence,
       Measuring measuring,
       Faults faults,
       ChurnPlan churn,
@@ -211,8 +217,8 @@ public record RunDescription(
       Steps steps,
       Clock clock,
       Gossip gossip,
-      Versions versions,
-      Divergence divergence,
+      VersionSettings versions,
+      DivergenceSettings divergence,
       Measuring measuring,
       Faults faults) {
     this(
@@ -304,66 +310,29 @@ public record RunDescription(
   }
 
   /**
-   * The SGD steps.
+   * The local training.
    *
-   * @param perUpdate τ
-   * @param batch samples of a mini-batch
-   * @param optimizer {@code sgd}, {@code momentum} or {@code adam}
-   * @param schedule {@code constant} or {@code cosine}
-   * @param momentum 0 for {@code sgd}, above it for {@code momentum}; β₁ of {@code adam}
+   * @param perUpdate τ: local steps per update
+   * @param batch batch size
+   * @param optimizer handed to every learner as it is; a cosine schedule ends at the run's limits
    * @param atomic whether the τ steps run as one input, with no mixing in between
    * @param pooled whether steps are scaled so that all learners together minimise the pooled loss
    */
   public record Steps(
-      int perUpdate,
-      int batch,
-      String optimizer,
-      double stepSize,
-      String schedule,
-      double momentum,
-      double weightDecay,
-      boolean atomic,
-      boolean pooled) {
+      int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
     public Steps {
       Keys.TAU.require(perUpdate);
       Keys.BATCH.require(batch);
-      Keys.OPTIMIZER.require(optimizer);
-      Keys.STEP_SIZE.require(stepSize);
-      Keys.SCHEDULE.require(schedule);
-      Keys.MOMENTUM.require(momentum);
-      Keys.WEIGHT_DECAY.require(weightDecay);
-      if (optimizer.equals("sgd") && momentum > 0) {
-        throw new IllegalArgumentException(
-            "steps.momentum = "
-                + momentum
-                + " is nothing for steps.optimizer = sgd: say momentum there, or nothing");
-      }
-      if (optimizer.equals("momentum") && momentum == 0) {
-        throw new IllegalArgumentException(
-            "steps.momentum must be above 0 for steps.optimizer = momentum; 0.9 is usual");
-      }
     }
 
-    /** Of SGD, with momentum where that is above 0. */
-    public Steps(
-        int perUpdate,
-        int batch,
-        double stepSize,
-        String schedule,
-        double momentum,
-        double weightDecay,
-        boolean atomic,
-        boolean pooled) {
-      this(
-          perUpdate,
-          batch,
-          momentum > 0 ? "momentum" : "sgd",
-          stepSize,
-          schedule,
-          momentum,
-          weightDecay,
-          atomic,
-          pooled);
+    /** Returns the initial learning rate. */
+    public double stepSize() {
+      return optimizer.schedule().initialRate();
+    }
+
+    /** Returns the name of the learning-rate schedule, as in {@code steps.schedule}. */
+    public String schedule() {
+      return optimizer.schedule().shape().name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -430,11 +399,8 @@ public record RunDescription(
    *     an opportunistic scheme, {@code own-model}, {@code freshest} or {@code last-updater} (λ is
    *     the rate if that is above 0, else it follows the target)
    * @param rate λ: pushes per second of a learner; 0 for no gossip
-   * @param stalenessTarget S*: wanted mean staleness in updates
-   * @param feedback whether the law is trimmed by the staleness that learners see
-   * @param feedbackGain g of the trim
-   * @param mixing {@code uniform}, {@code age} or {@code staleness}
-   * @param weight w of uniform mixing
+   * @param law the staleness target and its controller; the opportunistic schemes use the target
+   * @param mixing decides the weight of a received model
    * @param algorithm what learners follow after each update, where all else here means nothing; or
    *     gossip
    */
@@ -442,21 +408,14 @@ public record RunDescription(
       String protocol,
       String capacity,
       double rate,
-      double stalenessTarget,
-      boolean feedback,
-      double feedbackGain,
-      String mixing,
-      double weight,
+      CapacitySettings.Law law,
+      GossipMixingRule mixing,
       AlgorithmSettings algorithm) {
     public Gossip {
       Keys.PROTOCOL.require(protocol);
       Keys.CAPACITY.require(capacity);
       Keys.GOSSIP_RATE.require(rate);
-      Keys.STALENESS_TARGET.require(stalenessTarget);
-      Keys.FEEDBACK_GAIN.require(feedbackGain);
-      Keys.MIXING.require(mixing);
-      Keys.WEIGHT.require(weight);
-      if (protocol.equals("exchange") && !(mixing.equals("uniform") && weight == 0.5)) {
+      if (protocol.equals("exchange") && !mixing.equals(GossipMixingRule.half())) {
         throw new IllegalArgumentException(
             "gossip.protocol = exchange keeps the sum of two models, which takes gossip.mixing ="
                 + " uniform and gossip.weight = 0.5");
@@ -468,21 +427,14 @@ public record RunDescription(
         String protocol,
         String capacity,
         double rate,
-        double stalenessTarget,
-        boolean feedback,
-        double feedbackGain,
-        String mixing,
-        double weight) {
-      this(
-          protocol,
-          capacity,
-          rate,
-          stalenessTarget,
-          feedback,
-          feedbackGain,
-          mixing,
-          weight,
-          AlgorithmSettings.GOSSIP);
+        CapacitySettings.Law law,
+        GossipMixingRule mixing) {
+      this(protocol, capacity, rate, law, mixing, AlgorithmSettings.GOSSIP);
+    }
+
+    /** Returns S*, the target for the mean staleness in updates. */
+    public double stalenessTarget() {
+      return law.target();
     }
 
     /** Whether learners turn to others after each update, and not at random times of rate λ. */
@@ -527,31 +479,6 @@ public record RunDescription(
 
     public boolean isExchange() {
       return protocol.equals("exchange");
-    }
-  }
-
-  /**
-   * The tracked origins.
-   *
-   * @param fullUpTo up to so many learners every origin is tracked
-   * @param tracked m: how many are tracked above that
-   */
-  public record Versions(int fullUpTo, int tracked) {
-    public Versions {
-      Keys.FULL_UP_TO.require(fullUpTo);
-      Keys.TRACKED.require(tracked);
-    }
-  }
-
-  /**
-   * What happens to a learner whose model diverges.
-   *
-   * @param parameterBound mean absolute parameter above which a model counts as diverged
-   * @param restart whether it starts again from the next push that it receives; else it stays out
-   */
-  public record Divergence(double parameterBound, boolean restart) {
-    public Divergence {
-      Keys.PARAMETER_BOUND.require(parameterBound);
     }
   }
 

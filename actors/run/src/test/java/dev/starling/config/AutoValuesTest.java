@@ -70,10 +70,10 @@ class AutoValuesTest {
       String given, String optimizer, double size, double momentum, double weightDecay) {
     RunDescription.Steps steps = set(given.split(" ")).describe("run").steps();
 
-    assertThat(steps.optimizer()).isEqualTo(optimizer);
+    assertThat(steps.optimizer().rule().name()).isEqualToIgnoringCase(optimizer);
     assertThat(steps.stepSize()).isEqualTo(size);
-    assertThat(steps.momentum()).isEqualTo(momentum);
-    assertThat(steps.weightDecay()).isEqualTo(weightDecay);
+    assertThat(steps.optimizer().momentum()).isEqualTo(momentum);
+    assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);
   }
 
   @Test

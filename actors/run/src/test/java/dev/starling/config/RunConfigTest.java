@@ -80,7 +80,7 @@ class RunConfigTest {
     assertThat(config.lanes()).hasValue(2);
     assertThat(config.outputDirectory()).contains(Path.of("out/here"));
     assertThat(config.boundsEnabled()).isFalse();
-    assertThat(run.divergence().restart()).isFalse();
+    assertThat(run.divergence().restartsFromPush()).isFalse();
     assertThat(run.steps().pooled()).isFalse();
   }
 

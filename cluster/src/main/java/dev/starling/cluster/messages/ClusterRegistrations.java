@@ -20,8 +20,14 @@ import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeCounts;
@@ -85,8 +91,14 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(125, RunDescription.Gossip.class)
         .record(133, AlgorithmSettings.class)
         .record(252, AlgorithmSettings.Value.class)
-        .record(126, RunDescription.Versions.class)
-        .record(127, RunDescription.Divergence.class)
+        .record(300, OptimizerSettings.class)
+        .record(301, StepSchedule.class)
+        .record(302, CapacitySettings.Law.class)
+        .record(303, GossipMixingRule.Uniform.class)
+        .record(304, GossipMixingRule.AgeWeighted.class)
+        .record(305, GossipMixingRule.StalenessWeighted.class)
+        .record(306, VersionSettings.class)
+        .record(307, DivergenceSettings.class)
         .record(128, RunDescription.Measuring.class)
         .record(129, RunDescription.Faults.class)
         .record(136, ChurnPlan.class)

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.ExchangeCounters;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +75,15 @@ class ExchangeOnLanesTest {
         pushes.topology(),
         false,
         pushes.limits(),
-        new RunDescription.Steps(1, 1, NO_STEP, "constant", 0, 0, false, true),
+        new RunDescription.Steps(
+            1, 1, new OptimizerSettings(StepSchedule.constant(NO_STEP), 0, 0), false, true),
         pushes.clock(),
-        new RunDescription.Gossip("exchange", "fixed", rate, 1, false, 0.01, "uniform", 0.5),
+        new RunDescription.Gossip(
+            "exchange",
+            "fixed",
+            rate,
+            CapacitySettings.Law.feedForward(1),
+            GossipMixingRule.half()),
         pushes.versions(),
         pushes.divergence(),
         pushes.measuring(),

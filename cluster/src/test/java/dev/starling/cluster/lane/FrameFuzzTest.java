@@ -3,6 +3,8 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -95,10 +97,19 @@ class FrameFuzzTest {
         plain.limits(),
         plain.steps(),
         plain.clock(),
-        new RunDescription.Gossip(protocol, capacity, 200, 1, true, 0.01, mixing, 0.5),
+        new RunDescription.Gossip(
+            protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing)),
         plain.versions(),
         plain.divergence(),
         plain.measuring(),
         plain.faults());
+  }
+
+  private static GossipMixingRule rule(String mixing) {
+    return switch (mixing) {
+      case "age" -> new GossipMixingRule.AgeWeighted();
+      case "staleness" -> new GossipMixingRule.StalenessWeighted();
+      default -> GossipMixingRule.half();
+    };
   }
 }

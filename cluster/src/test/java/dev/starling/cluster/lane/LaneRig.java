@@ -20,7 +20,13 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -266,11 +272,17 @@ public final class LaneRig implements AutoCloseable {
         "complete",
         true,
         new RunDescription.Limits(0, 3600, 0),
-        new RunDescription.Steps(1, 32, 0.1, "constant", 0, 0, false, true),
+        new RunDescription.Steps(
+            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true),
         clock,
-        new RunDescription.Gossip("push", "fixed", gossipRate, 1, false, 0.01, "uniform", 0.5),
-        new RunDescription.Versions(1024, 64),
-        new RunDescription.Divergence(1e6, true),
+        new RunDescription.Gossip(
+            "push",
+            "fixed",
+            gossipRate,
+            CapacitySettings.Law.feedForward(1),
+            GossipMixingRule.half()),
+        new VersionSettings(1024, 64),
+        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
         new RunDescription.Measuring(1, 0.02),
         faults);
   }

@@ -11,6 +11,8 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
+import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
@@ -233,7 +235,8 @@ class RunOverOwnDataTest {
         base.limits(),
         base.steps(),
         base.clock(),
-        new RunDescription.Gossip("push", capacity, rate, 1, false, 0.01, "uniform", 0.5),
+        new RunDescription.Gossip(
+            "push", capacity, rate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half()),
         base.versions(),
         base.divergence(),
         base.measuring(),

@@ -13,6 +13,12 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,11 +112,13 @@ public final class TestRun {
         "complete",
         true,
         limits,
-        new RunDescription.Steps(1, 32, 0.1, "constant", 0, 0, false, true),
+        new RunDescription.Steps(
+            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true),
         clock,
-        new RunDescription.Gossip("push", "law", 0, 1, false, 0.01, "uniform", 0.5),
-        new RunDescription.Versions(1024, 64),
-        new RunDescription.Divergence(1e6, true),
+        new RunDescription.Gossip(
+            "push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half()),
+        new VersionSettings(1024, 64),
+        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
         new RunDescription.Measuring(0.1, 0.02),
         RunDescription.Faults.NONE);
   }

@@ -1,6 +1,8 @@
 package dev.starling.sim.trial;
 
 import dev.starling.gossiprate.StalenessLaw;
+import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.sim.ChurnOptions;
@@ -47,7 +49,7 @@ final class TrialTheory {
     }
     boolean push = run.gossip().protocol().equals("push");
     int n = run.learners();
-    double w = run.gossip().weight();
+    double w = weight();
     double lambda = run.gossip().rate() * arriving;
     double staleness =
         run.gossip().isFixedRate()
@@ -59,7 +61,7 @@ final class TrialTheory {
       return figures;
     }
     if (!run.gossip().isFixedRate()) {
-      set(figures, LearnerFigure.GOSSIP_RATIO, run.gossip().feedback() ? 1 / arriving : 1);
+      set(figures, LearnerFigure.GOSSIP_RATIO, run.gossip().law().feedback() ? 1 / arriving : 1);
       return figures;
     }
     if (push) {
@@ -78,8 +80,8 @@ final class TrialTheory {
     boolean evenRates = run.clock().speeds().stream().distinct().count() == 1;
     boolean plain =
         run.steps().schedule().equals("constant")
-            && run.steps().optimizer().equals("sgd")
-            && run.steps().weightDecay() == 0
+            && run.steps().optimizer().rule() == OptimizerSettings.Rule.SGD
+            && run.steps().optimizer().weightDecay() == 0
             && run.gossip().protocol().equals("push");
     boolean onePiece = run.steps().atomic() || run.steps().perUpdate() == 1;
     if (plain && !evenRates) {
@@ -93,7 +95,7 @@ final class TrialTheory {
             run.learners(),
             run.clock().updateRate(),
             lambda,
-            run.gossip().weight(),
+            weight(),
             new QuadraticTheory.Pull(
                 run.steps().stepSize(),
                 run.steps().perUpdate(),
@@ -133,7 +135,7 @@ final class TrialTheory {
     return run.learners() > 1
         && run.topology().equals("complete")
         && run.clock().isPaced()
-        && run.gossip().mixing().equals("uniform")
+        && run.gossip().mixing() instanceof GossipMixingRule.Uniform
         && options.churn().equals(ChurnOptions.NONE)
         && options.network().equals(NetworkOptions.PERFECT.withLoss(options.network().loss(), 0))
         && (run.gossip().rate() > 0 || !run.gossip().isFixedRate());
@@ -141,5 +143,12 @@ final class TrialTheory {
 
   private static void set(double[] figures, LearnerFigure figure, double value) {
     figures[figure.ordinal()] = value;
+  }
+
+  /** Returns the weight of uniform mixing; NaN for the other rules, which have no theory. */
+  private double weight() {
+    return run.gossip().mixing() instanceof GossipMixingRule.Uniform uniform
+        ? uniform.weight()
+        : Double.NaN;
   }
 }
