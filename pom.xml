@@ -67,6 +67,7 @@
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <record-builder.version>47</record-builder.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -344,6 +345,13 @@
 
   <dependencies>
     <dependency>
+      <!-- Annotations only: the builders and copy methods that they generate need nothing at run time. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -390,6 +398,11 @@
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
                 <version>${errorprone.version}</version>
+              </path>
+              <path>
+                <groupId>io.soabase.record-builder</groupId>
+                <artifactId>record-builder-processor</artifactId>
+                <version>${record-builder.version}</version>
               </path>
             </annotationProcessorPaths>
           </configuration>

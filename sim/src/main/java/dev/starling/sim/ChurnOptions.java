@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.keys.Keys;
 import dev.starling.run.ChurnEvent;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -17,13 +18,15 @@ import java.util.List;
  * @param checkpointSeconds between two checkpoints of a learner, from the last of which it goes on
  *     when it comes back, 1 ms or more; 0 for none
  */
+@RecordBuilder
 public record ChurnOptions(
     List<ChurnEvent> events,
     double meanUpSeconds,
     double meanDownSeconds,
     boolean crashes,
     double detectionSeconds,
-    double checkpointSeconds) {
+    double checkpointSeconds)
+    implements ChurnOptionsBuilder.With {
   /** All learners stay for the whole run. */
   public static final ChurnOptions NONE = new ChurnOptions(List.of(), 0, 0, true, 0, 0);
 
@@ -46,11 +49,6 @@ public record ChurnOptions(
   /** Only the given events, known to the peers after {@code detectionSeconds}. */
   public static ChurnOptions of(List<ChurnEvent> events, double detectionSeconds) {
     return new ChurnOptions(events, 0, 0, true, detectionSeconds, 0);
-  }
-
-  public ChurnOptions withCheckpoints(double everySeconds) {
-    return new ChurnOptions(
-        events, meanUpSeconds, meanDownSeconds, crashes, detectionSeconds, everySeconds);
   }
 
   /** Whether a learner may be away at some time. */

@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.keys.Keys;
 import dev.starling.run.Latency;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -19,6 +20,7 @@ import java.util.List;
  * @param reorderingSeconds longest extra delay of a frame that is held up; it is uniform
  * @param partitions times at which learners cannot reach each other
  */
+@RecordBuilder
 public record NetworkOptions(
     int frameParameters,
     Latency latency,
@@ -28,7 +30,8 @@ public record NetworkOptions(
     double duplication,
     double reordering,
     double reorderingSeconds,
-    List<NetworkPartition> partitions) {
+    List<NetworkPartition> partitions)
+    implements NetworkOptionsBuilder.With {
   /** Each push arrives, at once, whole, in one piece. */
   public static final NetworkOptions PERFECT =
       new NetworkOptions(0, Latency.NONE, 0, 0, 0, 0, 0, 0, List.of());
@@ -52,99 +55,14 @@ public record NetworkOptions(
     partitions = List.copyOf(partitions);
   }
 
-  public NetworkOptions withFrameParameters(int changed) {
-    return new NetworkOptions(
-        changed,
-        latency,
-        bytesPerSecond,
-        loss,
-        frameLoss,
-        duplication,
-        reordering,
-        reorderingSeconds,
-        partitions);
-  }
-
-  public NetworkOptions withLatency(Latency changed) {
-    return new NetworkOptions(
-        frameParameters,
-        changed,
-        bytesPerSecond,
-        loss,
-        frameLoss,
-        duplication,
-        reordering,
-        reorderingSeconds,
-        partitions);
-  }
-
-  public NetworkOptions withBytesPerSecond(double changed) {
-    return new NetworkOptions(
-        frameParameters,
-        latency,
-        changed,
-        loss,
-        frameLoss,
-        duplication,
-        reordering,
-        reorderingSeconds,
-        partitions);
-  }
-
-  /**
-   * @param pushes share of the pushes that get lost whole
-   * @param frames share of the frames
-   */
+  /** Returns a copy that loses the given fractions of whole pushes and of single frames. */
   public NetworkOptions withLoss(double pushes, double frames) {
-    return new NetworkOptions(
-        frameParameters,
-        latency,
-        bytesPerSecond,
-        pushes,
-        frames,
-        duplication,
-        reordering,
-        reorderingSeconds,
-        partitions);
+    return with().loss(pushes).frameLoss(frames).build();
   }
 
-  public NetworkOptions withDuplication(double changed) {
-    return new NetworkOptions(
-        frameParameters,
-        latency,
-        bytesPerSecond,
-        loss,
-        frameLoss,
-        changed,
-        reordering,
-        reorderingSeconds,
-        partitions);
-  }
-
+  /** Returns a copy that delays a fraction of the frames by up to {@code seconds}. */
   public NetworkOptions withReordering(double share, double seconds) {
-    return new NetworkOptions(
-        frameParameters,
-        latency,
-        bytesPerSecond,
-        loss,
-        frameLoss,
-        duplication,
-        share,
-        seconds,
-        partitions);
-  }
-
-  public NetworkOptions withPartitions(List<NetworkPartition> changed) {
-    return new NetworkOptions(
-        frameParameters,
-        latency,
-        bytesPerSecond,
-        loss,
-        frameLoss,
-        duplication,
-        reordering,
-        reorderingSeconds,
-        changed);
+    return with().reordering(share).reorderingSeconds(seconds).build();
   }
 
   /** Whether a push can be handed over while it is asked for, from its source's own memory. */

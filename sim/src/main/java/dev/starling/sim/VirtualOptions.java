@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.keys.Keys;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * What virtual time needs to know beside the run's description. Immutable.
@@ -15,13 +16,15 @@ import dev.starling.keys.Keys;
  * @param churn of the learners
  * @param bursts in which their machines run
  */
+@RecordBuilder
 public record VirtualOptions(
     double stepSeconds,
     double stepJitter,
     int evaluatedLearners,
     NetworkOptions network,
     ChurnOptions churn,
-    Bursts bursts) {
+    Bursts bursts)
+    implements VirtualOptionsBuilder.With {
   /** Milliseconds per mini-batch, a perfect network, and nobody leaves. */
   public static final VirtualOptions DEFAULT =
       new VirtualOptions(0.001, 0.1, 100, NetworkOptions.PERFECT, ChurnOptions.NONE, Bursts.NONE);
@@ -37,18 +40,6 @@ public record VirtualOptions(
   }
 
   public VirtualOptions withStepTime(double seconds, double jitter) {
-    return new VirtualOptions(seconds, jitter, evaluatedLearners, network, churn, bursts);
-  }
-
-  public VirtualOptions withEvaluatedLearners(int changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, changed, network, churn, bursts);
-  }
-
-  public VirtualOptions withNetwork(NetworkOptions changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, changed, churn, bursts);
-  }
-
-  public VirtualOptions withChurn(ChurnOptions changed) {
-    return new VirtualOptions(stepSeconds, stepJitter, evaluatedLearners, network, changed, bursts);
+    return withStepSeconds(seconds).withStepJitter(jitter);
   }
 }

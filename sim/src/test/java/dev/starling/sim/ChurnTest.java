@@ -43,7 +43,7 @@ class ChurnTest {
         List.of(
             ChurnEvent.of(55, 3, ChurnEvent.Kind.CRASH),
             ChurnEvent.of(60, 3, ChurnEvent.Kind.JOIN));
-    try (BowlCluster bowls = run(ChurnOptions.of(events, 2).withCheckpoints(10), 50)) {
+    try (BowlCluster bowls = run(ChurnOptions.of(events, 2).withCheckpointSeconds(10), 50)) {
       long saved = bowls.cluster.learner(3).updatesMade();
       long known = bowls.cluster.learner(3).versions().of(0);
       bowls.runUntil(54.9);
@@ -72,7 +72,7 @@ class ChurnTest {
     try (BowlCluster bowls = run(ChurnOptions.NONE, 50)) {
       without = bowls.cluster.traceHash();
     }
-    try (BowlCluster bowls = run(ChurnOptions.NONE.withCheckpoints(0.7), 50)) {
+    try (BowlCluster bowls = run(ChurnOptions.NONE.withCheckpointSeconds(0.7), 50)) {
       assertThat(bowls.cluster.traceHash()).isEqualTo(without);
       assertThat(bowls.cluster.counters().updates()).isPositive();
     }
@@ -106,7 +106,7 @@ class ChurnTest {
             ChurnEvent.of(55, 3, ChurnEvent.Kind.CRASH),
             ChurnEvent.of(60, 3, ChurnEvent.Kind.JOIN));
     for (double checkpoint : new double[] {0, 10}) {
-      ChurnOptions churn = ChurnOptions.of(events, 2).withCheckpoints(checkpoint);
+      ChurnOptions churn = ChurnOptions.of(events, 2).withCheckpointSeconds(checkpoint);
       try (BowlCluster bowls = run(churn, 60)) {
         long before = bowls.cluster.learner(3).counters().updates();
         bowls.runUntil(100);

@@ -142,7 +142,7 @@ record FuzzPlan(
               ? ChurnEvent.speed(seconds, learner, 0.5 + random.nextDouble())
               : ChurnEvent.of(seconds, learner, kind));
     }
-    return ChurnOptions.of(events, detection).withCheckpoints(checkpoint);
+    return ChurnOptions.of(events, detection).withCheckpointSeconds(checkpoint);
   }
 
   boolean exchanges() {

@@ -62,7 +62,7 @@ public final class RunConfig {
 
   /** The same as {@link #describe()}, of a run of that name. */
   public RunDescription describe(String runId) {
-    return run.named(runId);
+    return run.withId(runId);
   }
 
   /** What only a run in virtual time asks for. */

@@ -129,7 +129,7 @@ public final class RunAssembly {
             + StartingModel.print(from)
             + RunInput.MODEL.open(description, () -> printOfModel(description.model()));
     requireSame(description.data().print(), print, node);
-    return new RunAssembly(description.with(print), share, from);
+    return new RunAssembly(description.withDataFingerprint(print), share, from);
   }
 
   private static Optional<DataSchema> schemaOf(Optional<SavedModel> from) {

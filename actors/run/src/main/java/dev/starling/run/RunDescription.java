@@ -9,6 +9,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.VersionSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,6 +35,7 @@ import java.util.Locale;
  * @param stageNodes for each learner the name of the node that is to hold its stage; empty to let
  *     the cluster choose
  */
+@RecordBuilder
 public record RunDescription(
     String id,
     long seed,
@@ -54,7 +56,8 @@ public record RunDescription(
     Checkpoints checkpoints,
     String from,
     int stages,
-    List<String> stageNodes) {
+    List<String> stageNodes)
+    implements RunDescriptionBuilder.With {
   public RunDescription {
     Check.text("run.id", id);
     Check.text("run.model", model);
@@ -117,48 +120,14 @@ public record RunDescription(
     return hash;
   }
 
-  /** The same run, with its learners saved as {@code next} has it. */
-  public RunDescription with(Checkpoints next) {
-    return with(id, data, next);
+  /** Returns a copy whose training data are placed as given. */
+  public RunDescription withPlacement(DataPlacement placement) {
+    return withData(data.withPlacement(placement));
   }
 
-  /** The same run, with its training data where {@code next} has it. */
-  public RunDescription with(DataPlacement next) {
-    return with(id, data.placed(next), checkpoints);
-  }
-
-  /** The same run, whose data are known by {@code print}, as {@link Data} has it. */
-  public RunDescription with(String print) {
-    return with(id, data.known(print), checkpoints);
-  }
-
-  /** The same run under another name. */
-  public RunDescription named(String name) {
-    return with(name, data, checkpoints);
-  }
-
-  private RunDescription with(String name, Data itsData, Checkpoints itsCheckpoints) {
-    return new RunDescription(
-        name,
-        seed,
-        learners,
-        itsData,
-        model,
-        topology,
-        commonInit,
-        limits,
-        steps,
-        clock,
-        gossip,
-        versions,
-        divergence,
-        measuring,
-        faults,
-        churn,
-        itsCheckpoints,
-        from,
-        stages,
-        stageNodes);
+  /** Returns a copy with the fingerprint of its data; see {@link Data#print}. */
+  public RunDescription withDataFingerprint(String fingerprint) {
+    return withData(data.withPrint(fingerprint));
   }
 
   /** Of a run whose learners each hold all of the model. */
@@ -253,23 +222,17 @@ public record RunDescription(
    * @param print of what all nodes read, by which they are known ({@link
    *     dev.starling.data.DataFingerprint}); "" before anybody has read them
    */
+  @RecordBuilder
   public record Data(
       String source,
       String split,
       DataPlacement placement,
       boolean areClassesBalanced,
-      String print) {
+      String print)
+      implements RunDescriptionDataBuilder.With {
     public Data {
       Check.text("data.source", source);
       Check.text("data.split", split);
-    }
-
-    Data placed(DataPlacement next) {
-      return new Data(source, split, next, areClassesBalanced, print);
-    }
-
-    Data known(String itsPrint) {
-      return new Data(source, split, placement, areClassesBalanced, itsPrint);
     }
 
     /** Of data that nobody has read yet. */

@@ -53,7 +53,7 @@ class SameDataTest {
   /** Nobody else knows the rows that a node has for itself. */
   @Test
   void shouldCompareTheHeldOutDataAloneWhereNodesHaveTheirOwn() throws IOException {
-    RunDescription run = opened(run().with(DataPlacement.LOCAL));
+    RunDescription run = opened(run().withPlacement(DataPlacement.LOCAL));
     Files.writeString(there.resolve("mine.csv"), "kind,age,height\ndog,1,2\n");
     assertThat(RunAssembly.countOwn(run, node(there))).isEqualTo(1);
     assertThat(RunAssembly.open(run, node(there)).description()).isEqualTo(run);

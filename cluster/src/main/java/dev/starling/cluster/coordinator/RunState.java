@@ -225,7 +225,7 @@ final class RunState {
   boolean hold(CoordinatorMessage.NodeHolds holds) {
     Optional<DataPlacement> known =
         node(holds.reporter()).flatMap(node -> dataAffinity.hear(node, holds, nodes.values()));
-    known.ifPresent(placement -> description = description.with(placement));
+    known.ifPresent(placement -> description = description.withPlacement(placement));
     return known.isPresent();
   }
 

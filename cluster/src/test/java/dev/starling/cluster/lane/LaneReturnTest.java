@@ -58,7 +58,7 @@ class LaneReturnTest {
 
   @Test
   void shouldGoOnFromWhatItHandedOver() throws Exception {
-    RunDescription run = LaneRig.describe(4, PACED, 200).with(saved());
+    RunDescription run = LaneRig.describe(4, PACED, 200).withCheckpoints(saved());
     try (LaneRig rig = new LaneRig(2, run)) {
       rig.begin();
       rig.awaitOnEachLane(LaneCounter.UPDATES, 20);
@@ -85,7 +85,7 @@ class LaneReturnTest {
 
   @Test
   void shouldSayThatACheckpointIsDamagedAndUseTheOneBefore() throws Exception {
-    RunDescription run = LaneRig.describe(2, PACED, 200).with(saved());
+    RunDescription run = LaneRig.describe(2, PACED, 200).withCheckpoints(saved());
     try (LaneRig rig = new LaneRig(1, run)) {
       rig.begin();
       rig.awaitMore(LaneCounter.CHECKPOINTS, 4);

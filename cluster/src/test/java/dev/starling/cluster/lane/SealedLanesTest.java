@@ -48,7 +48,7 @@ class SealedLanesTest {
   void shouldMixNothingThatSomebodyHasKeptOrMadeUp() {
     SharedDriver driver = driver();
     List<byte[]> former;
-    try (Lanes before = new Lanes(driver, RUN.named("former"), formerHere, formerThere);
+    try (Lanes before = new Lanes(driver, RUN.withId("former"), formerHere, formerThere);
         WireTap tap = new WireTap(driver, formerThere, before::cycle)) {
       former = tap.record(FRAMES);
     }

@@ -47,7 +47,7 @@ class CheckpointedRunTest {
     Checkpoints resumed = first.checkpoints().in(atTheEnd.toString()).resumed(1, seconds);
     try (ClusterNode node = TestRun.startNode(1)) {
       TestRun part = new TestRun();
-      node.submit(first.with(resumed), part.events::add);
+      node.submit(first.withCheckpoints(resumed), part.events::add);
       RunProgress progress = part.awaitUpdates(1);
       assertThat(progress.updatesMin()).as("updates that came along").isGreaterThan(10);
       assertThat(progress.elapsedSeconds()).isGreaterThan(seconds);
@@ -75,7 +75,7 @@ class CheckpointedRunTest {
       assertThat(total(result, LaneCounter.CHECKPOINTS)).isBetween((long) LEARNERS, 2L * LEARNERS);
       // The node has not forgotten the learners of the first part.
       part = new TestRun();
-      node.submit(first.with(first.checkpoints().resumed(1, 1)), part.events::add);
+      node.submit(first.withCheckpoints(first.checkpoints().resumed(1, 1)), part.events::add);
       assertThat(part.awaitUpdates(1).updatesMin())
           .isGreaterThanOrEqualTo(
               made.values().stream().mapToLong(Long::longValue).min().orElse(0));
@@ -119,7 +119,7 @@ class CheckpointedRunTest {
   private static RunDescription run(String id, long updates, Checkpoints checkpoints) {
     return TestRun.describe(
             id, LEARNERS, "digits", new RunDescription.Limits(updates, 0, 0), TestRun.paced(50))
-        .with(checkpoints);
+        .withCheckpoints(checkpoints);
   }
 
   private static void requireNobodyAheadOfItsOrigin(ClusterNode node) {

@@ -94,7 +94,7 @@ public final class Training {
     RunConfig config = RunConfig.load(Optional.empty(), keys);
     config.requireRealTime();
     RunDescription run = config.describe();
-    run = run.named(newId(run.seed()));
+    run = run.withId(newId(run.seed()));
     Path directory = plan.directory() == null ? folder.resolve("run") : plan.directory();
     return new TrainRequest(
         config,

@@ -3,6 +3,7 @@ package dev.starling.sim.staleness;
 import dev.starling.run.NamedTopology;
 import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * Complete configuration of a {@link StalenessEngine} run; equal experiments have equal outcomes.
@@ -19,6 +20,7 @@ import dev.starling.version.Origins;
  * @param ages whether to also measure the age of information, which doubles the counters per row
  * @param seed determines all randomness
  */
+@RecordBuilder
 public record StalenessExperiment(
     int learners,
     int trackedOrigins,
@@ -29,7 +31,8 @@ public record StalenessExperiment(
     double hopDelay,
     MeasuringWindow window,
     boolean ages,
-    long seed) {
+    long seed)
+    implements StalenessExperimentBuilder.With {
   /** A row of 64 versions takes one to four cache lines, depending on the counter width. */
   public static final int DEFAULT_TRACKED = 64;
 
@@ -64,80 +67,12 @@ public record StalenessExperiment(
         1);
   }
 
-  public StalenessExperiment withTrackedOrigins(int changed) {
-    return new StalenessExperiment(
-        learners, changed, topology, scheme, updates, gossip, hopDelay, window, ages, seed);
-  }
-
   /**
    * Returns a copy with another topology and window. The window is required because its times can
    * be derived only on the complete graph.
    */
   public StalenessExperiment withTopology(String changed, MeasuringWindow changedWindow) {
-    return new StalenessExperiment(
-        learners,
-        trackedOrigins,
-        changed,
-        scheme,
-        updates,
-        gossip,
-        hopDelay,
-        changedWindow,
-        ages,
-        seed);
-  }
-
-  public StalenessExperiment withScheme(Scheme changed) {
-    return new StalenessExperiment(
-        learners, trackedOrigins, topology, changed, updates, gossip, hopDelay, window, ages, seed);
-  }
-
-  public StalenessExperiment withUpdates(RenewalLaw changed) {
-    return new StalenessExperiment(
-        learners, trackedOrigins, topology, scheme, changed, gossip, hopDelay, window, ages, seed);
-  }
-
-  public StalenessExperiment withGossip(RenewalLaw changed) {
-    return new StalenessExperiment(
-        learners, trackedOrigins, topology, scheme, updates, changed, hopDelay, window, ages, seed);
-  }
-
-  public StalenessExperiment withHopDelay(double changed) {
-    return new StalenessExperiment(
-        learners, trackedOrigins, topology, scheme, updates, gossip, changed, window, ages, seed);
-  }
-
-  public StalenessExperiment withWindow(MeasuringWindow changed) {
-    return new StalenessExperiment(
-        learners, trackedOrigins, topology, scheme, updates, gossip, hopDelay, changed, ages, seed);
-  }
-
-  public StalenessExperiment withAges(boolean changed) {
-    return new StalenessExperiment(
-        learners,
-        trackedOrigins,
-        topology,
-        scheme,
-        updates,
-        gossip,
-        hopDelay,
-        window,
-        changed,
-        seed);
-  }
-
-  public StalenessExperiment withSeed(long changed) {
-    return new StalenessExperiment(
-        learners,
-        trackedOrigins,
-        topology,
-        scheme,
-        updates,
-        gossip,
-        hopDelay,
-        window,
-        ages,
-        changed);
+    return with().topology(changed).window(changedWindow).build();
   }
 
   /** Returns the tracked origins. */

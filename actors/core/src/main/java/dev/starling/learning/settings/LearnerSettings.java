@@ -1,6 +1,7 @@
 package dev.starling.learning.settings;
 
 import dev.starling.gossiprate.CapacitySettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * How a learner learns and gossips: the same record for every learner of a run, but for the pace of
@@ -19,6 +20,7 @@ import dev.starling.gossiprate.CapacitySettings;
  * @param slotCount pushes that may be under way to one learner at a time, at least 1; when one more
  *     arrives, the one that was quiet for longest is given up
  */
+@RecordBuilder
 public record LearnerSettings(
     UpdateSettings updates,
     OptimizerSettings optimizer,
@@ -29,7 +31,8 @@ public record LearnerSettings(
     DivergenceSettings divergence,
     VersionSettings versions,
     boolean commonInit,
-    int slotCount) {
+    int slotCount)
+    implements LearnerSettingsBuilder.With {
   private static final int DEFAULT_SLOTS = 16;
 
   public LearnerSettings {
@@ -62,141 +65,13 @@ public record LearnerSettings(
         DEFAULT_SLOTS);
   }
 
-  public LearnerSettings withUpdates(UpdateSettings changed) {
-    return new LearnerSettings(
-        changed,
-        optimizer,
-        objective,
-        gossip,
-        mixing,
-        capacity,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
   public LearnerSettings withPace(UpdatePace changed) {
-    return withUpdates(
-        new UpdateSettings(
-            updates.stepsPerUpdate(), updates.limit(), updates.atomic(), changed, updates.lead()));
-  }
-
-  public LearnerSettings withOptimizer(OptimizerSettings changed) {
-    return new LearnerSettings(
-        updates,
-        changed,
-        objective,
-        gossip,
-        mixing,
-        capacity,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withObjective(Objective changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        changed,
-        gossip,
-        mixing,
-        capacity,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withGossip(GossipSettings changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        changed,
-        mixing,
-        capacity,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withMixing(GossipMixingRule changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        gossip,
-        changed,
-        capacity,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withCapacity(CapacitySettings changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        gossip,
-        mixing,
-        changed,
-        divergence,
-        versions,
-        commonInit,
-        slotCount);
+    return withUpdates(updates.withPace(changed));
   }
 
   /** The same learner with nobody to gossip with. */
   public LearnerSettings alone() {
     return withGossip(GossipSettings.PUSH).withCapacity(new CapacitySettings.Fixed(0));
-  }
-
-  public LearnerSettings withDivergence(DivergenceSettings changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        gossip,
-        mixing,
-        capacity,
-        changed,
-        versions,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withVersions(VersionSettings changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        gossip,
-        mixing,
-        capacity,
-        divergence,
-        changed,
-        commonInit,
-        slotCount);
-  }
-
-  public LearnerSettings withCommonInit(boolean changed) {
-    return new LearnerSettings(
-        updates,
-        optimizer,
-        objective,
-        gossip,
-        mixing,
-        capacity,
-        divergence,
-        versions,
-        changed,
-        slotCount);
   }
 
   static void requireAtLeast(String name, long value, long least) {

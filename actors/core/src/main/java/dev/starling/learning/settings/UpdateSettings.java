@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * The updates of one learner.
  *
@@ -10,8 +12,10 @@ package dev.starling.learning.settings;
  * @param lead with no pace: by how many updates it may be ahead of a third of the others that it
  *     knows before it waits for news of them, for a moment; 0 for any
  */
+@RecordBuilder
 public record UpdateSettings(
-    int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
+    int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead)
+    implements UpdateSettingsBuilder.With {
 
   /** A learner that waits for nobody. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace) {

@@ -114,14 +114,17 @@ public final class TrainOptions {
     try {
       config = RunConfig.load(Optional.ofNullable(file), TrainKeyOption.overrides(sets, given));
       run = config.describe();
-      run = run.named(RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), run.seed()));
+      run = run.withId(RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), run.seed()));
     } catch (IllegalArgumentException fault) {
       throw namingTheOption(fault, given);
     }
     config.warnings().forEach(line -> console.people().println("starling: " + line));
     Path directory = config.outputDirectory().orElse(RunStore.DEFAULT.resolve(run.id()));
     return request(
-        config, run.with(StoppedRun.inside(directory, run.checkpoints())), directory, null);
+        config,
+        run.withCheckpoints(StoppedRun.inside(directory, run.checkpoints())),
+        directory,
+        null);
   }
 
   /** All that decides how a run goes on is in its directory: no option may say something else. */

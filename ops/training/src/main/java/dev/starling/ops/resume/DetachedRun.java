@@ -32,7 +32,7 @@ public final class DetachedRun {
       return Optional.empty();
     }
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
-    RunDescription first = config.describe(note.id()).with(note.data());
+    RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     Checkpoints checkpoints = StoppedRun.inside(directory, first.checkpoints());
     List<MetricsRow> rows =
         Files.isRegularFile(directory.metrics()) ? directory.readMetrics() : List.of();
@@ -41,7 +41,7 @@ public final class DetachedRun {
         new EarlierRun(
             directory,
             config,
-            first.with(
+            first.withCheckpoints(
                 note.resumed()
                     .map(from -> checkpoints.resumed(note.part(), from.atSeconds()))
                     .orElse(checkpoints)),

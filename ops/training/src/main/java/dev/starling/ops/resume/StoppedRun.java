@@ -38,7 +38,7 @@ public final class StoppedRun {
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
-    RunDescription first = config.describe(note.id()).with(note.data());
+    RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(
@@ -74,7 +74,7 @@ public final class StoppedRun {
     return new EarlierRun(
         directory,
         config,
-        first.with(checkpoints.resumed(note.part() + 1, seconds)),
+        first.withCheckpoints(checkpoints.resumed(note.part() + 1, seconds)),
         rows.stream().filter(row -> row.seconds() < seconds).toList(),
         Optional.of(resumed),
         lines(first, resumed, damaged, config),
