@@ -57,9 +57,9 @@ public final class Keys {
   public static final Key<Double> SECONDS =
       number("run.seconds", "0", RUN_SECONDS)
           .help(
-              "Time limit of the run in seconds; 0 for none.",
-              "The run ends at this limit or at run.updates, whichever comes first. The"
-                  + " option --seconds without --updates lifts the limit on updates.");
+              "Time limit of the run in seconds; 0 for none. Given as --seconds without --updates, it"
+                  + " is the only limit.",
+              "The run ends at this limit or at run.updates, whichever comes first.");
 
   public static final Key<String> UNTIL =
       text("run.until", "")
@@ -303,9 +303,9 @@ public final class Keys {
   public static final Key<Double> UPDATE_RATE =
       number("clock.update-rate", "20", "(0, inf)")
           .help(
-              "Updates per second of a paced learner of speed 1.",
-              "If the machine cannot sustain this rate (r), updates are late, which the"
-                  + " report shows. The option --update-rate also selects the paced clock.");
+              "Updates per second of a paced learner of speed 1. Given as --update-rate, it also"
+                  + " selects the paced clock.",
+              "If the machine cannot sustain this rate (r), updates are late, which the report shows.");
 
   public static final Key<Double> COMPUTE_DELAY =
       duration("clock.compute-delay", "0s", "[0, inf)")
@@ -735,7 +735,7 @@ public final class Keys {
       integer("cluster.lanes", "auto", "[1, inf)")
           .help(
               "Worker threads (lanes) that run learners.",
-              "A lane that shares its core leaves its learners stale.")
+              "A node accepts at most 256. A lane that shares its core leaves its learners stale.")
           .auto(
               "auto",
               "one per core but one, or fewer if the transport's buffers would not fit in"
