@@ -21,6 +21,8 @@ class StarlingTest {
       value = {
         "trian | USAGE | did you mean train?",
         "train --lerners 4 | USAGE | unknown option '--lerners': did you mean --learners?",
+        "train --splt iid | USAGE | unknown option '--splt': did you mean --split?",
+        "train --partiton iid | USAGE | unknown option '--partiton': did you mean --partition?",
         "node --jion 10.0.0.1 | USAGE | unknown option '--jion': did you mean --join?",
         "node --nmae=ward-3 | USAGE | unknown option '--nmae=ward-3': did you mean --name?",
         "train --jion 10.0.0.1 | USAGE | '--jion': did you mean --join of 'starling node'?",

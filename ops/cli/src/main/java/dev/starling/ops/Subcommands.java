@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -132,7 +133,9 @@ final class Subcommands {
     List<String> names =
         command.getCommandSpec().options().stream()
             .filter(option -> !option.hidden())
-            .map(option -> bare(option.longestName()))
+            .flatMap(option -> Stream.of(option.names()))
+            .filter(name -> name.startsWith("--"))
+            .map(Subcommands::bare)
             .toList();
     String near = NearestName.of(bare, names);
     return near.isEmpty() ? "" : "--" + near;
