@@ -7,6 +7,7 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.config.RunConfig;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunDescription;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -138,7 +139,7 @@ public class NodePushBenchmark {
 
   private long mixed() {
     long[] total = new long[1];
-    node.readLearners(learner -> total[0] += learner.counters().pushesMixed());
+    node.readLearners(learner -> total[0] += learner.counters().get(LearnerCounter.PUSHES_MIXED));
     return total[0];
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 
 /**
@@ -22,8 +23,8 @@ record Progress(
     return new Progress(
         cluster.nowNs() / NANOS,
         cluster.learnerSeconds(),
-        counters.updates(),
-        counters.pushesMixed(),
+        counters.get(LearnerCounter.UPDATES),
+        counters.get(LearnerCounter.PUSHES_MIXED),
         cluster.stalenessSamples(),
         cluster.stalenessSampleSum());
   }

@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LastLearners;
@@ -128,10 +129,10 @@ final class RowMaker {
         law.among(live()).requiredGossipRate(now.updateRateSince(before)),
         network.bytes(),
         network.sent(),
-        counters.pushesMixed(),
-        counters.pushesPartial(),
+        counters.get(LearnerCounter.PUSHES_MIXED),
+        counters.get(LearnerCounter.PUSHES_PARTIAL),
         network.lost(),
-        counters.pushesBusy(),
+        counters.get(LearnerCounter.PUSHES_BUSY),
         network.framesFaulty() + network.framesAbsent() + counters.framesRefused(),
         null,
         Clamp.of(carried()));

@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
@@ -39,8 +40,12 @@ final class SummaryMaker {
     measured =
         new MeasuredRun(
             run,
-            hasWindow() ? outcome.window().updateRate() : overall(outcome.counters().updates()),
-            hasWindow() ? outcome.window().gossipRate() : overall(outcome.counters().pushesMixed()),
+            hasWindow()
+                ? outcome.window().updateRate()
+                : overall(outcome.counters().get(LearnerCounter.UPDATES)),
+            hasWindow()
+                ? outcome.window().gossipRate()
+                : overall(outcome.counters().get(LearnerCounter.PUSHES_MIXED)),
             outcome.window().updatesPerLearner(),
             outcome.learners().stream().mapToLong(LearnerResult::updates).min().orElse(0),
             outcome.learners().stream().mapToLong(LearnerResult::updates).max().orElse(0));
@@ -69,7 +74,7 @@ final class SummaryMaker {
                     .filter(LearnerResult::hasDiverged)
                     .map(learner -> new DivergenceSummary.Diverged(learner.learner(), null))
                     .toList(),
-                outcome.counters().quarantines()))
+                outcome.counters().get(LearnerCounter.QUARANTINES)))
         .churn(churn())
         .stages(
             StagesSummary.of(
@@ -93,7 +98,7 @@ final class SummaryMaker {
 
   private UpdateSummary updates() {
     return new UpdateSummary(
-        outcome.counters().updates(),
+        outcome.counters().get(LearnerCounter.UPDATES),
         measured.updateRate(),
         measured.configuredUpdateRate(),
         null,
@@ -108,15 +113,17 @@ final class SummaryMaker {
         measured.configuredGossipRate(),
         measured.requiredGossipRate(),
         outcome.network().sent(),
-        counters.pushesMixed(),
-        counters.pushesPartial(),
+        counters.get(LearnerCounter.PUSHES_MIXED),
+        counters.get(LearnerCounter.PUSHES_PARTIAL),
         outcome.network().lost(),
-        counters.pushesBusy(),
+        counters.get(LearnerCounter.PUSHES_BUSY),
         dropped(),
         outcome.network().bytes(),
         null,
         Clamp.everHeld(outcome.carried()),
-        Packing.of(counters.pushesPacked, counters.updatesSlowed));
+        Packing.of(
+            counters.get(LearnerCounter.PUSHES_PACKED),
+            counters.get(LearnerCounter.UPDATES_SLOWED)));
   }
 
   private Map<String, Long> dropped() {
@@ -124,10 +131,13 @@ final class SummaryMaker {
     Map<String, Long> dropped = new TreeMap<>();
     dropped.put("absent", outcome.network().framesAbsent());
     dropped.put("fault", outcome.network().framesFaulty());
-    dropped.put("insane", counters.framesInsane());
+    dropped.put("insane", counters.get(LearnerCounter.FRAMES_INSANE));
     dropped.put(
-        "misfit", counters.framesRefused() - counters.framesInsane() - counters.framesAfterStop());
-    dropped.put("stopped", counters.framesAfterStop());
+        "misfit",
+        counters.framesRefused()
+            - counters.get(LearnerCounter.FRAMES_INSANE)
+            - counters.get(LearnerCounter.FRAMES_AFTER_STOP));
+    dropped.put("stopped", counters.get(LearnerCounter.FRAMES_AFTER_STOP));
     dropped.put("withheld", outcome.network().framesWithheld());
     dropped.values().removeIf(frames -> frames == 0);
     return dropped;

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -203,7 +204,7 @@ final class VirtualSlot implements LearnerEffects {
     if (log != null) {
       log.onStep(nowNs);
     }
-    pace.beginStep(learner.counters().updates());
+    pace.beginStep(learner.counters().get(LearnerCounter.UPDATES));
     learner.onStep(nowNs, effects);
     pace.endStep();
     noteState();
@@ -222,9 +223,9 @@ final class VirtualSlot implements LearnerEffects {
     if (log != null) {
       log.onFrame(frame, nowNs);
     }
-    long mixed = learner.counters().pushesMixed();
+    long mixed = learner.counters().get(LearnerCounter.PUSHES_MIXED);
     learner.onFrame(frame, nowNs, effects);
-    boolean isMixed = learner.counters().pushesMixed() > mixed;
+    boolean isMixed = learner.counters().get(LearnerCounter.PUSHES_MIXED) > mixed;
     if (isMixed) {
       lastMixedNs = nowNs;
       cluster.links().onMixed(frame.source(), id, nowNs);
@@ -292,7 +293,7 @@ final class VirtualSlot implements LearnerEffects {
     if (kind == Wake.GOSSIP) {
       cluster.wakeAt(id, kind, deadlineNs);
     } else if (paced) {
-      long updates = learner.counters().updates();
+      long updates = learner.counters().get(LearnerCounter.UPDATES);
       cluster.wakeAt(id, kind, pace.passesAt(deadlineNs, updates, cluster.nowNs()));
     } else {
       pace.passAt(Math.max(deadlineNs, cluster.nowNs()) + stepTimeNs());

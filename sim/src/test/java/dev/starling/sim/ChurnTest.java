@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.measure.LearnerActivity;
@@ -74,7 +75,7 @@ class ChurnTest {
     }
     try (BowlCluster bowls = run(ChurnOptions.NONE.withCheckpointSeconds(0.7), 50)) {
       assertThat(bowls.cluster.traceHash()).isEqualTo(without);
-      assertThat(bowls.cluster.counters().updates()).isPositive();
+      assertThat(bowls.cluster.counters().get(LearnerCounter.UPDATES)).isPositive();
     }
   }
 
@@ -85,10 +86,10 @@ class ChurnTest {
       long updates = 0;
       for (int second = 1; second <= 100; second++) {
         bowls.runUntil(second);
-        assertThat(bowls.cluster.counters().updates())
+        assertThat(bowls.cluster.counters().get(LearnerCounter.UPDATES))
             .as("seed %d, second %d", SEED, second)
             .isGreaterThanOrEqualTo(updates);
-        updates = bowls.cluster.counters().updates();
+        updates = bowls.cluster.counters().get(LearnerCounter.UPDATES);
       }
       // r = 1, and each is there for 10 s of 13.
       assertThat(updates / bowls.cluster.learnerSeconds())
@@ -108,7 +109,7 @@ class ChurnTest {
     for (double checkpoint : new double[] {0, 10}) {
       ChurnOptions churn = ChurnOptions.of(events, 2).withCheckpointSeconds(checkpoint);
       try (BowlCluster bowls = run(churn, 60)) {
-        long before = bowls.cluster.learner(3).counters().updates();
+        long before = bowls.cluster.learner(3).counters().get(LearnerCounter.UPDATES);
         bowls.runUntil(100);
         LearnerActivity back = bowls.cluster.activities(id -> 1).get(3);
         assertThat(back.learner()).isEqualTo(3);
@@ -116,7 +117,7 @@ class ChurnTest {
         assertThat(back.expectedUpdates()).isEqualTo(40);
         assertThat(back.updates())
             .as("checkpoints every %s s, seed %d", checkpoint, SEED)
-            .isEqualTo(bowls.cluster.learner(3).counters().updates() - before);
+            .isEqualTo(bowls.cluster.learner(3).counters().get(LearnerCounter.UPDATES) - before);
       }
     }
   }
@@ -177,12 +178,13 @@ class ChurnTest {
               .withChurn(ChurnOptions.of(List.of(ChurnEvent.speed(1000, 1, 0.25)), 0));
       try (BowlCluster bowls = new BowlCluster(2, SEED, i -> settings, i -> 0, 1, options)) {
         bowls.start().runUntil(1000);
-        long before = bowls.cluster.learner(1).counters().updates();
+        long before = bowls.cluster.learner(1).counters().get(LearnerCounter.UPDATES);
         bowls.runUntil(3000);
-        long slow = bowls.cluster.learner(1).counters().updates() - before;
+        long slow = bowls.cluster.learner(1).counters().get(LearnerCounter.UPDATES) - before;
         assertThat(before).as("paced %s", paced).isBetween(900L, 1100L);
         assertThat(slow).as("paced %s", paced).isBetween(440L, 560L);
-        assertThat(bowls.cluster.learner(0).counters().updates()).isBetween(2850L, 3150L);
+        assertThat(bowls.cluster.learner(0).counters().get(LearnerCounter.UPDATES))
+            .isBetween(2850L, 3150L);
       }
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.baseline.Fingerprint;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.params.ParameterVector;
@@ -115,7 +116,8 @@ final class FuzzRun implements AutoCloseable {
     for (int id = 0; id < plan.learners(); id++) {
       Learner learner = cluster.learner(id);
       boolean runs = learner != null && learner.state() == LearnerState.RUNNING;
-      updates[id] = runs && plan.trains() ? learner.counters().updates() : Long.MAX_VALUE;
+      updates[id] =
+          runs && plan.trains() ? learner.counters().get(LearnerCounter.UPDATES) : Long.MAX_VALUE;
       newest[id] = cluster.newestVersion(id);
     }
   }
@@ -124,8 +126,10 @@ final class FuzzRun implements AutoCloseable {
     for (int id = 0; id < plan.learners(); id++) {
       Learner learner = cluster.learner(id);
       boolean runs = learner != null && learner.state() == LearnerState.RUNNING;
-      if (runs && updates[id] < Long.MAX_VALUE && learner.counters().quarantines() == 0) {
-        boolean isSame = learner.counters().updates() >= updates[id];
+      if (runs
+          && updates[id] < Long.MAX_VALUE
+          && learner.counters().get(LearnerCounter.QUARANTINES) == 0) {
+        boolean isSame = learner.counters().get(LearnerCounter.UPDATES) >= updates[id];
         assertThat(!isSame || cluster.newestVersion(id) > newest[id])
             .as("learner %d has made an update in the second half", id)
             .isTrue();
@@ -137,7 +141,7 @@ final class FuzzRun implements AutoCloseable {
     NetworkCounters network = cluster.network();
     LearnerCounters learners = cluster.counters();
     if (!plan.exchanges()) {
-      assertThat(network.sent()).as("sent").isEqualTo(learners.pushesAsked());
+      assertThat(network.sent()).as("sent").isEqualTo(learners.get(LearnerCounter.PUSHES_ASKED));
       checkPushes(network, learners);
     }
     assertThat(network.delivered() + network.lost() + network.inFlight())
@@ -150,11 +154,14 @@ final class FuzzRun implements AutoCloseable {
     for (FuzzWitness witness : witnesses) {
       begun += witness.begun();
     }
-    assertThat(learners.pushesMixed() + learners.pushesPartial())
+    assertThat(
+            learners.get(LearnerCounter.PUSHES_MIXED) + learners.get(LearnerCounter.PUSHES_PARTIAL))
         .as("mixed + partial of %s", network)
         .isEqualTo(begun);
-    if (plan.keepsPushesApart() && learners.framesInQuarantine() == 0) {
-      assertThat(learners.pushesMixed() + learners.pushesPartial())
+    if (plan.keepsPushesApart() && learners.get(LearnerCounter.FRAMES_IN_QUARANTINE) == 0) {
+      assertThat(
+              learners.get(LearnerCounter.PUSHES_MIXED)
+                  + learners.get(LearnerCounter.PUSHES_PARTIAL))
           .as("mixed + partial, where sent = mixed + partial + lost + in flight; %s", network)
           .isEqualTo(network.sent() - network.lost() - network.inFlight());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.LearnerSettings;
@@ -35,9 +36,9 @@ class LentPushTest {
             .as("seed %d", seed)
             .usingRecursiveComparison()
             .isEqualTo(ending(framed.cluster));
-        insane += lent.cluster.counters().framesInsane();
-        inQuarantine += lent.cluster.counters().framesInQuarantine();
-        restarts += lent.cluster.counters().restarts();
+        insane += lent.cluster.counters().get(LearnerCounter.FRAMES_INSANE);
+        inQuarantine += lent.cluster.counters().get(LearnerCounter.FRAMES_IN_QUARANTINE);
+        restarts += lent.cluster.counters().get(LearnerCounter.RESTARTS);
       }
     }
     assertThat(List.of(insane, inQuarantine, restarts)).allMatch(count -> count > 100);
@@ -57,7 +58,7 @@ class LentPushTest {
       target.onFrame(
           push, bowls.cluster.nowNs(), new VirtualSlot(0, bowls.cluster, true, 0, 0, null));
 
-      assertThat(target.counters().pushesMixed()).isEqualTo(1);
+      assertThat(target.counters().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
       assertThat(target.versions().of(1)).isEqualTo(source.versions().own()).isPositive();
       assertThat(target.parameters().get(2)).isEqualTo(source.parameters().get(2) / 2).isPositive();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.run.Latency;
 import dev.starling.wire.FrameWriter;
@@ -26,7 +27,8 @@ class NetworkFaultsTest {
       NetworkCounters network = bowls.cluster.network();
       assertThat(network.copiedBytes()).isZero();
       assertThat(network.delivered()).isEqualTo(network.sent()).isGreaterThan(1000);
-      assertThat(bowls.cluster.counters().pushesMixed()).isEqualTo(network.sent());
+      assertThat(bowls.cluster.counters().get(LearnerCounter.PUSHES_MIXED))
+          .isEqualTo(network.sent());
     }
   }
 
@@ -67,7 +69,7 @@ class NetworkFaultsTest {
       assertThat(bowls.cluster.network().sent() / 8000.0)
           .as("seed %d", SEED)
           .isCloseTo(2.0 / 3, Percentage.withPercentage(3));
-      assertThat(counters.pushesBusy() / 8000.0)
+      assertThat(counters.get(LearnerCounter.PUSHES_BUSY) / 8000.0)
           .as("seed %d", SEED)
           .isCloseTo(4.0 / 3, Percentage.withPercentage(3));
     }
@@ -97,10 +99,10 @@ class NetworkFaultsTest {
       double sent = bowls.cluster.network().sent();
       // Two of versions, 4 in each, and one of parameters.
       int frames = 3;
-      assertThat(counters.pushesMixed() / sent)
+      assertThat(counters.get(LearnerCounter.PUSHES_MIXED) / sent)
           .as("seed %d", SEED)
           .isCloseTo(StrictMath.pow(0.9, frames), Percentage.withPercentage(3));
-      assertThat(counters.pushesPartial()).isPositive();
+      assertThat(counters.get(LearnerCounter.PUSHES_PARTIAL)).isPositive();
     }
   }
 
@@ -111,7 +113,8 @@ class NetworkFaultsTest {
       assertThat((double) network.duplicated() / network.sent())
           .as("seed %d", SEED)
           .isCloseTo(0.5, Percentage.withPercentage(5));
-      assertThat(bowls.cluster.counters().pushesMixed()).isEqualTo(network.sent());
+      assertThat(bowls.cluster.counters().get(LearnerCounter.PUSHES_MIXED))
+          .isEqualTo(network.sent());
     }
   }
 

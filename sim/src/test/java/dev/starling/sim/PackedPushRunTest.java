@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.learning.message.LearnerCounter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,8 +40,8 @@ class PackedPushRunTest {
   void shouldFirstSendLessAndThenSlowTheLearners(String bandwidth, boolean packs, boolean slows) {
     VirtualOutcome outcome = Configured.run(ADAPTIVE + "network.bandwidth=" + bandwidth);
 
-    assertThat(outcome.counters().pushesPacked > 0).isEqualTo(packs);
-    assertThat(outcome.counters().updatesSlowed > 0).isEqualTo(slows);
+    assertThat(outcome.counters().get(LearnerCounter.PUSHES_PACKED) > 0).isEqualTo(packs);
+    assertThat(outcome.counters().get(LearnerCounter.UPDATES_SLOWED) > 0).isEqualTo(slows);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.sun.management.ThreadMXBean;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.run.Latency;
@@ -71,7 +72,7 @@ class PrefetchSchedulerTest {
                 + " data.split=iid run.model=linear steps.batch=1 steps.size=0.01 run.updates=5"
                 + " gossip.mixing=staleness");
 
-    assertThat(outcome.counters().pushesMixed()).isEqualTo(mixed);
+    assertThat(outcome.counters().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(mixed);
     assertThat(outcome.learners().stream().mapToDouble(each -> each.test().loss()).sum() / LEARNERS)
         .isCloseTo(meanLoss, withinPercentage(1e-4));
   }

@@ -7,6 +7,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -81,7 +82,7 @@ class StagedRunTest {
               }
             });
 
-    assertThat(outcome.counters().quarantines).isBetween(1L, 2L * STAGES);
+    assertThat(outcome.counters().get(LearnerCounter.QUARANTINES)).isBetween(1L, 2L * STAGES);
     assertThat(outcome.learners()).allMatch(learner -> learner.updates() == UPDATES);
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.9);
   }

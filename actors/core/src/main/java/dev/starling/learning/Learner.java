@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -417,7 +418,7 @@ public final class Learner implements AutoCloseable {
   private void turnToAPeer(long nowNs, LearnerEffects effects) {
     int peer = peers.draw();
     if (peer < 0) {
-      counters.pushesWithoutPeer++;
+      counters.increment(LearnerCounter.PUSHES_WITHOUT_PEER);
     } else if (!check.isSane()) {
       quarantine("the model is no longer finite and within its bound", nowNs, effects);
     } else {
@@ -427,11 +428,11 @@ public final class Learner implements AutoCloseable {
 
   private boolean refuses(FrameView frame) {
     if (state == LearnerState.STOPPED || state == LearnerState.CLOSED) {
-      counters.framesAfterStop++;
+      counters.increment(LearnerCounter.FRAMES_AFTER_STOP);
     } else if (frame.target() != id) {
-      counters.framesMisdirected++;
+      counters.increment(LearnerCounter.FRAMES_MISDIRECTED);
     } else if (isOut()) {
-      counters.framesInQuarantine++;
+      counters.increment(LearnerCounter.FRAMES_IN_QUARANTINE);
     } else {
       return false;
     }
@@ -445,7 +446,7 @@ public final class Learner implements AutoCloseable {
 
   private void quarantine(String reason, long nowNs, LearnerEffects effects) {
     state = LearnerState.QUARANTINED;
-    counters.quarantines++;
+    counters.increment(LearnerCounter.QUARANTINES);
     protocol.abandonAll();
     gossip.disarm();
     effects.quarantined("learner " + id + " has diverged: " + reason);
@@ -508,7 +509,7 @@ public final class Learner implements AutoCloseable {
   }
 
   private void restart(long nowNs, LearnerEffects effects) {
-    counters.restarts++;
+    counters.increment(LearnerCounter.RESTARTS);
     countHeard();
     updates.reset();
     resume(nowNs, effects);

@@ -1,5 +1,7 @@
 package dev.starling.learning;
 
+import dev.starling.learning.message.LearnerCounter;
+
 /**
  * Software prefetcher that loads learners into the CPU cache shortly before their inputs. Thousands
  * of learners do not fit in the cache, and an input chases pointers through some twenty dependent
@@ -66,8 +68,9 @@ public final class LearnerPrefetcher {
   }
 
   private static long ofAnyInput(Learner learner) {
-    return learner.counters().steps
-        + learner.counters().framesMixed
+    return learner.counters().get(LearnerCounter.STEPS)
+        + learner.counters().get(LearnerCounter.PUSHES_ABANDONED)
+        + learner.counters().get(LearnerCounter.FRAMES_MIXED)
         + learner.versions().own()
         + learner.versions().count()
         + learner.parameters().length()

@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.Objective;
@@ -54,7 +55,7 @@ public final class ObjectiveScale {
     }
     double scale = shareOfSamples * (hasBursts ? rates.ratioOfAll() : rates.ratio());
     if (scale > cap) {
-      counters.scaleCapped++;
+      counters.increment(LearnerCounter.SCALE_CAPPED);
       return cap;
     }
     return scale;

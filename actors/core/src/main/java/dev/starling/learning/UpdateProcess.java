@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
@@ -160,7 +161,7 @@ final class UpdateProcess implements AutoCloseable {
     double loss = 0;
     while (stepsDone < until && guard.isSane(loss)) {
       loss = training.step(theta, (updatesMade() + lead) * settings.stepsPerUpdate() + stepsDone);
-      counters.steps++;
+      counters.increment(LearnerCounter.STEPS);
       stepsDone++;
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
     }
@@ -179,7 +180,7 @@ final class UpdateProcess implements AutoCloseable {
   void countUpdate(long nowNs, LearnerEffects effects) {
     stepsDone = 0;
     versions.advanceOwn();
-    counters.updates++;
+    counters.increment(LearnerCounter.UPDATES);
     if (clock.isPaced()) {
       effects.record(LearnerEffects.Measure.UPDATE_LATENESS_NS, (double) clock.latenessNs(nowNs));
     }
@@ -198,7 +199,7 @@ final class UpdateProcess implements AutoCloseable {
     long dueNs = held ? nowNs + MAX_HOLD_NS : isAhead ? nowNs + waitNs() : clock.next(nowNs);
     earliestNs = allowedNs > nowNs ? allowedNs : Long.MIN_VALUE;
     if (earliestNs > dueNs) {
-      counters.updatesSlowed++;
+      counters.increment(LearnerCounter.UPDATES_SLOWED);
       clock.start(earliestNs);
     }
     wake(dueNs, effects);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.LearnerSettings;
@@ -53,7 +54,7 @@ class LearnerTest {
       assertThat(effects.stepAtNs).isEqualTo(step);
     }
     assertThat(learner.versions().own()).isEqualTo(2);
-    assertThat(learner.counters().steps()).isEqualTo(7);
+    assertThat(learner.counters().get(LearnerCounter.STEPS)).isEqualTo(7);
     // y − 1 halves with every step from y = 0 on.
     assertThat(learner.parameters().get(0)).isEqualTo(1 - 1 / 128f);
   }
@@ -103,8 +104,8 @@ class LearnerTest {
     }
     assertThat(started).isLessThan(late);
     assertThat((double) ticks).as("λ·t = 200, seed %d", SEED).isCloseTo(200, within(45.0));
-    assertThat(learner.counters().ticksBehind()).isEqualTo(ticks - 1);
-    assertThat(learner.counters().pushesSent()).isEqualTo(ticks);
+    assertThat(learner.counters().get(LearnerCounter.TICKS_BEHIND)).isEqualTo(ticks - 1);
+    assertThat(learner.counters().get(LearnerCounter.PUSHES_SENT)).isEqualTo(ticks);
   }
 
   @Test
@@ -113,11 +114,11 @@ class LearnerTest {
     learner.onGossipTick(effects.gossipAtNs, effects);
     learner.onGossipTick(effects.gossipAtNs, effects);
     assertThat(effects.pushes).hasSize(1);
-    assertThat(learner.counters().pushesBusy()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.PUSHES_BUSY)).isEqualTo(1);
     answerPush(Offer.ABANDONED);
     learner.onGossipTick(effects.gossipAtNs, effects);
     assertThat(effects.pushes).hasSize(2);
-    assertThat(learner.counters().pushesAbandoned()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.PUSHES_ABANDONED)).isEqualTo(1);
   }
 
   @Test
@@ -185,7 +186,7 @@ class LearnerTest {
     assertThat(learner.parameters().toArray()).containsOnly(4);
     assertThat(learner.versions().column(1)).isEqualTo(7);
     assertThat(learner.versions().column(2)).isEqualTo(3);
-    assertThat(learner.counters().pushesMixed()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
     assertThat(effects.samples).containsExactly(7.0);
     receive(1, 2, 0, 9, 2);
     assertThat(learner.versions().column(1)).isEqualTo(9);
@@ -204,7 +205,7 @@ class LearnerTest {
     assertThat(learner.parameters().toArray()).containsOnly(0);
     assertThat(learner.versions().column(1)).isZero();
     assertThat(effects.pushes).isEmpty();
-    assertThat(learner.counters().framesAfterStop()).isEqualTo(2);
+    assertThat(learner.counters().get(LearnerCounter.FRAMES_AFTER_STOP)).isEqualTo(2);
     assertThat(learner.state()).isEqualTo(LearnerState.STOPPED);
   }
 
@@ -236,7 +237,7 @@ class LearnerTest {
     receive(1, 1, 0, 7, 3);
     assertThat(learner.state()).isEqualTo(LearnerState.RUNNING);
     assertThat(learner.parameters().toArray()).containsOnly(8);
-    assertThat(learner.counters().restarts()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.RESTARTS)).isEqualTo(1);
     learner.onStep(2, effects);
     assertThat(learner.parameters().get(0)).isEqualTo(4.5f);
   }
@@ -250,7 +251,7 @@ class LearnerTest {
     learner.onStep(1, effects);
     receive(1, 1, 0, 7, 3);
     assertThat(learner.state()).isEqualTo(LearnerState.QUARANTINED);
-    assertThat(learner.counters().framesInQuarantine()).isEqualTo(2);
+    assertThat(learner.counters().get(LearnerCounter.FRAMES_IN_QUARANTINE)).isEqualTo(2);
   }
 
   @Test
@@ -261,7 +262,7 @@ class LearnerTest {
     learner.parameters().fill(11);
     learner.onGossipTick(effects.gossipAtNs, effects);
     assertThat(effects.pushes).isEmpty();
-    assertThat(learner.counters().quarantines()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.QUARANTINES)).isEqualTo(1);
   }
 
   @Test

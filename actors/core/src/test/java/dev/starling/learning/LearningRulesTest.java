@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -52,10 +53,10 @@ class LearningRulesTest {
     Objective settings = new Objective(true, 10, 8);
     assertThat(new ObjectiveScale(settings, 5, false, new UpdateRateEstimator(), counters).next())
         .isEqualTo(0.5);
-    assertThat(counters.scaleCapped()).isZero();
+    assertThat(counters.get(LearnerCounter.SCALE_CAPPED)).isZero();
     assertThat(new ObjectiveScale(settings, 100, false, new UpdateRateEstimator(), counters).next())
         .isEqualTo(8);
-    assertThat(counters.scaleCapped()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.SCALE_CAPPED)).isEqualTo(1);
   }
 
   @Test

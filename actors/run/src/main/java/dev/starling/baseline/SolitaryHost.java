@@ -2,6 +2,7 @@ package dev.starling.baseline;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
 
@@ -33,11 +34,11 @@ final class SolitaryHost implements LearnerEffects {
    */
   void train(Learner learner, long updates, Runnable afterUpdate) {
     learner.start(0, this);
-    long made = learner.counters().updates();
+    long made = learner.counters().get(LearnerCounter.UPDATES);
     while (made < updates && learner.state() == LearnerState.RUNNING) {
       step(learner, updates);
-      if (learner.counters().updates() > made) {
-        made = learner.counters().updates();
+      if (learner.counters().get(LearnerCounter.UPDATES) > made) {
+        made = learner.counters().get(LearnerCounter.UPDATES);
         afterUpdate.run();
       }
     }
@@ -49,7 +50,7 @@ final class SolitaryHost implements LearnerEffects {
    * @param updates total number of updates that the learner will make
    */
   void step(Learner learner, long updates) {
-    long made = learner.counters().updates();
+    long made = learner.counters().get(LearnerCounter.UPDATES);
     learner.onStep(paced ? stepDueNs : evenNs(made, updates), this);
   }
 

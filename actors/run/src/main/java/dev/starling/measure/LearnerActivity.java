@@ -1,5 +1,6 @@
 package dev.starling.measure;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 
 /**
@@ -41,17 +42,19 @@ public record LearnerActivity(
       double updateRate,
       double laneBusy,
       double lost) {
-    double ticks = counters.gossipTicks();
-    long failed = counters.pushesAbandoned() + counters.pushesNotConnected();
+    double ticks = counters.get(LearnerCounter.GOSSIP_TICKS);
+    long failed =
+        counters.get(LearnerCounter.PUSHES_ABANDONED)
+            + counters.get(LearnerCounter.PUSHES_NOT_CONNECTED);
     return new LearnerActivity(
         learner,
         seconds,
-        counters.updates(),
+        counters.get(LearnerCounter.UPDATES),
         updateRate * seconds,
         laneBusy,
-        counters.pushesBusy() / ticks,
-        failed / (double) counters.pushesAsked(),
+        counters.get(LearnerCounter.PUSHES_BUSY) / ticks,
+        failed / (double) counters.get(LearnerCounter.PUSHES_ASKED),
         lost,
-        counters.ticksBehind() / ticks);
+        counters.get(LearnerCounter.TICKS_BEHIND) / ticks);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.model.Evaluation;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.RunAssembly;
@@ -44,7 +45,9 @@ class BaselineRunnerTest {
       for (int id = 0; id < updates.length; id++) {
         try (Learner real = assembly.newLearner(id, 0, workspace)) {
           new DeafHost().train(real, updates[id]);
-          assertThat(real.counters().pushesSent()).as("learner %d pushes", id).isPositive();
+          assertThat(real.counters().get(LearnerCounter.PUSHES_SENT))
+              .as("learner %d pushes", id)
+              .isPositive();
           assertThat(bounds.isolated().get(id).fingerprint())
               .as("learner %d, seed %d", id, assembly.description().seed())
               .isEqualTo(Fingerprint.of(real.parameters()));

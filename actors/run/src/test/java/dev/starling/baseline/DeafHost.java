@@ -1,6 +1,7 @@
 package dev.starling.baseline;
 
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.Wake;
@@ -20,7 +21,7 @@ final class DeafHost implements LearnerEffects {
 
   void train(Learner learner, long updates) {
     learner.start(0, this);
-    while (learner.counters().updates() < updates) {
+    while (learner.counters().get(LearnerCounter.UPDATES) < updates) {
       boolean isStep = stepDueNs <= gossipDueNs;
       nowNs = Math.max(nowNs, Math.min(stepDueNs, gossipDueNs));
       if (isStep) {

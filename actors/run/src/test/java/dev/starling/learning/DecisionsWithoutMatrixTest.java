@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.VirtualHost.Matrix;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.GossipSettings;
@@ -78,7 +79,7 @@ class DecisionsWithoutMatrixTest {
           Arrays.stream(host.learners).map(Learner::gossipRate).toList(),
           Arrays.stream(host.learners).map(Learner::capacityIntegral).toList(),
           Arrays.stream(host.learners)
-              .mapToLong(learner -> learner.counters().pushesMixed())
+              .mapToLong(learner -> learner.counters().get(LearnerCounter.PUSHES_MIXED))
               .sum());
     }
   }

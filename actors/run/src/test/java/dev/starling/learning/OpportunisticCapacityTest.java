@@ -8,6 +8,7 @@ import dev.starling.gossiprate.CapacityController;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.CapacitySettings.Opportunistic;
 import dev.starling.gossiprate.CapacitySettings.Scheme;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.topology.Topologies;
@@ -91,7 +92,7 @@ class OpportunisticCapacityTest {
   private static long pushes(VirtualHost host) {
     long sum = 0;
     for (Learner learner : host.learners) {
-      sum += learner.counters().pushesSent();
+      sum += learner.counters().get(LearnerCounter.PUSHES_SENT);
     }
     return sum;
   }

@@ -1,7 +1,7 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.measure.LearnerScore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

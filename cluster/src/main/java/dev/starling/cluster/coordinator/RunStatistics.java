@@ -1,8 +1,5 @@
 package dev.starling.cluster.coordinator;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.Lateness;
@@ -11,9 +8,14 @@ import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.StalenessReport;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
@@ -196,8 +198,8 @@ final class RunStatistics {
     Point first = run.checkpoints().isResumed() ? now : Point.ZERO;
     Point before = previous == null ? first : previous;
     previous = now;
-    double updateRate = now.rateSince(before, LaneCounter.UPDATES);
-    double gossipRate = now.rateSince(before, LaneCounter.PUSHES_MIXED);
+    double updateRate = now.rateSince(before, LearnerCounter.UPDATES);
+    double gossipRate = now.rateSince(before, LearnerCounter.PUSHES_MIXED);
     int learners = now.learners();
     AchievedGossip carried =
         reports.values().stream()
@@ -223,7 +225,7 @@ final class RunStatistics {
             Math.min(
                 leastUnheard,
                 reports.values().stream().mapToLong(NodeReport::updatesMin).min().orElse(0)),
-            (double) now.total(LaneCounter.UPDATES) / learners,
+            (double) now.total(LearnerCounter.UPDATES) / learners,
             reports.values().stream().mapToLong(NodeReport::updatesMax).max().orElse(0),
             updateRate,
             gossipRate,
@@ -296,15 +298,15 @@ final class RunStatistics {
       return RunResult.MeasuredWindow.NONE;
     }
     double seconds = windowEnd.seconds() - windowStart.seconds();
-    double updateRate = windowEnd.rateSince(windowStart, LaneCounter.UPDATES);
+    double updateRate = windowEnd.rateSince(windowStart, LearnerCounter.UPDATES);
     return new RunResult.MeasuredWindow(
         seconds,
         updateRate,
-        windowEnd.rateSince(windowStart, LaneCounter.PUSHES_MIXED),
+        windowEnd.rateSince(windowStart, LearnerCounter.PUSHES_MIXED),
         windowEnd.sampleMeanSince(windowStart),
         carriedInWindow,
         windowEnd.totals().since(windowStart.totals()),
-        (windowEnd.total(LaneCounter.UPDATES) - windowStart.total(LaneCounter.UPDATES))
+        (windowEnd.total(LearnerCounter.UPDATES) - windowStart.total(LearnerCounter.UPDATES))
             / (windowEnd.learnerSeconds() - windowStart.learnerSeconds())
             * seconds);
   }
@@ -397,7 +399,7 @@ final class RunStatistics {
     private static final double NANOS = 1e9;
     static final Point ZERO = new Point(0, 0, CounterTotals.none(), false);
 
-    long total(LaneCounter tally) {
+    long total(Counter tally) {
       return totals.get(tally);
     }
 
@@ -407,7 +409,7 @@ final class RunStatistics {
     }
 
     /** Per learner and second of training. */
-    double rateSince(Point earlier, LaneCounter tally) {
+    double rateSince(Point earlier, Counter tally) {
       double evaluation = countSince(earlier, LaneCounter.EVALUATION_NS);
       double trained =
           evaluationCosts ? 1 - evaluation / countSince(earlier, LaneCounter.LANE_NS) : 1;
@@ -420,7 +422,7 @@ final class RunStatistics {
           / 1e3;
     }
 
-    private double countSince(Point earlier, LaneCounter tally) {
+    private double countSince(Point earlier, Counter tally) {
       return total(tally) - earlier.total(tally);
     }
   }

@@ -2,10 +2,10 @@ package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.NodeDriver;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.FrameSealer;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.measure.LaneCounter;
 import dev.starling.wire.FrameFault;
 import dev.starling.wire.FrameFlyweight;
 import io.aeron.logbuffer.FragmentHandler;

@@ -1,10 +1,10 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.NodeDriver;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.FrameOpener;
 import dev.starling.cluster.seal.SealFault;
+import dev.starling.measure.LaneCounter;
 import dev.starling.version.Origins;
 import dev.starling.wire.SentVersions;
 import io.aeron.logbuffer.FragmentHandler;

@@ -2,8 +2,8 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.frames.FrameReceiver;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.measure.LaneCounter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;

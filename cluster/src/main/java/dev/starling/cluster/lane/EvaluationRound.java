@@ -2,11 +2,11 @@ package dev.starling.cluster.lane;
 
 import dev.starling.cluster.measure.ConsensusSample;
 import dev.starling.cluster.measure.LaneScores;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.starling.cluster.lane;
 
 import dev.starling.checkpoint.CheckpointImage;
 import dev.starling.checkpoint.CheckpointQueue;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.learning.Learner;
+import dev.starling.measure.LaneCounter;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
 import dev.starling.version.Version;

@@ -1,12 +1,12 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.measure.LaneCounter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;

@@ -7,15 +7,16 @@ import dev.starling.actor.StartingState;
 import dev.starling.actor.StateSource;
 import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerPace;
@@ -230,7 +231,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     long startNs = clock.nanoTime();
     long nowNs = laneClock.nanoTime();
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
-    pace.beginStep(learner.counters().updates());
+    pace.beginStep(learner.counters().get(LearnerCounter.UPDATES));
     inputs.onStep(nowNs);
     pace.endStep();
     settlePush();
@@ -258,13 +259,13 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void onFrame(FrameView frame, long nowNs) {
-    long mixed = learner.counters().pushesMixed();
+    long mixed = learner.counters().get(LearnerCounter.PUSHES_MIXED);
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
     long before = log.track().turnTo(Occupation.MIX, learner.id(), frame.source());
     inputs.onFrame(frame, nowNs);
     log.track().turnBack(before);
     noteModel(awaited);
-    if (learner.counters().pushesMixed() > mixed) {
+    if (learner.counters().get(LearnerCounter.PUSHES_MIXED) > mixed) {
       run.links().onMixed(frame.source(), learner.id(), run.sinceStartNs(nowNs));
     }
     settlePush();
@@ -356,7 +357,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     }
     long nowNs = laneClock.nanoTime();
     long wakeNs =
-        run.isPaced() ? pace.passesAt(deadlineNs, learner.counters().updates(), nowNs) : deadlineNs;
+        run.isPaced()
+            ? pace.passesAt(deadlineNs, learner.counters().get(LearnerCounter.UPDATES), nowNs)
+            : deadlineNs;
     if (wakeNs <= nowNs) {
       run.learnerSlots().clear(this, Wake.STEP);
       queueStep();

@@ -2,6 +2,8 @@ package dev.starling.cluster.measure;
 
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;

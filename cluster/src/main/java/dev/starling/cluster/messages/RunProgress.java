@@ -1,8 +1,8 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.WorstModel;
 

@@ -2,12 +2,12 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
@@ -138,7 +138,7 @@ final class NodeAccumulator {
 
   private void proposeWhenDue(
       CounterTotals totals, int learners, double elapsedSeconds, long atNs) {
-    long mixed = totals.get(LaneCounter.PUSHES_MIXED);
+    long mixed = totals.get(LearnerCounter.PUSHES_MIXED);
     if (start.isProposed() || run.grid() == null || mixed == 0) {
       return;
     }

@@ -1,8 +1,8 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.measure.LaneScores;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
+import dev.starling.measure.LearnerScore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.churn.NodeOutages;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.Lateness;
@@ -16,9 +13,13 @@ import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.cluster.node.TestRun;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.OwnVersions;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessPart;
@@ -71,7 +72,7 @@ class RunStatisticsTest {
     ledger.welcome("a");
     ledger.add(report("a", 5, 2, 10));
     RunProgress progress = ledger.progress();
-    assertThat(progress.totals().get(LaneCounter.UPDATES))
+    assertThat(progress.totals().get(LearnerCounter.UPDATES))
         .as("of 20 and 10 seconds")
         .isEqualTo(300);
     assertThat(progress.nodes()).isEqualTo(1);
@@ -86,7 +87,9 @@ class RunStatisticsTest {
     ledger.add(report("b", 11, 2, 22));
     ledger.add(report("a", 20, 2, 40));
     RunProgress alone = ledger.progress();
-    assertThat(alone.totals().get(LaneCounter.UPDATES)).as("of 40 and 14 seconds").isEqualTo(540);
+    assertThat(alone.totals().get(LearnerCounter.UPDATES))
+        .as("of 40 and 14 seconds")
+        .isEqualTo(540);
     assertThat(alone.updateRate()).as("of those that are left").isCloseTo(10, within(1e-9));
     assertThat(alone.learners()).isEqualTo(2);
     assertThat(alone.nodes()).isEqualTo(1);
@@ -105,10 +108,10 @@ class RunStatisticsTest {
     next.addGone(ledger.countedByGone());
     next.addGone(ledger.counted("a"));
     next.add(report("c", 12, 4, 8));
-    assertThat(next.progress().totals().get(LaneCounter.UPDATES))
+    assertThat(next.progress().totals().get(LearnerCounter.UPDATES))
         .as("of 20, 20 and 8 seconds")
         .isEqualTo(480);
-    assertThat(next.counted("nobody").get(LaneCounter.UPDATES)).isZero();
+    assertThat(next.counted("nobody").get(LearnerCounter.UPDATES)).isZero();
   }
 
   @Test
@@ -119,13 +122,15 @@ class RunStatisticsTest {
     next.expect("host:1", ledger.counted("a"));
     next.expect("host:2", ledger.counted("b"));
     next.add(report("c", 12, 4, 8));
-    long all = next.progress().totals().get(LaneCounter.UPDATES);
+    long all = next.progress().totals().get(LearnerCounter.UPDATES);
     assertThat(all).as("of 20, 20 and 8 seconds").isEqualTo(480);
     next.giveUp("host:1");
-    assertThat(next.progress().totals().get(LaneCounter.UPDATES)).as("one has gone").isEqualTo(all);
+    assertThat(next.progress().totals().get(LearnerCounter.UPDATES))
+        .as("one has gone")
+        .isEqualTo(all);
     next.hearFrom("host:2");
     next.add(report("b", 12, 2, 24));
-    assertThat(next.progress().totals().get(LaneCounter.UPDATES))
+    assertThat(next.progress().totals().get(LearnerCounter.UPDATES))
         .as("by its own report, four seconds later")
         .isEqualTo(all + 40);
   }
@@ -317,8 +322,8 @@ class RunStatisticsTest {
       String node, double elapsed, int learners, double learnerSeconds, StalenessPart staleness) {
     CounterTotals totals =
         CounterTotals.none()
-            .add(LaneCounter.UPDATES, Math.round(10 * learnerSeconds))
-            .add(LaneCounter.PUSHES_MIXED, Math.round(20 * learnerSeconds))
+            .add(LearnerCounter.UPDATES, Math.round(10 * learnerSeconds))
+            .add(LearnerCounter.PUSHES_MIXED, Math.round(20 * learnerSeconds))
             .add(LaneCounter.LEARNER_NS, (long) (learnerSeconds * 1e9))
             .add(LaneCounter.LANE_NS, (long) (elapsed * 1e9));
     return new NodeReport(

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.lane.LaneRig;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
@@ -67,10 +68,10 @@ class FaultyLinkTest {
     RunDescription.Faults faults = new RunDescription.Faults(0, "fixed:0.02", 1, "", 0);
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 20, faults))) {
       rig.begin();
-      CounterTotals totals = rig.awaitMore(LaneCounter.PUSHES_MIXED, 20 * LEARNERS);
+      CounterTotals totals = rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20 * LEARNERS);
       assertThat(totals.get(LaneCounter.FRAMES_HELD))
           .as("each frame is held twice")
-          .isGreaterThanOrEqualTo(2 * totals.get(LaneCounter.PUSHES_MIXED));
+          .isGreaterThanOrEqualTo(2 * totals.get(LearnerCounter.PUSHES_MIXED));
       assertThat(totals.get(LaneCounter.DROPPED_MISFIT)).as("frames of second copies").isPositive();
       assertThat(totals.get(LaneCounter.DROPPED_UNHELD)).isZero();
       assertThat(totals.get(LaneCounter.DROPPED_MALFORMED)).isZero();

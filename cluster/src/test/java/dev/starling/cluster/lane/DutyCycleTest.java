@@ -2,7 +2,7 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,10 +3,10 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
-import dev.starling.learning.message.ExchangeCounters;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
@@ -35,7 +35,7 @@ class ExchangeOnLanesTest {
       double[] before = Models.of(rig).mean();
       rig.begin();
       // Each exchange takes 1/(n−1) of the disagreement: e⁻⁶⁰ of it is left.
-      rig.awaitOnEachLane(LaneCounter.PUSHES_MIXED, 60L * n);
+      rig.awaitOnEachLane(LearnerCounter.PUSHES_MIXED, 60L * n);
       rig.stopClocks();
       Models after = Models.of(rig);
       assertThat(after.disagreement()).isLessThan(1e-9);
@@ -54,7 +54,7 @@ class ExchangeOnLanesTest {
       rig.learnerSlot();
       Models before = Models.of(rig);
       rig.begin();
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 2L * 16 * n);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 2L * 16 * n);
       Models after = Models.of(rig);
       double exchanges = after.exchanges - before.exchanges;
       double decay = StrictMath.log(before.disagreement() / after.disagreement()) / exchanges;
@@ -105,8 +105,8 @@ class ExchangeOnLanesTest {
 
     private void add(Learner learner) {
       all.add(learner.parameters().toArray());
-      ExchangeCounters counters = learner.counters().exchanges();
-      exchanges += counters.completed();
+      LearnerCounters counters = learner.counters();
+      exchanges += counters.get(LearnerCounter.EXCHANGES_COMPLETED);
     }
 
     double[] mean() {

@@ -3,8 +3,8 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.Header;

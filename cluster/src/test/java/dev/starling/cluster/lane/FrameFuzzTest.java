@@ -2,9 +2,9 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,10 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameWriter;
 import io.aeron.logbuffer.Header;
@@ -71,7 +72,7 @@ class FrameRefusalTest {
   void shouldMixAPushThatIsAsItShouldBe() {
     deliver(versions);
     deliver(parameters);
-    assertThat(lane.totals().get(LaneCounter.PUSHES_MIXED)).isEqualTo(1);
+    assertThat(lane.totals().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
     assertThat(target.parameters().get(0)).isEqualTo((before[0] + 1) / 2);
   }
 
@@ -139,7 +140,7 @@ class FrameRefusalTest {
     CounterTotals totals = lane.totals();
     assertThat(totals.get(reason)).isEqualTo(1);
     assertThat(totals.get(LaneCounter.FRAMES_RECEIVED)).isEqualTo(2);
-    assertThat(totals.get(LaneCounter.PUSHES_MIXED)).isZero();
+    assertThat(totals.get(LearnerCounter.PUSHES_MIXED)).isZero();
     assertThat(target.parameters().toArray()).isEqualTo(before);
   }
 

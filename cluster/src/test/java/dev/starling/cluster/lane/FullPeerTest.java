@@ -6,9 +6,10 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,11 +60,11 @@ class FullPeerTest {
           cycle(sending, duty);
         }
         after = sending.totals();
-      } while (after.get(LaneCounter.PUSHES_SENT) > before.get(LaneCounter.PUSHES_SENT)
+      } while (after.get(LearnerCounter.PUSHES_SENT) > before.get(LearnerCounter.PUSHES_SENT)
           || after.get(LaneCounter.BACK_PRESSURED) == 0);
-      assertThat(after.get(LaneCounter.PUSHES_NOT_CONNECTED))
-          .isEqualTo(before.get(LaneCounter.PUSHES_NOT_CONNECTED));
-      assertThat(after.get(LaneCounter.PUSHES_ASKED) - before.get(LaneCounter.PUSHES_ASKED))
+      assertThat(after.get(LearnerCounter.PUSHES_NOT_CONNECTED))
+          .isEqualTo(before.get(LearnerCounter.PUSHES_NOT_CONNECTED));
+      assertThat(after.get(LearnerCounter.PUSHES_ASKED) - before.get(LearnerCounter.PUSHES_ASKED))
           .as("one each, where they wait")
           .isGreaterThan(2 * LEARNERS);
     }

@@ -9,9 +9,10 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.frames.FrameReceiver;
-import dev.starling.cluster.measure.CounterTotals;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
 import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -166,7 +167,9 @@ final class FuzzedLane implements AutoCloseable {
 
   /** Parameter frames that its learners have mixed. */
   long framesMixed() {
-    return slots.stream().mapToLong(slot -> slot.learner().counters().framesMixed()).sum();
+    return slots.stream()
+        .mapToLong(slot -> slot.learner().counters().get(LearnerCounter.FRAMES_MIXED))
+        .sum();
   }
 
   /** What all learners know of each other. */

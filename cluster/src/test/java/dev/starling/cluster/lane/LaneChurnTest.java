@@ -2,8 +2,9 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunDescription;
@@ -34,7 +35,7 @@ class LaneChurnTest {
           .isPositive();
       assertThat(totals.get(LaneCounter.DROPPED_MALFORMED)).isZero();
       assertThat(totals.get(LaneCounter.DROPPED_INSANE)).isZero();
-      assertThat(totals.get(LaneCounter.PUSHES_MIXED)).isPositive();
+      assertThat(totals.get(LearnerCounter.PUSHES_MIXED)).isPositive();
       for (int learner = 0; learner < LEARNERS; learner++) {
         rig.stop(learner);
       }

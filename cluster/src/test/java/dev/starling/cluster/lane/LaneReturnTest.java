@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.StateSource;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import java.nio.file.Files;
@@ -26,11 +27,11 @@ class LaneReturnTest {
   void shouldStartAtOnceFromTheNextPushWhereNothingWasSaved() throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(4, PACED, 200))) {
       rig.begin();
-      rig.awaitOnEachLane(LaneCounter.UPDATES, 20);
+      rig.awaitOnEachLane(LearnerCounter.UPDATES, 20);
       rig.stop(1);
       assertThat(rig.stateOf(1)).as("of one that has left").isNull();
       assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.NEXT_PUSH, 0));
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 400);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 400);
       rig.awaitResumed(1);
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
       ResumedLearner back = onlyOf(rig);
@@ -51,7 +52,7 @@ class LaneReturnTest {
       assertThat(rig.comeBack(0, 1)).isEqualTo(started(0, StateSource.NEXT_PUSH, 0));
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.CREATED);
       rig.begin();
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 20);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);
       assertThat(rig.stateOf(0)).isEqualTo(LearnerState.RUNNING);
     }
   }
@@ -61,7 +62,7 @@ class LaneReturnTest {
     RunDescription run = LaneRig.describe(4, PACED, 200).withCheckpoints(saved());
     try (LaneRig rig = new LaneRig(2, run)) {
       rig.begin();
-      rig.awaitOnEachLane(LaneCounter.UPDATES, 20);
+      rig.awaitOnEachLane(LearnerCounter.UPDATES, 20);
       long handedOver = rig.stop(1);
       assertThat(rig.comeBack(1, 1)).isEqualTo(started(1, StateSource.CHECKPOINT, handedOver));
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
@@ -76,7 +77,7 @@ class LaneReturnTest {
                   onlyOf(rig).accuracy()));
       assertThat(onlyOf(rig).accuracy()).isBetween(0.3, 1.0);
       rig.stopClocks();
-      assertThat(rig.totals().get(LaneCounter.UPDATES))
+      assertThat(rig.totals().get(LearnerCounter.UPDATES))
           .as("the updates of one learner, counted once")
           .isEqualTo(rig.updatesOfThoseThere());
       assertThat(rig.unfit).isEmpty();

@@ -17,16 +17,17 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.measure.CounterTotals;
 import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -164,7 +165,7 @@ public final class LaneRig implements AutoCloseable {
   long updatesOfThoseThere() throws Exception {
     AtomicLong updates = new AtomicLong();
     for (Lane lane : lanes.all()) {
-      await(lane.visit(each -> updates.addAndGet(each.counters().updates())));
+      await(lane.visit(each -> updates.addAndGet(each.counters().get(LearnerCounter.UPDATES))));
     }
     return updates.get();
   }
@@ -194,7 +195,7 @@ public final class LaneRig implements AutoCloseable {
   /**
    * Waits until {@code tally} has grown by {@code more}, without sleeping: lanes answer in turn.
    */
-  public CounterTotals awaitMore(LaneCounter tally, long more) throws Exception {
+  public CounterTotals awaitMore(Counter tally, long more) throws Exception {
     long wanted = totals().get(tally) + more;
     AtomicReference<CounterTotals> now = new AtomicReference<>();
     awaitSo(
@@ -219,7 +220,7 @@ public final class LaneRig implements AutoCloseable {
    * Waits until {@code tally} is {@code wanted} on each lane: one that gets no time from the
    * machine must not leave all of it to the other.
    */
-  void awaitOnEachLane(LaneCounter tally, long wanted) throws Exception {
+  void awaitOnEachLane(Counter tally, long wanted) throws Exception {
     for (Lane lane : lanes.all()) {
       awaitSo(
           () -> await(lane.snapshot()).totals().get(tally) >= wanted,
@@ -234,7 +235,7 @@ public final class LaneRig implements AutoCloseable {
 
   /** Bytes by which a push has moved the streams so far, on average. */
   double bytesPerPush() throws Exception {
-    return (double) plane.sentPosition() / totals().get(LaneCounter.PUSHES_MIXED);
+    return (double) plane.sentPosition() / totals().get(LearnerCounter.PUSHES_MIXED);
   }
 
   /**

@@ -2,10 +2,11 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkTable;
 import dev.starling.params.ParameterView;
@@ -37,7 +38,7 @@ class LaneStopTest {
   void shouldNotCountTheTimeAfterTheStop() throws Exception {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.begin();
-      rig.awaitMore(LaneCounter.UPDATES, 20);
+      rig.awaitMore(LearnerCounter.UPDATES, 20);
       rig.stopClocks();
       List<LearnerActivity> stopped = activities(rig);
       for (int asked = 0; asked < 100; asked++) {
@@ -59,7 +60,7 @@ class LaneStopTest {
   void shouldCountEachMomentBetweenStartAndStopOnce() throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.begin();
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 20);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20);
       // While its code is new a slow machine has no time to spare.
       rig.awaitMore(LaneCounter.IDLE_NS, 1);
       rig.stopClocks();
@@ -79,7 +80,7 @@ class LaneStopTest {
       Lane started = rig.lanes.all().get(0);
       Lane waiting = rig.lanes.all().get(1);
       LaneRig.await(started.begin());
-      while (LaneRig.await(waiting.snapshot()).totals().get(LaneCounter.PUSHES_MIXED) == 0) {
+      while (LaneRig.await(waiting.snapshot()).totals().get(LearnerCounter.PUSHES_MIXED) == 0) {
         assertThat(rig.fault.get()).as("a lane broke").isNull();
         Thread.onSpinWait();
       }
@@ -96,9 +97,9 @@ class LaneStopTest {
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(LEARNERS, PACED, 100))) {
       rig.learnerSlot();
       LaneRig.await(rig.lanes.all().get(0).visit(LaneStopTest::sendHalfAPush));
-      assertThat(rig.totals().get(LaneCounter.PUSHES_PARTIAL)).isZero();
+      assertThat(rig.totals().get(LearnerCounter.PUSHES_PARTIAL)).isZero();
       rig.stop(1);
-      assertThat(rig.totals().get(LaneCounter.PUSHES_PARTIAL)).isEqualTo(1);
+      assertThat(rig.totals().get(LearnerCounter.PUSHES_PARTIAL)).isEqualTo(1);
     }
   }
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import dev.starling.timeline.Occupation;
 import dev.starling.timeline.Span;
@@ -37,7 +38,7 @@ class LaneTimelineTest {
             TraceQueue.start(TraceFile.create(path, "node", lane -> "lane " + lane));
         LaneRig rig = new LaneRig(2, LaneRig.describe(4, PACED, 100), queue)) {
       rig.begin();
-      rig.awaitOnEachLane(LaneCounter.PUSHES_MIXED, 20);
+      rig.awaitOnEachLane(LearnerCounter.PUSHES_MIXED, 20);
       rig.awaitMore(LaneCounter.IDLE_NS, 1);
       rig.stopClocks();
       LaneRig.await(rig.lanes.all().get(0).score(rig.run.assembly().data().validation(), () -> {}));

@@ -7,9 +7,10 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
 import dev.starling.cluster.aeron.UdpPort;
 import dev.starling.cluster.aeron.WireTap;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,12 +73,12 @@ class SealedLanesTest {
       assertThat(there.get(LaneCounter.DROPPED_MISFIT))
           .as("of pushes that were disturbed")
           .isZero();
-      assertThat(there.get(LaneCounter.PUSHES_PARTIAL)).isZero();
-      long mixed = there.get(LaneCounter.PUSHES_MIXED);
+      assertThat(there.get(LearnerCounter.PUSHES_PARTIAL)).isZero();
+      long mixed = there.get(LearnerCounter.PUSHES_MIXED);
       assertThat(mixed)
           .isPositive()
-          .isLessThanOrEqualTo(lanes.here.totals().get(LaneCounter.PUSHES_SENT));
-      tap.await(() -> lanes.there.totals().get(LaneCounter.PUSHES_MIXED) > mixed);
+          .isLessThanOrEqualTo(lanes.here.totals().get(LearnerCounter.PUSHES_SENT));
+      tap.await(() -> lanes.there.totals().get(LearnerCounter.PUSHES_MIXED) > mixed);
     }
   }
 

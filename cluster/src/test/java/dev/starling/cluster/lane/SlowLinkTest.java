@@ -2,9 +2,10 @@ package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,10 +23,10 @@ class SlowLinkTest {
     RunDescription.Faults slow = new RunDescription.Faults(0, "none", 0, "", 500_000);
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 200, slow))) {
       rig.begin();
-      CounterTotals totals = rig.awaitMore(LaneCounter.PUSHES_SENT, 80 * LEARNERS);
+      CounterTotals totals = rig.awaitMore(LearnerCounter.PUSHES_SENT, 80 * LEARNERS);
       assertThat(totals.get(LaneCounter.HELD_BY_EGRESS)).isPositive();
-      assertThat(totals.get(LaneCounter.PUSHES_BUSY))
-          .isGreaterThan(totals.get(LaneCounter.PUSHES_SENT));
+      assertThat(totals.get(LearnerCounter.PUSHES_BUSY))
+          .isGreaterThan(totals.get(LearnerCounter.PUSHES_SENT));
       AtomicReference<AchievedGossip> carried = new AtomicReference<>(AchievedGossip.NONE);
       AtomicReference<Long> fewestSent = new AtomicReference<>(Long.MAX_VALUE);
       for (Lane lane : rig.lanes.all()) {
@@ -34,7 +35,7 @@ class SlowLinkTest {
                 learner -> {
                   carried.updateAndGet(sum -> sum.plus(learner));
                   fewestSent.updateAndGet(
-                      least -> Math.min(least, learner.counters().pushesSent()));
+                      least -> Math.min(least, learner.counters().get(LearnerCounter.PUSHES_SENT)));
                 }));
       }
       assertThat(carried.get().clampedShare()).isEqualTo(1);

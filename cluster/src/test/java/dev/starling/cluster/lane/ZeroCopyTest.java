@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.frames.FrameWatch;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunDescription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -79,7 +79,7 @@ class ZeroCopyTest {
     ManagementFactory.getMemoryMXBean().gc();
     try (LaneRig rig = new LaneRig(1, LaneRig.describe(2, SLOW, 10_000))) {
       rig.begin();
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 20_000);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20_000);
       double perPush = heapBytesPerPush(rig);
       // Until they are compiled to nothing, Aeron's driver makes iterators in each duty cycle.
       for (int round = 1; round < MAX_ROUNDS && perPush >= 0.5; round++) {
@@ -92,7 +92,7 @@ class ZeroCopyTest {
   /** Over so many pushes, in which memory outside the heap must not grow at all. */
   private static double heapBytesPerPush(LaneRig rig) throws Exception {
     double bytesPerPush = rig.bytesPerPush();
-    long before = rig.totals().get(LaneCounter.PUSHES_MIXED);
+    long before = rig.totals().get(LearnerCounter.PUSHES_MIXED);
     long nativeBytes = Pointer.totalBytes();
     long directBytes = directPoolBytes();
     long heapBytes = laneHeapBytes();
@@ -101,7 +101,7 @@ class ZeroCopyTest {
     long allocated = laneHeapBytes() - heapBytes;
     assertThat(Pointer.totalBytes()).as("bytes that JavaCPP holds").isEqualTo(nativeBytes);
     assertThat(directPoolBytes()).as("bytes of the direct pools").isEqualTo(directBytes);
-    long pushes = rig.totals().get(LaneCounter.PUSHES_MIXED) - before;
+    long pushes = rig.totals().get(LearnerCounter.PUSHES_MIXED) - before;
     assertThat(pushes).isGreaterThanOrEqualTo(PUSHES);
     return (double) allocated / pushes;
   }
@@ -111,7 +111,7 @@ class ZeroCopyTest {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(4, SLOW, 500))) {
       rig.run.watchFrames(watch);
       rig.begin();
-      rig.awaitMore(LaneCounter.PUSHES_MIXED, 2_000);
+      rig.awaitMore(LearnerCounter.PUSHES_MIXED, 2_000);
       return mappedLogs();
     }
   }

@@ -3,10 +3,12 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
@@ -54,8 +56,8 @@ class CheckpointedRunTest {
       RunResult result = TestRun.resultOf(part.awaitEnd());
       assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::updates).containsOnly(UPDATES);
-      assertThat(total(result, LaneCounter.UPDATES)).isEqualTo(UPDATES * LEARNERS);
-      assertThat(total(result, LaneCounter.STEPS)).isEqualTo(UPDATES * LEARNERS);
+      assertThat(total(result, LearnerCounter.UPDATES)).isEqualTo(UPDATES * LEARNERS);
+      assertThat(total(result, LearnerCounter.STEPS)).isEqualTo(UPDATES * LEARNERS);
       requireNobodyAheadOfItsOrigin(node);
     }
     assertThat(ParameterVector.liveBytes()).isZero();
@@ -168,7 +170,7 @@ class CheckpointedRunTest {
     }
   }
 
-  private static long total(RunResult result, LaneCounter tally) {
+  private static long total(RunResult result, Counter tally) {
     return result.progress().totals().get(tally);
   }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.RunDescription;
 import java.nio.file.Files;
@@ -30,7 +32,7 @@ class RunOnOneNodeTest {
       assertThat(result.test()).extracting(LearnerScore::updates).containsOnly(100L);
       assertThat(result.test()).hasSize(learners);
       assertThat(result.test()).allMatch(score -> score.accuracy() > 0.7);
-      assertThat(total(result, LaneCounter.UPDATES)).isEqualTo(100L * learners);
+      assertThat(total(result, LearnerCounter.UPDATES)).isEqualTo(100L * learners);
     }
     assertThat(ParameterVector.liveBytes()).as("bytes of θ left behind").isZero();
   }
@@ -40,13 +42,13 @@ class RunOnOneNodeTest {
     try (ClusterNode node = TestRun.startNode(2)) {
       RunResult result =
           TestRun.resultOf(new TestRun().run(node, TestRun.describe("balance", 8, 1_000)));
-      assertThat(total(result, LaneCounter.PUSHES_SENT)).isPositive();
+      assertThat(total(result, LearnerCounter.PUSHES_SENT)).isPositive();
       assertThat(total(result, LaneCounter.FRAMES_RECEIVED))
           .as("frames received of those sent")
           .isEqualTo(total(result, LaneCounter.FRAMES_SENT));
       assertThat(
-              2 * total(result, LaneCounter.PUSHES_MIXED)
-                  + 2 * total(result, LaneCounter.PUSHES_PARTIAL)
+              2 * total(result, LearnerCounter.PUSHES_MIXED)
+                  + 2 * total(result, LearnerCounter.PUSHES_PARTIAL)
                   + total(result, LaneCounter.DROPPED_STOPPED))
           .as("a push of this model is one frame of versions and one of parameters")
           .isGreaterThanOrEqualTo(total(result, LaneCounter.FRAMES_SENT));
@@ -109,7 +111,7 @@ class RunOnOneNodeTest {
       TestRun.resultOf(new TestRun().run(node, TestRun.describe("four", 4, 50)));
       RunResult one = TestRun.resultOf(new TestRun().run(node, TestRun.describe("one", 1, 60)));
       assertThat(one.test()).hasSize(1);
-      assertThat(total(one, LaneCounter.UPDATES)).isEqualTo(60);
+      assertThat(total(one, LearnerCounter.UPDATES)).isEqualTo(60);
     }
   }
 
@@ -183,7 +185,7 @@ class RunOnOneNodeTest {
     return new RunDescription.Limits(updates, 0, 0);
   }
 
-  private static long total(RunResult result, LaneCounter tally) {
+  private static long total(RunResult result, Counter tally) {
     return result.progress().totals().get(tally);
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.run.RunDescription;
 import java.util.Arrays;
 import java.util.List;
@@ -55,7 +55,7 @@ class RunOverNodesTest {
           .hasSize(LEARNERS)
           .extracting(LearnerScore::updates)
           .containsOnly(200L);
-      assertThat(result.progress().totals().get(LaneCounter.UPDATES)).isEqualTo(200L * LEARNERS);
+      assertThat(result.progress().totals().get(LearnerCounter.UPDATES)).isEqualTo(200L * LEARNERS);
       assertThat(result.progress().staleness().exact().mean()).isBetween(0.1, 5.0);
       Map<Integer, float[]> models = new TreeMap<>();
       client.readModels(result, models::put);

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
 import dev.starling.data.source.DataSources;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.measure.LearnerScore;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class RunOverOwnDataTest {
           .as("learners in the order of the nodes' names")
           .containsExactly(0, 0, 0, 1, 1, 2, 2);
       assertThat(result.test()).hasSize(LEARNERS);
-      assertThat(result.progress().totals().get(LaneCounter.UPDATES)).isEqualTo(200L * LEARNERS);
+      assertThat(result.progress().totals().get(LearnerCounter.UPDATES)).isEqualTo(200L * LEARNERS);
       assertThat(result.test()).allMatch(score -> score.accuracy() > 0.8);
     }
   }

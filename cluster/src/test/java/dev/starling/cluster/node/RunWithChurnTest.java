@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.ChurnEvent;
@@ -51,7 +51,7 @@ class RunWithChurnTest {
       }
       assertThat(result.progress().learners()).isEqualTo(5);
       assertThat(result.progress().staleness().exact().coverage()).isEqualTo(1);
-      assertThat(result.progress().totals().get(LaneCounter.QUARANTINES)).isZero();
+      assertThat(result.progress().totals().get(LearnerCounter.QUARANTINES)).isZero();
     }
     assertThat(ParameterVector.liveBytes()).as("bytes of θ left behind").isZero();
   }

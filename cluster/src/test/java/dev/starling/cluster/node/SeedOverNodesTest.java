@@ -2,9 +2,9 @@ package dev.starling.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.SeededDraws;
+import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
 import java.util.Map;
 import java.util.UUID;

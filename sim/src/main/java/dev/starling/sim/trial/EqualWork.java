@@ -1,6 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.config.RunConfig;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.ChurnOptions;
@@ -53,7 +54,7 @@ final class EqualWork {
             RunAssembly.open(run),
             VirtualOptionsReader.read(config.virtual(), run),
             VirtualRunListener.NONE);
-    return (double) outcome.counters().updates() / run.learners();
+    return (double) outcome.counters().get(LearnerCounter.UPDATES) / run.learners();
   }
 
   /**

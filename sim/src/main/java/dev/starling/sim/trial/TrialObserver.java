@@ -1,6 +1,7 @@
 package dev.starling.sim.trial;
 
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
@@ -125,7 +126,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case TARGET_SECONDS -> target.seconds();
       case TARGET_MEGABYTES -> target.megabytes();
       case STEP_SIZE -> run.steps().stepSize();
-      case UPDATES -> (double) outcome.counters().updates() / run.learners();
+      case UPDATES -> (double) outcome.counters().get(LearnerCounter.UPDATES) / run.learners();
     };
   }
 

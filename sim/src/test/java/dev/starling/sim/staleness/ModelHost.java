@@ -5,6 +5,7 @@ import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.Wake;
@@ -83,9 +84,9 @@ final class ModelHost implements AutoCloseable {
   }
 
   private void step(Learner learner) {
-    long before = learner.counters().updates();
+    long before = learner.counters().get(LearnerCounter.UPDATES);
     learner.onStep(nowNs, slots[learner.id()]);
-    if (learner.counters().updates() > before) {
+    if (learner.counters().get(LearnerCounter.UPDATES) > before) {
       onUpdate.accept(learner.id());
     }
   }

@@ -6,6 +6,7 @@ import dev.starling.algorithm.async.CumulativeSums;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
@@ -66,7 +67,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     arriving = new IncomingMessages(settings.slotCount(), algorithm, model);
     Contents contents = new Contents(model.parameters());
     whole = new WholeModel(model, contents.vector());
-    MessageOutbox outbox = new MessageOutbox(counters.exchanges(), outboxLimit());
+    MessageOutbox outbox = new MessageOutbox(counters, outboxLimit());
     post = new AsyncSender(model, algorithm, peers, whole, outbox, contents, incarnation);
   }
 
@@ -134,11 +135,11 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
     if (!check.isWellFormed(frame) || frame.pushSequence() < 0) {
-      counters.framesMalformed++;
+      counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
     if (check.isOutlived(frame)) {
-      counters.framesOutlived++;
+      counters.increment(LearnerCounter.FRAMES_OUTLIVED);
       return Mixed.NOTHING;
     }
     if (frame.pushSequence() != AsyncSender.WHOLE_MODEL) {
@@ -231,7 +232,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   private Mixed takeFrame(FrameView frame, LearnerEffects effects) {
     IncomingMessage peerMessage = arriving.of(frame);
     if (peerMessage == null || !isTakenInto(peerMessage, frame)) {
-      counters.framesOutOfOrder++;
+      counters.increment(LearnerCounter.FRAMES_OUT_OF_ORDER);
       return Mixed.NOTHING;
     }
     if (!peerMessage.isWhole()) {
@@ -260,12 +261,12 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       case NUMBER -> peerMessage.takeNumber(frame);
       case MODEL_VERSIONS -> !check.claimsOurFuture(frame) && peerMessage.takeVersions(frame);
       case PACKED_MODEL -> {
-        counters.framesMixed++;
+        counters.increment(LearnerCounter.FRAMES_MIXED);
         yield algorithm.isPacked(peerMessage.contents().kind())
             && peerMessage.takeParameters(frame);
       }
       case MODEL_PARAMETERS -> {
-        counters.framesMixed++;
+        counters.increment(LearnerCounter.FRAMES_MIXED);
         // A cumulative sum may exceed the bound for models, so its increment is checked instead.
         boolean isSane =
             algorithm.sumsOf(peerMessage.contents().kind()) == null

@@ -3,6 +3,7 @@ package dev.starling.learning.async;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.Outbox;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
@@ -130,7 +131,11 @@ final class AsyncSender implements Outbox, AutoCloseable {
         peerMessage.carryVersions(null, model.versions().own(), 0);
       }
       if (!isBroken) {
-        model.counters().pushesAsked += peerMessage.type() == PeerMessage.Type.REQUEST ? 0 : 1;
+        model
+            .counters()
+            .add(
+                LearnerCounter.PUSHES_ASKED,
+                peerMessage.type() == PeerMessage.Type.REQUEST ? 0 : 1);
         isSending = true;
         effects.send(peerMessage);
       }
@@ -146,7 +151,9 @@ final class AsyncSender implements Outbox, AutoCloseable {
     if (peerMessage.type() != PeerMessage.Type.REQUEST) {
       model.counters().count(outcome);
       boolean wasPacked = wordsLeaving() > 1 && algorithm.isPacked(contents.kind());
-      model.counters().pushesPacked += wasPacked && outcome == Offer.SENT ? 1 : 0;
+      model
+          .counters()
+          .add(LearnerCounter.PUSHES_PACKED, wasPacked && outcome == Offer.SENT ? 1 : 0);
     }
   }
 

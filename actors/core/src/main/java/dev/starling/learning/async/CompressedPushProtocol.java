@@ -4,6 +4,7 @@ import dev.starling.algorithm.async.CompressedPush;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.LinkBudget;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.mixing.GossipProcess;
@@ -102,7 +103,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
     if (isJammed()) {
-      model.counters().pushesBusy++;
+      model.counters().increment(LearnerCounter.PUSHES_BUSY);
       return;
     }
     if (!post.isSending()) {
@@ -111,7 +112,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
     int waiting = post.waiting();
     post.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
     // A push to that peer may already be queued.
-    model.counters().pushesBusy += post.waiting() == waiting ? 1 : 0;
+    model.counters().add(LearnerCounter.PUSHES_BUSY, post.waiting() == waiting ? 1 : 0);
     post.sendNext(effects);
   }
 

@@ -2,6 +2,7 @@ package dev.starling.learning.async;
 
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.version.Version;
 import org.agrona.collections.Long2LongHashMap;
@@ -104,7 +105,7 @@ final class IncomingMessages implements AutoCloseable {
         quietest = slots[at];
       }
     }
-    model.counters().slotsEvicted++;
+    model.counters().increment(LearnerCounter.SLOTS_EVICTED);
     long key = keyOf(quietest.source(), quietest.sequence());
     newest.put(key, Math.max(newest.get(key), quietest.sequence()));
     abandon(quietest);
@@ -121,7 +122,7 @@ final class IncomingMessages implements AutoCloseable {
 
   private void abandon(IncomingMessage slot) {
     if (slot.isOpen()) {
-      model.counters().pushesPartial++;
+      model.counters().increment(LearnerCounter.PUSHES_PARTIAL);
       slot.release();
     }
   }

@@ -1,9 +1,10 @@
 package dev.starling.learning.exchange;
 
-import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.PeerMessage;
@@ -22,7 +23,7 @@ import dev.starling.version.Version;
 final class AnsweredExchanges implements AutoCloseable {
   private final MixedModel model;
   private final MessageOutbox outbox;
-  private final ExchangeCounters counters;
+  private final LearnerCounters counters;
   private final FrameValidator judge;
   private final long timeoutNs;
   private final AnsweredExchange[] slots;
@@ -39,7 +40,7 @@ final class AnsweredExchanges implements AutoCloseable {
       int incarnation) {
     this.model = model;
     this.outbox = outbox;
-    this.counters = model.counters().exchanges();
+    this.counters = model.counters();
     this.judge = judge;
     this.timeoutNs = settings.exchangeTimeoutNs();
     this.lastTicket = Version.of(incarnation, 0);
@@ -63,7 +64,7 @@ final class AnsweredExchanges implements AutoCloseable {
     for (AnsweredExchange slot : slots) {
       if (slot.isFrom(source)) {
         if (frame.pushSequence() < slot.id()) {
-          counters.stale++;
+          counters.increment(LearnerCounter.FRAMES_STALE);
           return;
         }
         if (frame.pushSequence() == slot.id()) {
@@ -75,11 +76,11 @@ final class AnsweredExchanges implements AutoCloseable {
     }
     AnsweredExchange free = free(nowNs);
     if (free == null) {
-      counters.turnedAway++;
+      counters.increment(LearnerCounter.EXCHANGES_TURNED_AWAY);
       outbox.add(PeerMessage.Type.REFUSAL, source, frame.pushSequence(), 0);
       return;
     }
-    counters.granted++;
+    counters.increment(LearnerCounter.EXCHANGES_GRANTED);
     free.open(source, frame.pushSequence(), ++lastTicket, nowNs);
     outbox.add(PeerMessage.Type.GRANT, source, frame.pushSequence(), lastTicket);
   }
@@ -88,7 +89,7 @@ final class AnsweredExchanges implements AutoCloseable {
       FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
     AnsweredExchange slot = find(frame);
     if (slot == null || slot.isSettled()) {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
       return GossipProtocol.Mixed.NOTHING;
     }
     slot.touch(nowNs);
@@ -116,14 +117,14 @@ final class AnsweredExchanges implements AutoCloseable {
       slot.touch(nowNs);
       outbox.add(PeerMessage.Type.DIFFERENCE, slot.initiator(), slot.ticket(), frame.value());
     } else {
-      model.counters().framesMalformed++;
+      model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
     }
   }
 
   void onReceipt(FrameView frame) {
     AnsweredExchange slot = find(frame);
     if (slot == null) {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     } else {
       end(slot);
     }
@@ -133,7 +134,7 @@ final class AnsweredExchanges implements AutoCloseable {
   void onTick(long nowNs) {
     for (AnsweredExchange slot : slots) {
       if (slot.isOpen() && slot.isSettled() && nowNs - slot.usedNs() > timeoutNs) {
-        counters.reminders++;
+        counters.increment(LearnerCounter.EXCHANGE_REMINDERS);
         slot.touch(nowNs);
         outbox.add(PeerMessage.Type.DIFFERENCE, slot.initiator(), slot.ticket(), slot.added());
       }
@@ -185,26 +186,26 @@ final class AnsweredExchanges implements AutoCloseable {
 
   private void takeVersions(AnsweredExchange slot, FrameView frame) {
     if (judge.claimsOurFuture(frame)) {
-      model.counters().framesImpossible++;
+      model.counters().increment(LearnerCounter.FRAMES_IMPOSSIBLE);
       settlePartly(slot);
     } else if (slot.expectsVersions(frame, model.versions())) {
       slot.news().take(frame);
     } else {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     }
   }
 
   private void takeParameters(AnsweredExchange slot, FrameView frame, boolean replacing) {
     if (!slot.expectsParameters(frame)) {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
       if (slot.misses(frame)) {
         settlePartly(slot);
       }
     } else if (!model.guard().isSane(frame.parameters())) {
-      model.counters().framesInsane++;
+      model.counters().increment(LearnerCounter.FRAMES_INSANE);
       settlePartly(slot);
     } else if (slot.isAtOddsWith(replacing) || (!replacing && !slot.isSaneUnder(frame, model))) {
-      model.counters().framesInQuarantine++;
+      model.counters().increment(LearnerCounter.FRAMES_IN_QUARANTINE);
       settlePartly(slot);
     } else {
       if (replacing) {
@@ -212,12 +213,12 @@ final class AnsweredExchanges implements AutoCloseable {
       } else {
         slot.add(frame, model);
       }
-      model.counters().framesMixed++;
+      model.counters().increment(LearnerCounter.FRAMES_MIXED);
     }
   }
 
   private void settlePartly(AnsweredExchange slot) {
-    model.counters().pushesPartial++;
+    model.counters().increment(LearnerCounter.PUSHES_PARTIAL);
     settle(slot);
   }
 
@@ -235,7 +236,7 @@ final class AnsweredExchanges implements AutoCloseable {
   /** Closes an exchange that the initiator has finished with. */
   private void end(AnsweredExchange slot) {
     if (slot.isSettled()) {
-      counters.answered++;
+      counters.increment(LearnerCounter.EXCHANGES_ANSWERED);
       slot.release();
     } else {
       abandon(slot);
@@ -244,7 +245,7 @@ final class AnsweredExchanges implements AutoCloseable {
 
   private void abandon(AnsweredExchange slot) {
     if (slot.isOpen()) {
-      counters.abandoned += slot.added() > 0 ? 1 : 0;
+      counters.add(LearnerCounter.EXCHANGES_ABANDONED, slot.added() > 0 ? 1 : 0);
       slot.release();
     }
   }

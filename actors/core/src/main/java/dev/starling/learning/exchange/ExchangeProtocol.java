@@ -3,6 +3,7 @@ package dev.starling.learning.exchange;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
@@ -68,7 +69,7 @@ public final class ExchangeProtocol implements GossipProtocol {
     this.model = model;
     this.counters = model.counters();
     this.judge = new FrameValidator(model.versions(), model.parameters());
-    this.outbox = new MessageOutbox(counters.exchanges());
+    this.outbox = new MessageOutbox(counters);
     this.started =
         new StartedExchange(model, outbox, judge, settings.exchangeTimeoutNs(), incarnation);
     this.answered = new AnsweredExchanges(settings, model, outbox, judge, incarnation);
@@ -102,7 +103,7 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
-    counters.pushesAsked++;
+    counters.increment(LearnerCounter.PUSHES_ASKED);
     started.begin(peer, nowNs);
     sendNext(effects);
   }
@@ -110,11 +111,11 @@ public final class ExchangeProtocol implements GossipProtocol {
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
     if (!judge.isWellFormed(frame)) {
-      counters.framesMalformed++;
+      counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
     if (frame.kind() == FrameKind.REQUEST && judge.isOutlived(frame)) {
-      counters.framesOutlived++;
+      counters.increment(LearnerCounter.FRAMES_OUTLIVED);
       return Mixed.NOTHING;
     }
     // A difference is added to a θ that has moved since it was formed.
@@ -132,7 +133,7 @@ public final class ExchangeProtocol implements GossipProtocol {
       case RECEIPT -> answered.onReceipt(frame);
       case GONE -> started.onGone(frame);
       case PUSH_VERSIONS, PUSH_PARAMETERS, NUMBER, PACKED_MODEL, PASS, PASS_GRADIENT ->
-          counters.framesMalformed++;
+          counters.increment(LearnerCounter.FRAMES_MALFORMED);
     }
     sendNext(effects);
     return mixed;

@@ -1,9 +1,10 @@
 package dev.starling.learning.exchange;
 
-import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.PeerMessage;
@@ -24,7 +25,7 @@ final class StartedExchange {
 
   private final MixedModel model;
   private final MessageOutbox outbox;
-  private final ExchangeCounters counters;
+  private final LearnerCounters counters;
   private final FrameValidator judge;
   private final long timeoutNs;
   private final SourceMetadata news = new SourceMetadata();
@@ -47,7 +48,7 @@ final class StartedExchange {
       int incarnation) {
     this.model = model;
     this.outbox = outbox;
-    this.counters = model.counters().exchanges();
+    this.counters = model.counters();
     this.judge = judge;
     this.timeoutNs = timeoutNs;
     this.id = Version.of(incarnation, 0);
@@ -75,7 +76,7 @@ final class StartedExchange {
     phase = Phase.ASKING;
     begunNs = nowNs;
     heardNs = nowNs;
-    counters.begun++;
+    counters.increment(LearnerCounter.EXCHANGES_BEGUN);
     outbox.add(PeerMessage.Type.REQUEST, peer, id, 0);
   }
 
@@ -85,10 +86,10 @@ final class StartedExchange {
       return;
     }
     if (phase == Phase.ASKING) {
-      counters.unanswered++;
+      counters.increment(LearnerCounter.EXCHANGES_UNANSWERED);
       phase = Phase.IDLE;
     } else if (phase == Phase.GRANTED) {
-      counters.queries++;
+      counters.increment(LearnerCounter.EXCHANGE_QUERIES);
       heardNs = nowNs;
       outbox.add(PeerMessage.Type.QUERY, peer, ticket, taken);
     }
@@ -104,7 +105,7 @@ final class StartedExchange {
       hasMetadata = false;
       outbox.add(PeerMessage.Type.MODEL, peer, ticket, 0);
     } else {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
       if (!holds(frame.source(), frame.value())) {
         // The grant came too late: release the responder's slot for another exchange.
         outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.value(), 0);
@@ -114,19 +115,19 @@ final class StartedExchange {
 
   void onRefusal(FrameView frame) {
     if (phase == Phase.ASKING && isAnswer(frame)) {
-      counters.refused++;
+      counters.increment(LearnerCounter.EXCHANGES_REFUSED);
       phase = Phase.IDLE;
     } else {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     }
   }
 
   void onGone(FrameView frame) {
     if (holds(frame.source(), frame.pushSequence())) {
-      counters.voided++;
+      counters.increment(LearnerCounter.EXCHANGES_VOIDED);
       phase = Phase.IDLE;
     } else {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     }
   }
 
@@ -138,14 +139,14 @@ final class StartedExchange {
   /** Ends an exchange whose request could not be sent. */
   void onRequestUnsent() {
     if (phase == Phase.ASKING) {
-      counters.unanswered++;
+      counters.increment(LearnerCounter.EXCHANGES_UNANSWERED);
       phase = Phase.IDLE;
     }
   }
 
   GossipProtocol.Mixed onDifference(FrameView frame, long nowNs, LearnerEffects effects) {
     if (!holds(frame.source(), frame.pushSequence())) {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
       if (frame.kind() == FrameKind.DIFFERENCE) {
         // The ticket belongs to a finished exchange whose receipt did not reach the peer.
         outbox.add(PeerMessage.Type.RECEIPT, frame.source(), frame.pushSequence(), 0);
@@ -170,7 +171,7 @@ final class StartedExchange {
 
   void abandon() {
     if (phase == Phase.GRANTED) {
-      counters.abandoned++;
+      counters.increment(LearnerCounter.EXCHANGES_ABANDONED);
     }
     phase = Phase.IDLE;
   }
@@ -192,7 +193,7 @@ final class StartedExchange {
     if (frame.value() >= taken && frame.value() <= model.parameters()) {
       end = (int) frame.value();
     } else {
-      model.counters().framesMalformed++;
+      model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
     }
   }
 
@@ -202,34 +203,34 @@ final class StartedExchange {
       hasMetadata = true;
     }
     if (judge.claimsOurFuture(frame)) {
-      model.counters().framesImpossible++;
+      model.counters().increment(LearnerCounter.FRAMES_IMPOSSIBLE);
     } else if (news.expects(frame)) {
       news.take(frame);
     } else {
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     }
   }
 
   private void takeParameters(FrameView frame) {
     if (frame.offset() != taken) {
       // A duplicate, or an earlier frame was lost and will be requested again.
-      counters.stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
     } else if (!model.guard().isSane(frame.parameters())) {
-      model.counters().framesInsane++;
+      model.counters().increment(LearnerCounter.FRAMES_INSANE);
     } else {
       Kernels.axpy(-1, frame.parameters(), model.theta(), taken);
       taken += frame.length();
-      model.counters().framesMixed++;
+      model.counters().increment(LearnerCounter.FRAMES_MIXED);
     }
   }
 
   private GossipProtocol.Mixed finish(long nowNs, LearnerEffects effects) {
     phase = Phase.IDLE;
-    counters.completed++;
+    counters.increment(LearnerCounter.EXCHANGES_COMPLETED);
     model.gossip().onSent(nowNs - begunNs);
     outbox.add(PeerMessage.Type.RECEIPT, peer, ticket, 0);
     if (end < model.parameters() || !hasMetadata || !news.isComplete()) {
-      model.counters().pushesPartial++;
+      model.counters().increment(LearnerCounter.PUSHES_PARTIAL);
       return GossipProtocol.Mixed.NOTHING;
     }
     model.learn(news, ExchangeProtocol.WEIGHT, false, effects);

@@ -8,7 +8,7 @@ package dev.starling.learning.message;
 public final class MessageOutbox {
   public static final int CAPACITY = 32;
 
-  private final ExchangeCounters counters;
+  private final LearnerCounters counters;
   private final int limit;
   private PeerMessage.Type[] types = new PeerMessage.Type[CAPACITY];
   private int[] targets = new int[CAPACITY];
@@ -17,14 +17,14 @@ public final class MessageOutbox {
   private int first;
   private int size;
 
-  public MessageOutbox(ExchangeCounters counters) {
+  public MessageOutbox(LearnerCounters counters) {
     this(counters, CAPACITY);
   }
 
   /**
    * @param limit maximum number of queued messages, at least {@value #CAPACITY}
    */
-  public MessageOutbox(ExchangeCounters counters, int limit) {
+  public MessageOutbox(LearnerCounters counters, int limit) {
     this.counters = counters;
     this.limit = limit;
   }
@@ -39,7 +39,7 @@ public final class MessageOutbox {
 
   public void add(PeerMessage.Type type, int target, long sequence, long value) {
     if (size == limit) {
-      counters.messagesDropped++;
+      counters.increment(LearnerCounter.MESSAGES_DROPPED);
       return;
     }
     if (size == types.length) {

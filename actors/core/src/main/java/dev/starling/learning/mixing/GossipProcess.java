@@ -3,6 +3,7 @@ package dev.starling.learning.mixing;
 import dev.starling.gossiprate.BackPressureLimiter;
 import dev.starling.gossiprate.CapacityController;
 import dev.starling.gossiprate.StalenessLaw;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Wake;
@@ -92,9 +93,9 @@ public final class GossipProcess {
 
   /** Records a tick; {@code busy} means that its push is skipped. */
   public void onTick(boolean busy, long nowNs) {
-    counters.gossipTicks++;
+    counters.increment(LearnerCounter.GOSSIP_TICKS);
     if (busy) {
-      counters.pushesBusy++;
+      counters.increment(LearnerCounter.PUSHES_BUSY);
     }
     clamp.onTick(busy, nowNs - clock.deadlineNs(), gossipRate, nowNs);
   }
@@ -235,7 +236,7 @@ public final class GossipProcess {
       return;
     }
     if (clock.deadlineNs() < nowNs) {
-      counters.ticksBehind++;
+      counters.increment(LearnerCounter.TICKS_BEHIND);
     }
     effects.wakeAt(Wake.GOSSIP, clock.deadlineNs());
   }

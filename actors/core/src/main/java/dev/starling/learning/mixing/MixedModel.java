@@ -1,5 +1,6 @@
 package dev.starling.learning.mixing;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.SourceMetadata;
@@ -96,7 +97,7 @@ public final class MixedModel {
    *     entries too
    */
   public void learn(SourceMetadata news, double weight, boolean replaced, LearnerEffects effects) {
-    counters.pushesMixed++;
+    counters.increment(LearnerCounter.PUSHES_MIXED);
     int column = versions.origins().columnOf(news.source());
     boolean isTracked = column >= 0;
     if (!gossip.relaysVersions()) {

@@ -3,6 +3,7 @@ package dev.starling.learning.push;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.version.VersionVector;
 import java.util.Arrays;
@@ -71,23 +72,23 @@ final class IncomingPushes {
    */
   IncomingPush accept(FrameView frame) {
     if (!isOfPush(frame) || !judge.isWellFormed(frame)) {
-      counters.framesMalformed++;
+      counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return null;
     }
     IncomingPush push = pushOf(frame);
     if (push == null || !push.expects(frame)) {
-      counters.framesOutOfOrder++;
+      counters.increment(LearnerCounter.FRAMES_OUT_OF_ORDER);
       abandon();
       return null;
     }
     if (frame.kind() == FrameKind.PUSH_VERSIONS) {
       if (judge.claimsOurFuture(frame)) {
-        counters.framesImpossible++;
+        counters.increment(LearnerCounter.FRAMES_IMPOSSIBLE);
         abandon();
         return null;
       }
       if (judge.isOutlived(frame)) {
-        counters.framesOutlived++;
+        counters.increment(LearnerCounter.FRAMES_OUTLIVED);
         abandon();
         return null;
       }
@@ -109,7 +110,7 @@ final class IncomingPushes {
   void abandon() {
     if (current != null) {
       finish();
-      counters.pushesPartial++;
+      counters.increment(LearnerCounter.PUSHES_PARTIAL);
     }
   }
 
@@ -155,7 +156,7 @@ final class IncomingPushes {
       front = after(front);
       current = takeInterrupted(front);
       if (current != null) {
-        counters.slotsEvicted++;
+        counters.increment(LearnerCounter.SLOTS_EVICTED);
       }
     }
     table[front] = key;

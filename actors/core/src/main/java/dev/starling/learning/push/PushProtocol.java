@@ -2,6 +2,7 @@ package dev.starling.learning.push;
 
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -65,7 +66,7 @@ public final class PushProtocol implements GossipProtocol {
     underWay = true;
     askedNs = nowNs;
     sequence++;
-    counters.pushesAsked++;
+    counters.increment(LearnerCounter.PUSHES_ASKED);
     effects.push(peer);
   }
 
@@ -88,7 +89,7 @@ public final class PushProtocol implements GossipProtocol {
     } else if (model.guard().isSane(frame.parameters())) {
       mix(push, frame.offset(), frame.parameters(), replacing);
     } else {
-      counters.framesInsane++;
+      counters.increment(LearnerCounter.FRAMES_INSANE);
       incoming.abandon();
       return Mixed.NOTHING;
     }
@@ -161,6 +162,6 @@ public final class PushProtocol implements GossipProtocol {
     }
     Kernels.mix(model.theta(), offset, received, (float) push.weight());
     push.advanceParameters(received.length());
-    counters.framesMixed++;
+    counters.increment(LearnerCounter.FRAMES_MIXED);
   }
 }

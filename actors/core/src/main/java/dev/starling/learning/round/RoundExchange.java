@@ -1,6 +1,7 @@
 package dev.starling.learning.round;
 
 import dev.starling.algorithm.robust.Attack;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.params.Kernels;
 
@@ -117,7 +118,7 @@ final class RoundExchange {
       plan.mixing().take().use(model.theta(), offer.vector(), sum.vector());
       model.versions().raise(sum.versions());
       model.check().forget();
-      model.counters().exchanges().completed++;
+      model.counters().increment(LearnerCounter.EXCHANGES_COMPLETED);
     }
     plan.advance();
     isOffered = false;

@@ -1,13 +1,14 @@
 package dev.starling.learning.round;
 
-import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** Serves the requests of a learner's readers (its out-neighbours). Used by one thread. */
 final class RoundReaders {
-  private final ExchangeCounters rounds;
+  private final LearnerCounters rounds;
   private final MembershipEpoch epoch;
   private final RoundOffer offer;
   private final RoundSender post;
@@ -18,7 +19,7 @@ final class RoundReaders {
   /** Label of the latest exchange that a peer needs from this learner. */
   private long wanted = RoundOffer.NONE;
 
-  RoundReaders(ExchangeCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender post) {
+  RoundReaders(LearnerCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender post) {
     this.rounds = rounds;
     this.epoch = epoch;
     this.offer = offer;
@@ -85,7 +86,7 @@ final class RoundReaders {
   void remind() {
     for (int reader : offer.readers()) {
       if (offer.isFor(reader)) {
-        rounds.queries++;
+        rounds.increment(LearnerCounter.EXCHANGE_QUERIES);
         post.addOnce(PeerMessage.Type.QUERY, reader, offer.label(), epoch.value(0));
       }
     }

@@ -1,6 +1,7 @@
 package dev.starling.learning.round;
 
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 
@@ -62,7 +63,7 @@ final class RoundReading {
   void ask() {
     sum.begin(plan.row(), epoch.members(), plan.mixing());
     isAsked = true;
-    counters.exchanges().begun++;
+    counters.increment(LearnerCounter.EXCHANGES_BEGUN);
     for (int source : sum.sources()) {
       post.add(
           PeerMessage.Type.REQUEST, source, label(), epoch.value(0) | (plan.isDue() ? 0 : EARLY));
@@ -82,12 +83,12 @@ final class RoundReading {
    */
   boolean add(FrameView frame) {
     if (!isAsked || frame.pushSequence() != label() || !sum.add(frame)) {
-      counters.exchanges().stale++;
+      counters.increment(LearnerCounter.FRAMES_STALE);
       return false;
     }
-    counters.framesMixed++;
+    counters.increment(LearnerCounter.FRAMES_MIXED);
     if (sum.has(frame.source())) {
-      counters.pushesMixed++;
+      counters.increment(LearnerCounter.PUSHES_MIXED);
       post.add(PeerMessage.Type.RECEIPT, frame.source(), label(), 0);
     }
     return true;
@@ -97,7 +98,7 @@ final class RoundReading {
   void remind() {
     for (int source : sum.sources()) {
       if (isAsked && !sum.has(source)) {
-        counters.exchanges().reminders++;
+        counters.increment(LearnerCounter.EXCHANGE_REMINDERS);
         askAgain(source);
       }
     }

@@ -1,5 +1,6 @@
 package dev.starling.learning.round;
 
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
@@ -82,7 +83,7 @@ final class RoundSender {
     } else {
       return false;
     }
-    counters.pushesAsked++;
+    counters.increment(LearnerCounter.PUSHES_ASKED);
     return true;
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -53,7 +54,7 @@ final class RoundStateMachine {
     plan = new RoundPlan(algorithm);
     reading = new RoundReading(model.counters(), epoch, plan, sum, post);
     exchange = new RoundExchange(model, algorithm.attack(), epoch, plan, reading, offer, sum, post);
-    readers = new RoundReaders(model.counters().exchanges(), epoch, offer, post);
+    readers = new RoundReaders(model.counters(), epoch, offer, post);
   }
 
   /** Returns the label of the next exchange; 0 before the first membership epoch. */
@@ -208,7 +209,7 @@ final class RoundStateMachine {
           reading.onResting(frame, exchange.isOffered());
         }
       }
-      default -> model.counters().framesMalformed++;
+      default -> model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
     }
   }
 
@@ -218,7 +219,7 @@ final class RoundStateMachine {
    */
   private boolean agrees(FrameView frame) {
     if (!epoch.hasMembersOf(frame)) {
-      model.counters().exchanges().stale++;
+      model.counters().increment(LearnerCounter.FRAMES_STALE);
       return false;
     }
     long its = MembershipEpoch.numberIn(frame.pushSequence());

@@ -4,6 +4,7 @@ import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
@@ -76,7 +77,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
             model.parameters(), model.versions().count(), algorithm.attack(), algorithm.rule());
     whole = new WholeModel(model, sum.vector());
     int capacity = Math.max(MessageOutbox.CAPACITY, 8 * topology.size());
-    MessageOutbox outbox = new MessageOutbox(counters.exchanges(), capacity);
+    MessageOutbox outbox = new MessageOutbox(counters, capacity);
     post = new RoundSender(outbox, offer, whole, counters);
     lifecycle =
         new RoundStateMachine(model, algorithm, topology, peers, patience, offer, sum, post);
@@ -162,13 +163,13 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
     if (!judge.isWellFormed(frame) || frame.pushSequence() < 0) {
-      counters.framesMalformed++;
+      counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
     if (frame.kind().payload() == FrameKind.Payload.PARAMETERS
         && frame.kind() != FrameKind.PACKED_MODEL
         && !Kernels.isSane(frame.parameters(), Float.MAX_VALUE)) {
-      counters.framesInsane++;
+      counters.increment(LearnerCounter.FRAMES_INSANE);
       return Mixed.NOTHING;
     }
     if (!takesPart) {

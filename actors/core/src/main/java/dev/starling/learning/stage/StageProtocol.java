@@ -3,6 +3,7 @@ package dev.starling.learning.stage;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.Wake;
@@ -89,7 +90,7 @@ public final class StageProtocol implements GossipProtocol {
       return between.onFrame(frame, replacing, nowNs, post.to(effects));
     }
     if (!check.isWellFormed(frame)) {
-      model.counters().framesMalformed++;
+      model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
     } else if (passes.receive(frame, nowNs) && hasModel && isIdle) {
       isIdle = false;
       effects.wakeAt(Wake.STEP, nowNs);

@@ -11,6 +11,7 @@ import dev.starling.learning.RecordedEffects;
 import dev.starling.learning.TestFrame;
 import dev.starling.learning.TestFrames;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -85,7 +86,7 @@ class AsyncProtocolTest {
         }
       }
       int slots = SETTINGS.slotCount();
-      assertThat(learner.counters().slotsEvicted()).isEqualTo(senders - slots);
+      assertThat(learner.counters().get(LearnerCounter.SLOTS_EVICTED)).isEqualTo(senders - slots);
       // The mean of its own, which is 0, and of those that came.
       assertThat(learner.parameters().get(0)).isCloseTo(8f * slots / (slots + 1), within(1e-5f));
     }

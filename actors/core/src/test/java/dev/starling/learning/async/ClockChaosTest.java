@@ -12,6 +12,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.LossyNetwork;
 import dev.starling.learning.QuadraticTask;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.OptimizerSettings;
@@ -81,7 +82,9 @@ class ClockChaosTest {
           assertThat(network.learners[i].parameters().get(PARAMETERS - 1))
               .as(name + ", learner " + i)
               .isBetween(i == 0 ? 0.02f : -0.5f, count - 1.02f);
-          assertThat(network.learners[i].counters().framesMalformed).as(name).isZero();
+          assertThat(network.learners[i].counters().get(LearnerCounter.FRAMES_MALFORMED))
+              .as(name)
+              .isZero();
         }
       }
       tasks.forEach(QuadraticTask::close);

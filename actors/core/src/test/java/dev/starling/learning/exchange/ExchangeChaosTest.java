@@ -7,7 +7,8 @@ import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LocalTask;
 import dev.starling.learning.LossyNetwork;
-import dev.starling.learning.message.ExchangeCounters;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
@@ -35,7 +36,7 @@ class ExchangeChaosTest {
 
   @Test
   void shouldKeepTheSumOfAllModelsWhateverBecomesOfTheFrames() {
-    ExchangeCounters total = new ExchangeCounters();
+    LearnerCounters total = new LearnerCounters();
     for (int seed = 0; seed < SCHEDULES; seed++) {
       try (Network network = new Network(seed, 2 + seed % 4)) {
         network.runUntil(8 * SECOND);
@@ -47,14 +48,14 @@ class ExchangeChaosTest {
       }
     }
     // Every way out of trouble was taken, and often.
-    assertThat(total.completed()).isGreaterThan(20L * SCHEDULES);
-    assertThat(total.unanswered()).isGreaterThan(SCHEDULES);
-    assertThat(total.voided()).isGreaterThan(SCHEDULES);
-    assertThat(total.refused()).isGreaterThan(SCHEDULES / 4);
-    assertThat(total.queries()).isGreaterThan(SCHEDULES);
-    assertThat(total.reminders()).isGreaterThan(SCHEDULES);
-    assertThat(total.stale()).isGreaterThan(SCHEDULES);
-    assertThat(total.abandoned()).isZero();
+    assertThat(total.get(LearnerCounter.EXCHANGES_COMPLETED)).isGreaterThan(20L * SCHEDULES);
+    assertThat(total.get(LearnerCounter.EXCHANGES_UNANSWERED)).isGreaterThan(SCHEDULES);
+    assertThat(total.get(LearnerCounter.EXCHANGES_VOIDED)).isGreaterThan(SCHEDULES);
+    assertThat(total.get(LearnerCounter.EXCHANGES_REFUSED)).isGreaterThan(SCHEDULES / 4);
+    assertThat(total.get(LearnerCounter.EXCHANGE_QUERIES)).isGreaterThan(SCHEDULES);
+    assertThat(total.get(LearnerCounter.EXCHANGE_REMINDERS)).isGreaterThan(SCHEDULES);
+    assertThat(total.get(LearnerCounter.FRAMES_STALE)).isGreaterThan(SCHEDULES);
+    assertThat(total.get(LearnerCounter.EXCHANGES_ABANDONED)).isZero();
   }
 
   @Test
@@ -124,9 +125,11 @@ class ExchangeChaosTest {
       }
     }
 
-    void addTo(ExchangeCounters total) {
+    void addTo(LearnerCounters total) {
       for (Learner learner : network.learners) {
-        total.add(learner.counters().exchanges(), 1);
+        for (LearnerCounter counter : LearnerCounter.values()) {
+          total.add(counter, learner.counters().get(counter));
+        }
       }
     }
 
@@ -141,9 +144,13 @@ class ExchangeChaosTest {
     }
 
     private static boolean isExchanging(Learner learner) {
-      ExchangeCounters counters = learner.counters().exchanges();
-      long ended = counters.refused() + counters.unanswered() + counters.voided();
-      return counters.begun() > ended + counters.completed();
+      LearnerCounters counters = learner.counters();
+      long ended =
+          counters.get(LearnerCounter.EXCHANGES_REFUSED)
+              + counters.get(LearnerCounter.EXCHANGES_UNANSWERED)
+              + counters.get(LearnerCounter.EXCHANGES_VOIDED);
+      return counters.get(LearnerCounter.EXCHANGES_BEGUN)
+          > ended + counters.get(LearnerCounter.EXCHANGES_COMPLETED);
     }
 
     @Override

@@ -10,8 +10,9 @@ import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.RecordedEffects;
 import dev.starling.learning.TestFrame;
 import dev.starling.learning.TestFrames;
-import dev.starling.learning.message.ExchangeCounters;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -78,8 +79,8 @@ class ExchangeProtocolTest {
     assertThat(learners[1].versions().column(0)).isEqualTo(1);
     assertThat(effects[0].samples).containsExactly(2.0);
     assertThat(effects[1].samples).containsExactly(1.0);
-    assertThat(of(0).completed()).isEqualTo(1);
-    assertThat(of(1).answered()).isEqualTo(1);
+    assertThat(of(0).get(LearnerCounter.EXCHANGES_COMPLETED)).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_ANSWERED)).isEqualTo(1);
   }
 
   @Test
@@ -116,7 +117,7 @@ class ExchangeProtocolTest {
     pass("DIFFERENCE", 1);
     assertThat(learners[0].parameters().toArray()).containsOnly(5);
     pass("RECEIPT", 0);
-    assertThat(of(0).queries()).isEqualTo(1);
+    assertThat(of(0).get(LearnerCounter.EXCHANGE_QUERIES)).isEqualTo(1);
   }
 
   @Test
@@ -131,8 +132,8 @@ class ExchangeProtocolTest {
     pass("DIFFERENCE", 1);
     assertThat(learners[0].parameters().toArray()).containsOnly(5);
     pass("RECEIPT", 0);
-    assertThat(of(1).reminders()).isEqualTo(1);
-    assertThat(of(1).answered()).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGE_REMINDERS)).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_ANSWERED)).isEqualTo(1);
   }
 
   @Test
@@ -148,9 +149,9 @@ class ExchangeProtocolTest {
     pass("DIFFERENCE", 1);
     assertThat(learners[0].parameters().toArray()).containsExactly(5, 5, 5, 8, 8, 8);
     assertThat(learners[1].parameters().toArray()).containsExactly(5, 5, 5, 2, 2, 2);
-    assertThat(learners[0].counters().pushesPartial()).isEqualTo(1);
-    assertThat(learners[1].counters().pushesPartial()).isEqualTo(1);
-    assertThat(learners[0].counters().pushesMixed()).isZero();
+    assertThat(learners[0].counters().get(LearnerCounter.PUSHES_PARTIAL)).isEqualTo(1);
+    assertThat(learners[1].counters().get(LearnerCounter.PUSHES_PARTIAL)).isEqualTo(1);
+    assertThat(learners[0].counters().get(LearnerCounter.PUSHES_MIXED)).isZero();
   }
 
   @Test
@@ -162,7 +163,7 @@ class ExchangeProtocolTest {
     learners[0].onGossipTick(LATE, effects[0]);
     pass("QUERY", 0);
     pass("GONE", 1);
-    assertThat(of(0).voided()).isEqualTo(1);
+    assertThat(of(0).get(LearnerCounter.EXCHANGES_VOIDED)).isEqualTo(1);
     assertThat(learners[1].parameters().toArray()).containsOnly(2);
   }
 
@@ -175,8 +176,8 @@ class ExchangeProtocolTest {
     learners[2].onGossipTick(effects[2].gossipAtNs, effects[2]);
     pass("REQUEST", 2);
     pass("REFUSAL", 1);
-    assertThat(of(2).refused()).isEqualTo(1);
-    assertThat(of(1).turnedAway()).isEqualTo(1);
+    assertThat(of(2).get(LearnerCounter.EXCHANGES_REFUSED)).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_TURNED_AWAY)).isEqualTo(1);
   }
 
   @Test
@@ -184,10 +185,10 @@ class ExchangeProtocolTest {
     ask(0);
     lose("REQUEST", 0);
     learners[0].onGossipTick(2, effects[0]);
-    assertThat(learners[0].counters().pushesBusy()).isEqualTo(1);
+    assertThat(learners[0].counters().get(LearnerCounter.PUSHES_BUSY)).isEqualTo(1);
     learners[0].onGossipTick(LATE, effects[0]);
-    assertThat(of(0).unanswered()).isEqualTo(1);
-    assertThat(of(0).begun()).isEqualTo(2);
+    assertThat(of(0).get(LearnerCounter.EXCHANGES_UNANSWERED)).isEqualTo(1);
+    assertThat(of(0).get(LearnerCounter.EXCHANGES_BEGUN)).isEqualTo(2);
   }
 
   @Test
@@ -198,11 +199,11 @@ class ExchangeProtocolTest {
     pass("GRANT", 1);
     lose("REQUEST", 0);
     pass("RECEIPT", 0);
-    assertThat(of(1).abandoned()).isZero();
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_ABANDONED)).isZero();
     onlyPeers(2, 1);
     learners[2].onGossipTick(effects[2].gossipAtNs, effects[2]);
     pass("REQUEST", 2);
-    assertThat(of(1).granted()).as("the slot is free").isEqualTo(2);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_GRANTED)).as("the slot is free").isEqualTo(2);
   }
 
   @Test
@@ -213,8 +214,8 @@ class ExchangeProtocolTest {
     pass("MODEL", 0);
     onlyPeers(0, 2);
     onlyPeers(1, 2);
-    assertThat(of(0).abandoned()).isEqualTo(1);
-    assertThat(of(1).abandoned()).isEqualTo(1);
+    assertThat(of(0).get(LearnerCounter.EXCHANGES_ABANDONED)).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_ABANDONED)).isEqualTo(1);
   }
 
   @Test
@@ -235,14 +236,14 @@ class ExchangeProtocolTest {
   @Test
   void shouldRefusePushes() {
     learners[0].onFrame(frame.push(1, 0, 1).versions(new long[3], 0, 3), 1, effects[0]);
-    assertThat(learners[0].counters().framesMalformed()).isEqualTo(1);
+    assertThat(learners[0].counters().get(LearnerCounter.FRAMES_MALFORMED)).isEqualTo(1);
   }
 
   @Test
   void shouldRefusePackedModels() {
     frame.push(1, 0, 1).parameters(learners[1].parameters(), 0, 3).as(FrameKind.PACKED_MODEL);
     learners[0].onFrame(frame, 1, effects[0]);
-    assertThat(learners[0].counters().framesMalformed()).isEqualTo(1);
+    assertThat(learners[0].counters().get(LearnerCounter.FRAMES_MALFORMED)).isEqualTo(1);
   }
 
   @Test
@@ -250,12 +251,12 @@ class ExchangeProtocolTest {
     learners[1].versions().raise(new long[] {Version.of(1, 0), 0, 0});
     frame.push(0, 1, 1).sourceVersion(Version.of(0, 40)).value(FrameKind.REQUEST, 0);
     learners[1].onFrame(frame, 1, effects[1]);
-    assertThat(learners[1].counters().framesOutlived()).isEqualTo(1);
+    assertThat(learners[1].counters().get(LearnerCounter.FRAMES_OUTLIVED)).isEqualTo(1);
     assertThat(effects[1].messages).isEmpty();
 
     frame.sourceVersion(Version.of(1, 0));
     learners[1].onFrame(frame, 1, effects[1]);
-    assertThat(of(1).granted()).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_GRANTED)).isEqualTo(1);
   }
 
   @Test
@@ -268,7 +269,7 @@ class ExchangeProtocolTest {
     ask(0);
     pass("REQUEST", 0);
     pass("GRANT", 1);
-    assertThat(of(1).granted()).isEqualTo(1);
+    assertThat(of(1).get(LearnerCounter.EXCHANGES_GRANTED)).isEqualTo(1);
   }
 
   @Test
@@ -281,8 +282,10 @@ class ExchangeProtocolTest {
     assertThat(learners[0].counters().framesRefused()).as("the second grant").isEqualTo(1);
     learners[1].parameters().fill(Float.NaN);
     pass("MODEL", 0);
-    assertThat(learners[1].counters().framesMixed()).isZero();
-    assertThat(learners[1].counters().framesInQuarantine()).as("the model").isEqualTo(1);
+    assertThat(learners[1].counters().get(LearnerCounter.FRAMES_MIXED)).isZero();
+    assertThat(learners[1].counters().get(LearnerCounter.FRAMES_IN_QUARANTINE))
+        .as("the model")
+        .isEqualTo(1);
     assertThat(learners[1].counters().framesRefused()).isEqualTo(1);
   }
 
@@ -293,8 +296,8 @@ class ExchangeProtocolTest {
         .hasMessageContaining("0.25");
   }
 
-  private ExchangeCounters of(int learner) {
-    return learners[learner].counters().exchanges();
+  private LearnerCounters of(int learner) {
+    return learners[learner].counters();
   }
 
   private void ask(int learner) {

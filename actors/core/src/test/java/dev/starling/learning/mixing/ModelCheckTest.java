@@ -8,6 +8,7 @@ import dev.starling.learning.LearnerState;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.RecordedEffects;
 import dev.starling.learning.TestFrame;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.LearnerSettings;
@@ -66,12 +67,12 @@ class ModelCheckTest {
     tickAndSend();
     peerModel.fill(BOUND);
     receive(7);
-    assertThat(learner.counters().pushesMixed()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
     assertThat(learner.isKnownSane()).isTrue();
 
     peerModel.fill(Float.NaN);
     receive(8);
-    assertThat(learner.counters().framesInsane()).isEqualTo(1);
+    assertThat(learner.counters().get(LearnerCounter.FRAMES_INSANE)).isEqualTo(1);
     assertThat(learner.parameters().toArray()).containsOnly(BOUND / 2);
   }
 

@@ -6,6 +6,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.RecordedEffects;
 import dev.starling.learning.TestFrame;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.params.ParameterVector;
@@ -56,7 +57,7 @@ class IncomingFramesTest {
     sendParameters(4, 2);
     assertThat(learner.parameters().toArray()).containsOnly(4);
     assertThat(learner.versions().column(1)).isEqualTo(5);
-    assertThat(counters.framesMixed()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.FRAMES_MIXED)).isEqualTo(2);
   }
 
   @Test
@@ -66,7 +67,7 @@ class IncomingFramesTest {
     sendParameters(0, 4);
     sendParameters(4, 2);
     assertThat(learner.parameters().toArray()).containsExactly(4, 4, 4, 4, 0, 0);
-    assertThat(counters.framesOutOfOrder()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.FRAMES_OUT_OF_ORDER)).isEqualTo(2);
     assertPartial(1);
   }
 
@@ -75,9 +76,9 @@ class IncomingFramesTest {
     sendWhole();
     sendWhole();
     assertThat(learner.parameters().toArray()).containsOnly(4);
-    assertThat(counters.pushesMixed()).isEqualTo(1);
-    assertThat(counters.pushesPartial()).isZero();
-    assertThat(counters.framesOutOfOrder()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.PUSHES_PARTIAL)).isZero();
+    assertThat(counters.get(LearnerCounter.FRAMES_OUT_OF_ORDER)).isEqualTo(2);
   }
 
   @Test
@@ -103,7 +104,7 @@ class IncomingFramesTest {
     frame.push(1, 0, 2);
     sendWhole();
     assertPartial(1);
-    assertThat(counters.pushesMixed()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
   }
 
   @Test
@@ -114,8 +115,8 @@ class IncomingFramesTest {
     sendWhole();
     frame.push(1, 0, 1);
     sendParameters(3, 3);
-    assertThat(counters.pushesMixed()).isEqualTo(2);
-    assertThat(counters.pushesPartial()).isZero();
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.PUSHES_PARTIAL)).isZero();
   }
 
   @Test
@@ -124,14 +125,14 @@ class IncomingFramesTest {
       frame.push(source, 0, 1);
       sendVersions(0, LEARNERS);
     }
-    assertThat(counters.slotsEvicted()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.SLOTS_EVICTED)).isEqualTo(1);
     assertPartial(1);
     frame.push(17, 0, 1);
     sendParameters(0, 6);
-    assertThat(counters.pushesMixed()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
     frame.push(1, 0, 1);
     sendParameters(0, 6);
-    assertThat(counters.pushesMixed()).as("the evicted one").isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).as("the evicted one").isEqualTo(1);
   }
 
   @Test
@@ -142,16 +143,20 @@ class IncomingFramesTest {
     }
     frame.push(1, 0, 1);
     sendWhole();
-    assertThat(counters.framesOutOfOrder()).as("a push that came twice").isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.FRAMES_OUT_OF_ORDER))
+        .as("a push that came twice")
+        .isEqualTo(2);
     frame.push(17, 0, 1);
     sendWhole();
     frame.push(2, 0, 1);
     sendWhole();
-    assertThat(counters.pushesMixed()).as("source 2 was quiet for longest").isEqualTo(18);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED))
+        .as("source 2 was quiet for longest")
+        .isEqualTo(18);
     frame.push(1, 0, 1);
     sendWhole();
-    assertThat(counters.framesOutOfOrder()).as("still known").isEqualTo(4);
-    assertThat(counters.slotsEvicted()).as("none was under way").isZero();
+    assertThat(counters.get(LearnerCounter.FRAMES_OUT_OF_ORDER)).as("still known").isEqualTo(4);
+    assertThat(counters.get(LearnerCounter.SLOTS_EVICTED)).as("none was under way").isZero();
     assertPartial(0);
   }
 
@@ -165,19 +170,19 @@ class IncomingFramesTest {
     sendParameters(2, 2);
     sendParameters(4, 2);
     assertThat(learner.parameters().toArray()).containsExactly(4, 4, 0, 0, 0, 0);
-    assertThat(counters.framesInsane()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.FRAMES_INSANE)).isEqualTo(1);
     assertPartial(1);
     model.set(3, 1e30f);
     frame.push(1, 0, 2);
     sendWhole();
-    assertThat(counters.framesInsane()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.FRAMES_INSANE)).isEqualTo(2);
   }
 
   @Test
   void shouldRefuseAClaimOfUpdatesThatItHasNotMade() {
     versions[0] = 1;
     sendWhole();
-    assertThat(counters.framesImpossible()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.FRAMES_IMPOSSIBLE)).isEqualTo(1);
     assertThat(learner.versions().column(1)).isZero();
     assertPartial(1);
   }
@@ -195,20 +200,20 @@ class IncomingFramesTest {
     sendWhole();
     assertThat(learner.parameters().toArray()).isEqualTo(mixed);
     assertThat(learner.versions().column(1)).isEqualTo(Version.of(1, 3));
-    assertThat(counters.framesOutlived()).isEqualTo(1);
-    assertThat(counters.pushesMixed()).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.FRAMES_OUTLIVED)).isEqualTo(1);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
 
     versions[1] = Version.of(1, 4);
     frame.push(1, 0, 3).sourceVersion(versions[1]);
     sendWhole();
-    assertThat(counters.pushesMixed()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(2);
   }
 
   @Test
   void shouldRefuseFramesForOthers() {
     frame.push(1, 2, 1);
     sendWhole();
-    assertThat(counters.framesMisdirected()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.FRAMES_MISDIRECTED)).isEqualTo(2);
     assertThat(counters.framesRefused()).isEqualTo(2);
   }
 
@@ -227,7 +232,7 @@ class IncomingFramesTest {
     sendIntegral(2.1);
     versions[3] = -1;
     sendVersions(0, LEARNERS);
-    assertThat(counters.framesMalformed()).isEqualTo(11);
+    assertThat(counters.get(LearnerCounter.FRAMES_MALFORMED)).isEqualTo(11);
     assertThat(counters.framesRefused()).isEqualTo(11);
   }
 
@@ -237,7 +242,7 @@ class IncomingFramesTest {
     sendWhole();
     frame.push(1, 0, 1);
     sendWhole();
-    assertThat(counters.pushesMixed()).isEqualTo(2);
+    assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(2);
   }
 
   private void sendIntegral(double trim) {
@@ -260,6 +265,6 @@ class IncomingFramesTest {
   }
 
   private void assertPartial(int pushes) {
-    assertThat(counters.pushesPartial()).isEqualTo(pushes);
+    assertThat(counters.get(LearnerCounter.PUSHES_PARTIAL)).isEqualTo(pushes);
   }
 }

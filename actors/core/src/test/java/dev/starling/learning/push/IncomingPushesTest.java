@@ -3,6 +3,7 @@ package dev.starling.learning.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
@@ -59,7 +60,11 @@ class IncomingPushesTest {
       }
     }
     table.abandonAll();
-    assertThat(new long[] {counters.slotsEvicted, counters.pushesPartial})
+    assertThat(
+            new long[] {
+              counters.get(LearnerCounter.SLOTS_EVICTED),
+              counters.get(LearnerCounter.PUSHES_PARTIAL)
+            })
         .as("seed %d", seed)
         .containsExactly(evicted, begun - finished);
   }

@@ -6,6 +6,7 @@ import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.learning.QuadraticTask;
 import dev.starling.learning.VirtualHost;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
@@ -44,7 +45,7 @@ class ClockStateTest {
         assertThat(host.learners[i].parameters().get(0))
             .as("learner " + i)
             .isBetween(i == 0 ? 0.1f : 0, i == 4 ? 3.9f : 4);
-        assertThat(host.learners[i].counters().quarantines()).isZero();
+        assertThat(host.learners[i].counters().get(LearnerCounter.QUARANTINES)).isZero();
       }
     }
   }

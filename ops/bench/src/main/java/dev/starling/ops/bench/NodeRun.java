@@ -6,6 +6,7 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.run.RunDescription;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -113,9 +114,9 @@ final class NodeRun implements AutoCloseable {
     long[] sums = new long[3];
     node.readLearners(
         learner -> {
-          sums[0] += learner.counters().steps();
-          sums[1] += learner.counters().updates();
-          sums[2] += learner.counters().pushesMixed();
+          sums[0] += learner.counters().get(LearnerCounter.STEPS);
+          sums[1] += learner.counters().get(LearnerCounter.UPDATES);
+          sums[2] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
         });
     return sums;
   }

@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.SharedParts;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.model.Batch;
@@ -83,10 +84,10 @@ final class VirtualLearners implements Contender {
 
   @Override
   public double measure(double seconds) {
-    long before = cluster.counters().pushesMixed();
+    long before = cluster.counters().get(LearnerCounter.PUSHES_MIXED);
     calls = 0;
     double callsPerSecond = Stopwatch.rate(seconds, this::advance);
-    return callsPerSecond * (cluster.counters().pushesMixed() - before) / calls;
+    return callsPerSecond * (cluster.counters().get(LearnerCounter.PUSHES_MIXED) - before) / calls;
   }
 
   /** Advances virtual time by {@code seconds} without measuring. */

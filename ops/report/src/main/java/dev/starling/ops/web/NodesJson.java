@@ -2,10 +2,10 @@ package dev.starling.ops.web;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.nodes.StatusText;
 
 /** Writes a cluster's nodes as JSON for the live page. Stateless. */
@@ -21,8 +21,8 @@ final class NodesJson {
       for (NodeReport report : node.report()) {
         double seconds = Math.max(1, report.elapsedSeconds());
         json.put("learners", report.learners())
-            .put("updateRate", (float) (report.totals().get(LaneCounter.UPDATES) / seconds))
-            .put("pushRate", (float) (report.totals().get(LaneCounter.PUSHES_MIXED) / seconds));
+            .put("updateRate", (float) (report.totals().get(LearnerCounter.UPDATES) / seconds))
+            .put("pushRate", (float) (report.totals().get(LearnerCounter.PUSHES_MIXED) / seconds));
         Laggards.add(json.putArray("behind"), report.slowest(), report.stalest());
       }
     }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.ops.results.PushTotals;
 import dev.starling.ops.text.Symptoms;
@@ -42,8 +42,8 @@ public final class StatusJson {
     for (NodeReport report : node.report()) {
       json.put("lanes", report.lanes())
           .put("learners", report.learners())
-          .put("updates", report.totals().get(LaneCounter.UPDATES))
-          .put("pushesMixed", report.totals().get(LaneCounter.PUSHES_MIXED))
+          .put("updates", report.totals().get(LearnerCounter.UPDATES))
+          .put("pushesMixed", report.totals().get(LearnerCounter.PUSHES_MIXED))
           .put("framesDropped", PushTotals.of(report.totals()).droppedFrames());
     }
   }

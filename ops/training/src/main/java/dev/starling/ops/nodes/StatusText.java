@@ -1,11 +1,11 @@
 package dev.starling.ops.nodes;
 
 import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.ops.results.PushTotals;
 import dev.starling.ops.text.Symptoms;
@@ -77,8 +77,8 @@ public final class StatusText {
         state,
         report.lanes(),
         NumberFormats.count(report.learners()),
-        NumberFormats.compact(report.totals().get(LaneCounter.UPDATES) / seconds),
-        NumberFormats.compact(report.totals().get(LaneCounter.PUSHES_MIXED) / seconds),
+        NumberFormats.compact(report.totals().get(LearnerCounter.UPDATES) / seconds),
+        NumberFormats.compact(report.totals().get(LearnerCounter.PUSHES_MIXED) / seconds),
         NumberFormats.count(PushTotals.of(report.totals()).droppedFrames()));
   }
 

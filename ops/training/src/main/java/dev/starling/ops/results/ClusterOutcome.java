@@ -2,13 +2,15 @@ package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
 import dev.starling.cluster.churn.MembershipEvents;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
@@ -63,8 +65,8 @@ public final class ClusterOutcome implements Outcome {
     measured =
         new MeasuredRun(
             run,
-            hasWindow() ? result.window().updateRate() : overall(LaneCounter.UPDATES),
-            hasWindow() ? result.window().gossipRate() : overall(LaneCounter.PUSHES_MIXED),
+            hasWindow() ? result.window().updateRate() : overall(LearnerCounter.UPDATES),
+            hasWindow() ? result.window().gossipRate() : overall(LearnerCounter.PUSHES_MIXED),
             last.staleness().burnInOver() ? result.window().updatesPerLearner() : 0,
             last.updatesMin(),
             last.updatesMax());
@@ -111,7 +113,7 @@ public final class ClusterOutcome implements Outcome {
                     .filter(LearnerScore::quarantined)
                     .map(score -> new DivergenceSummary.Diverged(score.learner(), home(score)))
                     .toList(),
-                total(LaneCounter.QUARANTINES)))
+                total(LearnerCounter.QUARANTINES)))
         .memory(memory())
         .lanes(lanes())
         .checkpoints(checkpoints())
@@ -247,7 +249,7 @@ public final class ClusterOutcome implements Outcome {
    */
   private long updatesMade() {
     long ofLearners = result.validation().stream().mapToLong(LearnerScore::updates).sum();
-    return Math.max(total(LaneCounter.UPDATES), ofLearners);
+    return Math.max(total(LearnerCounter.UPDATES), ofLearners);
   }
 
   private UpdateSummary updates() {
@@ -277,8 +279,8 @@ public final class ClusterOutcome implements Outcome {
         lateness(last.tickLateness()),
         Clamp.everHeld(hasWindow() ? result.window().carried() : last.carried()),
         Packing.of(
-            last.totals().get(LaneCounter.PUSHES_PACKED),
-            last.totals().get(LaneCounter.UPDATES_SLOWED)));
+            last.totals().get(LearnerCounter.PUSHES_PACKED),
+            last.totals().get(LearnerCounter.UPDATES_SLOWED)));
   }
 
   private static LatenessMillis lateness(Lateness late) {
@@ -304,11 +306,11 @@ public final class ClusterOutcome implements Outcome {
     return result.window().seconds() > 0;
   }
 
-  private double overall(LaneCounter tally) {
+  private double overall(Counter tally) {
     return total(tally) / (result.seconds() * run.learners());
   }
 
-  private long total(LaneCounter tally) {
+  private long total(Counter tally) {
     return last.totals().get(tally);
   }
 }

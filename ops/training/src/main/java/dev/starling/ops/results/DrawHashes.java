@@ -1,7 +1,7 @@
 package dev.starling.ops.results;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 
 /**
  * What the seed has decided in a run in real time, as hashes over all learners. Two runs of one

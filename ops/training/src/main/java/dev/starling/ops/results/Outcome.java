@@ -1,7 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
-import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.rundir.StalenessDetail;

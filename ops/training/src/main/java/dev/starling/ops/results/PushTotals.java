@@ -1,7 +1,8 @@
 package dev.starling.ops.results;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,15 +29,15 @@ public record PushTotals(
   }
 
   public static PushTotals of(CounterTotals totals) {
-    long sent = totals.get(LaneCounter.PUSHES_SENT);
-    long mixed = totals.get(LaneCounter.PUSHES_MIXED);
-    long partial = totals.get(LaneCounter.PUSHES_PARTIAL);
+    long sent = totals.get(LearnerCounter.PUSHES_SENT);
+    long mixed = totals.get(LearnerCounter.PUSHES_MIXED);
+    long partial = totals.get(LearnerCounter.PUSHES_PARTIAL);
     return new PushTotals(
         sent,
         mixed,
         partial,
         Math.max(0, sent - mixed - partial),
-        totals.get(LaneCounter.PUSHES_BUSY),
+        totals.get(LearnerCounter.PUSHES_BUSY),
         dropped(totals),
         totals.get(LaneCounter.BYTES_SENT));
   }

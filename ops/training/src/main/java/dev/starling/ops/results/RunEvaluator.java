@@ -1,9 +1,9 @@
 package dev.starling.ops.results;
 
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;

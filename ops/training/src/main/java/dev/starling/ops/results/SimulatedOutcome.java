@@ -1,9 +1,9 @@
 package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.LearnerState;
+import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;

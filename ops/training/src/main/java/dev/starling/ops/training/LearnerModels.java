@@ -1,7 +1,7 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.learning.Learner;
+import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import java.util.BitSet;

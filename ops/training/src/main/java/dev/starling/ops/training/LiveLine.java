@@ -1,8 +1,8 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.Symptom;
 import dev.starling.ops.results.PushTotals;

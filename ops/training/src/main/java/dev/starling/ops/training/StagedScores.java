@@ -1,8 +1,8 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.measure.LearnerScore;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
+import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;

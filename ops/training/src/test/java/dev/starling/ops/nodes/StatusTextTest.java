@@ -3,14 +3,14 @@ package dev.starling.ops.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.churn.NodeOutages;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
+import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessPart;
 import dev.starling.ops.training.LiveLineTest;
@@ -93,7 +93,7 @@ class StatusTextTest {
         0,
         0,
         AchievedGossip.NONE,
-        CounterTotals.none().add(LaneCounter.UPDATES, 12_000),
+        CounterTotals.none().add(LearnerCounter.UPDATES, 12_000),
         Lateness.NONE,
         Lateness.NONE,
         NodeMemory.NONE,

@@ -2,8 +2,8 @@ package dev.starling.ops.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import org.junit.jupiter.api.Test;
 
 class DrawHashesTest {

@@ -2,7 +2,7 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.LearnerScore;
+import dev.starling.measure.LearnerScore;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import java.nio.file.Path;

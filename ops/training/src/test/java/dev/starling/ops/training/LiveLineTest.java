@@ -2,8 +2,6 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.RunProgress;
@@ -11,6 +9,8 @@ import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.config.RunConfig;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeSummary;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;

@@ -3,13 +3,14 @@ package dev.starling.ops.bench.child;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.EmbeddedDriver;
-import dev.starling.cluster.measure.CounterTotals;
-import dev.starling.cluster.measure.LaneCounter;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.config.RunConfig;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -100,8 +101,8 @@ public final class NodeChild {
     node.readLearners(
         learner -> {
           sums[0]++;
-          sums[1] += learner.counters().pushesMixed();
-          sums[2] += learner.counters().steps();
+          sums[1] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
+          sums[2] += learner.counters().get(LearnerCounter.STEPS);
         });
     return SystemNanoClock.INSTANCE.nanoTime() + " " + sums[0] + " " + sums[1] + " " + sums[2];
   }

@@ -1,4 +1,4 @@
-package dev.starling.cluster.measure;
+package dev.starling.measure;
 
 /**
  * One learner's own model on one part of the data.
