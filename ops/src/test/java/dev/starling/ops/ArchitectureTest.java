@@ -56,7 +56,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule measurementShouldStandAboveLearners =
-      mayOnlySee("measure", "learning", "version");
+      mayOnlySee("measure", "learning", "params", "version");
 
   @ArchTest
   static final ArchRule learnersShouldNotSeeTheExactStaleness =

@@ -1,6 +1,7 @@
 package dev.starling.sim;
 
 import dev.starling.learning.LearnerState;
+import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 
 /**
@@ -29,5 +30,11 @@ public record LearnerResult(
   /** Whether its θ is a model that counts. */
   boolean isScored() {
     return !hasDiverged() && state != LearnerState.AWAITING_MODEL;
+  }
+
+  /** Returns one of this learner's evaluations in the form that both hosts report. */
+  LearnerScore score(Evaluation evaluation) {
+    return new LearnerScore(
+        learner, updates, evaluation.loss(), evaluation.accuracy(), hasDiverged(), passDelay);
   }
 }

@@ -2,8 +2,10 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.learning.message.LearnerCounters;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
@@ -23,7 +25,7 @@ final class RowMaker {
   private final VirtualCluster cluster;
   private final StalenessMeter meter;
   private final Scoring scoring;
-  private Progress last;
+  private CounterSnapshot last;
   private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
   private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
   private double[] byHolder = {};
@@ -35,13 +37,13 @@ final class RowMaker {
     this.cluster = cluster;
     this.meter = meter;
     this.scoring = scoring;
-    last = Progress.of(cluster);
+    last = cluster.snapshot();
   }
 
   /** The row of this moment; the learners have just been scored. */
   MetricsRow next() {
-    Progress now = Progress.of(cluster);
-    Progress before = last;
+    CounterSnapshot now = cluster.snapshot();
+    CounterSnapshot before = last;
     last = now;
     StalenessSummary exact = meter.summary();
     byHolder = exact.byHolder();
@@ -83,7 +85,7 @@ final class RowMaker {
     slowest = LearnerDiagnosis.slowest(activities, exact.byHolder());
   }
 
-  private MetricsRow.Updates updates(Progress now, Progress before) {
+  private MetricsRow.Updates updates(CounterSnapshot now, CounterSnapshot before) {
     long least = Long.MAX_VALUE;
     long most = 0;
     double sum = 0;
@@ -109,31 +111,31 @@ final class RowMaker {
     return cluster.live().cardinality();
   }
 
-  private MetricsRow.Staleness staleness(StalenessSummary summary, Progress now, Progress before) {
+  private MetricsRow.Staleness staleness(
+      StalenessSummary summary, CounterSnapshot now, CounterSnapshot before) {
     double gossipRate = now.gossipRateSince(before);
     StalenessSum sumBefore = lastSum;
     lastSum = meter.sum();
     return MetricsRow.Staleness.of(
         summary,
-        now.sampleMeanSince(before),
+        now.localStalenessSince(before),
         law.among(live()).staleness(now.updateRateSince(before), gossipRate),
         stalest,
         lastSum.meanSince(sumBefore));
   }
 
-  private MetricsRow.Gossip gossip(Progress now, Progress before) {
-    LearnerCounters counters = cluster.counters();
-    NetworkCounters network = cluster.network();
+  private MetricsRow.Gossip gossip(CounterSnapshot now, CounterSnapshot before) {
+    CounterTotals totals = now.totals();
     return new MetricsRow.Gossip(
         now.gossipRateSince(before),
         law.among(live()).requiredGossipRate(now.updateRateSince(before)),
-        network.bytes(),
-        network.sent(),
-        counters.get(LearnerCounter.PUSHES_MIXED),
-        counters.get(LearnerCounter.PUSHES_PARTIAL),
-        network.lost(),
-        counters.get(LearnerCounter.PUSHES_BUSY),
-        network.framesFaulty() + network.framesAbsent() + counters.framesRefused(),
+        totals.get(LaneCounter.BYTES_SENT),
+        totals.get(LearnerCounter.PUSHES_SENT),
+        totals.get(LearnerCounter.PUSHES_MIXED),
+        totals.get(LearnerCounter.PUSHES_PARTIAL),
+        totals.pushesLost(),
+        totals.get(LearnerCounter.PUSHES_BUSY),
+        totals.droppedFrames(),
         null,
         Clamp.of(carried()));
   }

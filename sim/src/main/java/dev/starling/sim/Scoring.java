@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.WorstModel;
 import dev.starling.model.Evaluation;

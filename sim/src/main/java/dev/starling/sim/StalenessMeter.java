@@ -2,7 +2,11 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.LinkTable;
+import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
@@ -21,8 +25,8 @@ final class StalenessMeter {
   private final StalenessGrid grid;
   private long index;
   private long churnSeen;
-  private Progress windowStart;
-  private Progress windowEnd;
+  private CounterSnapshot windowStart;
+  private CounterSnapshot windowEnd;
   private boolean closed;
 
   /**
@@ -99,18 +103,17 @@ final class StalenessMeter {
     return grid.summary();
   }
 
-  MeasuredWindow window() {
-    return windowStart == null || windowEnd.seconds() <= windowStart.seconds()
-        ? MeasuredWindow.NONE
-        : MeasuredWindow.between(windowStart, windowEnd);
+  MeasuredWindow window(AchievedGossip carried) {
+    return MeasuredWindow.between(windowStart, windowEnd, carried);
   }
 
   private void noteWindow() {
-    Progress now = Progress.of(cluster);
+    CounterSnapshot now = cluster.snapshot();
+    long mixed = now.totals().get(LearnerCounter.PUSHES_MIXED);
     if (windowStart != null) {
       windowEnd = now;
-    } else if (now.mixed() > 0) {
-      double gossipRate = now.mixed() / now.learnerSeconds();
+    } else if (mixed > 0) {
+      double gossipRate = mixed / now.learnerSeconds();
       if (now.seconds() > burnInSeconds.applyAsDouble(gossipRate)) {
         grid.measureFrom(index);
         windowStart = now;

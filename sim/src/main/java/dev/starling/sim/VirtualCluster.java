@@ -8,6 +8,9 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.stage.MicroBatchScheduler;
+import dev.starling.measure.CounterSnapshot;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LinkLog;
 import dev.starling.random.RandomStream;
@@ -254,6 +257,20 @@ public final class VirtualCluster implements AutoCloseable {
   /** What became of the pushes. */
   public NetworkCounters network() {
     return network.counters();
+  }
+
+  /** Returns the current totals under the counters that a cluster uses. */
+  CounterSnapshot snapshot() {
+    NetworkCounters sent = network();
+    CounterTotals totals =
+        CounterTotals.none()
+            .addAll(counters())
+            .add(LaneCounter.BYTES_SENT, sent.bytes())
+            .add(LaneCounter.DROPPED_ABSENT, sent.framesAbsent())
+            .add(LaneCounter.DROPPED_FAULT, sent.framesFaulty())
+            .add(LaneCounter.DROPPED_WITHHELD, sent.framesWithheld())
+            .add(LaneCounter.STALENESS_SAMPLES, stalenessSamples);
+    return new CounterSnapshot(nowNs() / 1e9, learnerSeconds(), stalenessSampleSum, totals, false);
   }
 
   /** Events so far. */

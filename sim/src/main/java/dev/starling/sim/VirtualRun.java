@@ -6,6 +6,7 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.ModelDistance;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.Evaluation;
 import dev.starling.run.EarlyStopping;
@@ -14,10 +15,13 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import dev.starling.run.Workspace;
+import dev.starling.summary.RunEnd;
+import dev.starling.summary.RunMeasurements;
 import dev.starling.version.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * One described run in virtual time, from the first clock to the last score. The same description,
@@ -102,7 +106,7 @@ public final class VirtualRun {
     }
     listener.onPlaced(cluster);
     cluster.start();
-    VirtualOutcome.Exit exit = null;
+    RunEnd exit = null;
     long evaluationNs = Math.max(1, VirtualTime.nanos(run.measuring().evaluationSeconds()));
     long nextRowNs = evaluationNs;
     while (exit == null) {
@@ -122,7 +126,7 @@ public final class VirtualRun {
   }
 
   /** Adds a row, and tells whether the run is over. */
-  private VirtualOutcome.Exit measure(boolean halted) {
+  private RunEnd measure(boolean halted) {
     scoring.score();
     MetricsRow row = rows.next();
     metrics.add(row);
@@ -132,23 +136,20 @@ public final class VirtualRun {
     listener.onLast(rows.last());
     listener.onRow(row, share());
     if (halted) {
-      return VirtualOutcome.Exit.UPDATES;
+      return RunEnd.UPDATES;
     } else if (cluster.nowNs() >= endNs()) {
-      return VirtualOutcome.Exit.SECONDS;
+      return RunEnd.SECONDS;
     } else if (isStuck()) {
-      return VirtualOutcome.Exit.DIVERGED;
+      return RunEnd.DIVERGED;
     }
     Optional<EarlyStopping.Cause> early =
         earlyEnd.after(
             row.accuracy() == null ? Double.NaN : row.accuracy().min(),
             row.loss() == null ? Double.NaN : row.loss().max());
     if (early.isPresent()) {
-      return switch (early.get()) {
-        case ACCURACY -> VirtualOutcome.Exit.ACCURACY;
-        case PATIENCE -> VirtualOutcome.Exit.PATIENCE;
-      };
+      return RunEnd.of(early.get());
     }
-    return listener.isInterrupted() ? VirtualOutcome.Exit.INTERRUPTED : null;
+    return listener.isInterrupted() ? RunEnd.STOPPED : null;
   }
 
   /** Whether nobody trains, and those that have not finished can be helped by nobody. */
@@ -175,7 +176,7 @@ public final class VirtualRun {
     return Math.min(1, Math.max(bySeconds, byUpdates));
   }
 
-  private VirtualOutcome outcome(VirtualOutcome.Exit exit) {
+  private VirtualOutcome outcome(RunEnd exit) {
     List<LearnerResult> results = new ArrayList<>();
     ModelDistance disagreement = new ModelDistance(workspace.parameters());
     TraceHash models = new TraceHash();
@@ -192,22 +193,36 @@ public final class VirtualRun {
         listener.onStopped(learner);
       }
     }
+    RunMeasurements measured =
+        new RunMeasurements(
+            run,
+            exit,
+            cluster.nowNs() / NANOS,
+            cluster.snapshot().totals(),
+            results.stream().mapToLong(LearnerResult::updates).min().orElse(0),
+            results.stream().mapToLong(LearnerResult::updates).max().orElse(0),
+            meter.window(carried),
+            meter.summary(),
+            meter.isBurnInOver(),
+            Double.NaN,
+            carried,
+            rows.stalest(),
+            rows.slowest(),
+            meter::links,
+            results.stream().map(result -> result.score(result.validation())).toList(),
+            results.stream().map(result -> result.score(result.test())).toList(),
+            results.stream()
+                .filter(result -> result.state() == LearnerState.FINISHED)
+                .map(LearnerResult::learner)
+                .collect(Collectors.toSet()),
+            disagreement.rms(),
+            RunMeasurements.Host.virtual(cluster.churn()));
     return new VirtualOutcome(
-        run,
-        exit,
-        cluster.nowNs() / NANOS,
+        measured,
         metrics,
         results,
-        meter.window(),
-        meter.summary(),
-        meter::links,
-        rows.stalest(),
-        rows.slowest(),
         cluster.counters(),
         cluster.network(),
-        cluster.churn(),
-        carried,
-        disagreement.rms(),
         cluster.inputs(),
         cluster.traceHash(),
         models.value());

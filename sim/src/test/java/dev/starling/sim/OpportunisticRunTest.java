@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.config.RunConfig;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.run.RunAssembly;
+import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,10 @@ class OpportunisticRunTest {
                 gossip[1]));
     assertThat(config.warnings()).isEmpty();
     RunAssembly assembly = RunAssembly.open(config.describe("scheme"));
-    return VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE)
-        .summary("test", null, null);
+    return RunSummariser.summarise(
+        VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE).measured(),
+        "test",
+        null,
+        null);
   }
 }

@@ -22,8 +22,8 @@ class PackedPushRunTest {
   void shouldHoldTheStalenessThatWholeModelsMiss() {
     VirtualOutcome packed = Configured.run(ADAPTIVE + WEAK);
 
-    assertThat(Configured.run(RUN + WEAK).staleness().mean()).isGreaterThan(10);
-    assertThat(packed.staleness().mean()).isCloseTo(1, within(0.1));
+    assertThat(Configured.run(RUN + WEAK).measured().staleness().mean()).isGreaterThan(10);
+    assertThat(packed.measured().staleness().mean()).isCloseTo(1, within(0.1));
     assertThat(packed.network().framesWithheld()).isZero();
     assertThat(Configured.worstAccuracy(packed))
         .isGreaterThan(Configured.worstAccuracy(Configured.run(RUN)) - 0.02);
@@ -32,7 +32,8 @@ class PackedPushRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"network.loss=0.1", "run.learners=3 network.bandwidth=5e3"})
   void shouldHoldItWithLossesAndWithFewPeers(String trouble) {
-    assertThat(Configured.run(ADAPTIVE + WEAK + trouble).staleness().mean()).isLessThan(1.3);
+    assertThat(Configured.run(ADAPTIVE + WEAK + trouble).measured().staleness().mean())
+        .isLessThan(1.3);
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.run.RunAssembly;
+import dev.starling.summary.RunSummariser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +49,11 @@ class RunningStatisticsTest {
 
   private static double worstAccuracy(String model) {
     RunAssembly assembly = RunAssembly.open(SmallRuns.of(model, SEED, 4, 60));
-    return VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE)
-        .summary("test", null, null)
+    return RunSummariser.summarise(
+            VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE).measured(),
+            "test",
+            null,
+            null)
         .accuracy()
         .min();
   }

@@ -35,8 +35,8 @@ class UnevenLearnersTest {
                 + "clock.kind=paced run.updates=0 run.seconds=30 churn.mean-up=15s churn.mean-down=2s churn.checkpoint="
                 + checkpoint);
 
-    assertThat(outcome.churn().departures()).isPositive();
-    assertThat(outcome.consensusRms()).isLessThan(1e-3);
+    assertThat(outcome.measured().host().churn().departures()).isPositive();
+    assertThat(outcome.measured().consensusRms()).isLessThan(1e-3);
   }
 
   @ParameterizedTest

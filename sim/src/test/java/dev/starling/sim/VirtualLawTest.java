@@ -11,6 +11,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.Latency;
 import org.assertj.core.data.Percentage;
@@ -41,10 +42,10 @@ class VirtualLawTest {
     try (BowlCluster bowls =
         BowlCluster.of(32, SEED, fixed(lambda), NetworkOptions.PERFECT).start()) {
       bowls.runUntil(20);
-      Progress start = Progress.of(bowls.cluster);
+      CounterSnapshot start = bowls.cluster.snapshot();
       bowls.runUntil(2000);
-      Progress end = Progress.of(bowls.cluster);
-      assertThat(end.sampleMeanSince(start)).as("seed %d", SEED).isCloseTo(1, within(0.03));
+      CounterSnapshot end = bowls.cluster.snapshot();
+      assertThat(end.localStalenessSince(start)).as("seed %d", SEED).isCloseTo(1, within(0.03));
       assertThat(end.gossipRateSince(start)).isCloseTo(lambda, Percentage.withPercentage(1));
       assertThat(end.updateRateSince(start)).isCloseTo(1, Percentage.withPercentage(1));
     }

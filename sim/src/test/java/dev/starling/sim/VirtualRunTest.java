@@ -12,6 +12,8 @@ import dev.starling.run.Latency;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.LearnerRow;
+import dev.starling.summary.RunEnd;
+import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ class VirtualRunTest {
         VirtualRun.run(assembly, VirtualOptions.DEFAULT, VirtualRunListener.NONE);
     assertThat(ParameterVector.liveBytes()).isEqualTo(before);
 
-    RunSummary summary = outcome.summary("test", null, null);
+    RunSummary summary = RunSummariser.summarise(outcome.measured(), "test", null, null);
     assertThat(summary.run().exit()).isEqualTo("updates");
     assertThat(summary.run().host()).isEqualTo("virtual");
     assertThat(summary.run().updatesPerLearner()).isEqualTo(600);
@@ -58,13 +60,14 @@ class VirtualRunTest {
     assertThat(summary.staleness().neverHeard()).isZero();
     assertThat(summary.staleness().stalest().cause()).isEqualTo("chance");
     assertThat(summary.updates().slowest().updates()).isPositive().isLessThanOrEqualTo(600);
-    assertThat(outcome.links().get().rows()).hasSize(56);
-    assertThat(outcome.links().get().rows().stream().mapToLong(LinkTable.Link::mixed).sum())
+    assertThat(outcome.measured().links().get().rows()).hasSize(56);
+    assertThat(
+            outcome.measured().links().get().rows().stream().mapToLong(LinkTable.Link::mixed).sum())
         .isEqualTo(summary.gossip().mixed());
     assertThat(summary.consensus().rms()).isPositive();
     assertThat(SummaryJson.read(SummaryJson.write(summary))).isEqualTo(summary);
 
-    List<LearnerRow> rows = outcome.learnerRows(assembly.partitions());
+    List<LearnerRow> rows = LearnerRow.of(outcome.measured(), null);
     assertThat(rows).hasSize(8).allMatch(row -> row.state().equals("finished"));
     assertThat(rows.get(3).stalenessAsHolder()).isPositive();
     MetricsRow last = outcome.metrics().get(outcome.metrics().size() - 1);
@@ -84,7 +87,8 @@ class VirtualRunTest {
     assertThat(second.parameterHash())
         .isEqualTo(first.parameterHash())
         .isNotEqualTo(other.parameterHash());
-    assertThat(second.summary("v", null, null)).isEqualTo(first.summary("v", null, null));
+    assertThat(RunSummariser.summarise(second.measured(), "v", null, null))
+        .isEqualTo(RunSummariser.summarise(first.measured(), "v", null, null));
     assertThat(second.metrics()).isEqualTo(first.metrics());
   }
 
@@ -107,7 +111,7 @@ class VirtualRunTest {
   void shouldGiveNaturalClocksTheirStepTime() {
     VirtualOutcome outcome =
         run(SmallRuns.natural(SEED, 4, 20), VirtualOptions.DEFAULT.withStepTime(0.05, 0.1));
-    RunSummary summary = outcome.summary("test", null, null);
+    RunSummary summary = RunSummariser.summarise(outcome.measured(), "test", null, null);
     assertThat(summary.run().exit()).isEqualTo("seconds");
     assertThat(summary.run().seconds()).isEqualTo(20);
     assertThat(summary.updates().rate()).isCloseTo(20, Percentage.withPercentage(3));
@@ -138,7 +142,7 @@ class VirtualRunTest {
     RunAssembly assembly = RunAssembly.open(SmallRuns.natural(SEED, 3, 100));
     VirtualOutcome outcome =
         VirtualRun.run(assembly, VirtualOptions.DEFAULT.withStepTime(0.1, 0), listener);
-    assertThat(outcome.exit()).isEqualTo(VirtualOutcome.Exit.INTERRUPTED);
+    assertThat(outcome.measured().end()).isEqualTo(RunEnd.STOPPED);
     assertThat(shares).containsExactly(0.05, 0.1, 0.15);
     assertThat(stopped).containsExactly(0, 1, 2);
   }
@@ -149,10 +153,11 @@ class VirtualRunTest {
     VirtualOptions options =
         VirtualOptions.DEFAULT.withStepTime(0.05, 0.1).withChurn(churn).withNetwork(FAULTY);
     VirtualOutcome outcome = run(SmallRuns.natural(SEED, 8, 30), options);
-    assertThat(outcome.exit()).isEqualTo(VirtualOutcome.Exit.SECONDS);
+    assertThat(outcome.measured().end()).isEqualTo(RunEnd.SECONDS);
     assertThat(outcome.learners()).hasSizeBetween(1, 8);
     assertThat(outcome.network().framesAbsent()).isPositive();
-    assertThat(outcome.summary("v", null, null).gossip().dropped()).containsKey("absent");
+    assertThat(RunSummariser.summarise(outcome.measured(), "v", null, null).gossip().dropped())
+        .containsKey("absent");
   }
 
   @Test

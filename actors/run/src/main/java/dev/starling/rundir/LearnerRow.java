@@ -1,6 +1,10 @@
 package dev.starling.rundir;
 
+import dev.starling.measure.LearnerScore;
 import dev.starling.summary.Finite;
+import dev.starling.summary.RunMeasurements;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Final results of one learner. A null number is unknown. Immutable.
@@ -29,5 +33,31 @@ public record LearnerRow(
     testAccuracy = Finite.orNull(testAccuracy);
     testLoss = Finite.orNull(testLoss);
     stalenessAsHolder = Finite.orNull(stalenessAsHolder);
+  }
+
+  /**
+   * Returns one row per learner present at the end of a run.
+   *
+   * @param split null if only the nodes know their partitions
+   */
+  public static List<LearnerRow> of(RunMeasurements measured, SplitTable split) {
+    List<LearnerRow> rows = new ArrayList<>();
+    double[] staleness = measured.staleness().byHolder();
+    for (int i = 0; i < measured.test().size(); i++) {
+      LearnerScore test = measured.test().get(i);
+      int learner = test.learner();
+      String state = measured.finished().contains(learner) ? "finished" : "stopped";
+      rows.add(
+          new LearnerRow(
+              learner,
+              split == null ? null : (Long) split.total(learner),
+              test.updates(),
+              measured.validation().get(i).accuracy(),
+              test.accuracy(),
+              test.loss(),
+              learner < staleness.length ? (Double) staleness[learner] : null,
+              test.quarantined() ? "diverged" : state));
+    }
+    return rows;
   }
 }

@@ -3,7 +3,9 @@ package dev.starling.rundir;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.LinkTable;
+import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunMeasurements;
 import java.util.List;
 
 /**
@@ -22,6 +24,20 @@ public record StalenessDetail(
     double[] shares, double[] law, double ageBinMs, double[] ages, LinkTable links) {
   private static final double NS_PER_MS = 1e6;
   private static final double[] NONE = {};
+
+  /** Returns the detail of a finished run; null if the run has no staleness. */
+  public static StalenessDetail of(RunMeasurements measured) {
+    StalenessSummary exact = measured.staleness();
+    return measured.hasStaleness()
+        ? of(
+            measured.run(),
+            exact.shares(),
+            exact.age(),
+            measured.links().get(),
+            measured.updateRate(),
+            measured.gossipRate())
+        : null;
+  }
 
   /**
    * Builds the data for a run. The distribution has an analytical prediction only for Poisson

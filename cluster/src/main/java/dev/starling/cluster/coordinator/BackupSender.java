@@ -6,7 +6,7 @@ import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunResult;
+import dev.starling.summary.RunEnd;
 import java.util.List;
 import org.agrona.concurrent.NanoClock;
 
@@ -58,7 +58,7 @@ final class BackupSender {
         run.secret(),
         submitter,
         run.phase() == RunPhase.ENDING,
-        run.reason() == null ? RunResult.End.STOPPED : run.reason(),
+        run.reason() == null ? RunEnd.STOPPED : run.reason(),
         slots.incarnations(),
         slots.lives(),
         slots.updates(),

@@ -20,12 +20,12 @@ import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -151,8 +151,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
             TimerMessage.StartAgain.class, m -> during(m.runId(), RunLifecycle::onStartAgain))
         .onMessage(TimerMessage.Change.class, m -> during(m.runId(), RunLifecycle::onChange))
         .onMessage(TimerMessage.Publish.class, m -> during(m.runId(), RunLifecycle::onPublish))
-        .onMessage(
-            TimerMessage.TimeIsUp.class, m -> during(m.runId(), c -> c.end(RunResult.End.SECONDS)))
+        .onMessage(TimerMessage.TimeIsUp.class, m -> during(m.runId(), c -> c.end(RunEnd.SECONDS)))
         .onMessage(TimerMessage.TooSlow.class, m -> during(m.runId(), c -> c.onTooSlow(m)))
         .build();
   }

@@ -15,8 +15,8 @@ import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunProgress;
-import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataException;
+import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -370,13 +370,13 @@ final class RunLifecycle {
     BitSet through = BitSet.valueOf(finished.learners());
     run.node(finished.node())
         .filter(node -> run.finish(node, through))
-        .ifPresent(node -> end(RunResult.End.UPDATES));
+        .ifPresent(node -> end(RunEnd.UPDATES));
   }
 
   /** Somebody wants the run to end now. */
   void stop() {
     if (run.isRunning()) {
-      end(RunResult.End.STOPPED);
+      end(RunEnd.STOPPED);
     } else if (run.phase() != RunPhase.ENDING) {
       fail("stopped before its clocks had started");
     }
@@ -392,7 +392,7 @@ final class RunLifecycle {
     }
   }
 
-  void end(RunResult.End reason) {
+  void end(RunEnd reason) {
     if (run.isRunning()) {
       coordinator.log().info("run {}: clocks stop ({})", run.id(), reason);
       run.end(reason);

@@ -16,6 +16,7 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ final class RunState {
 
   private long records;
   private RunPhase phase = RunPhase.PREPARING;
-  private RunResult.End reason;
+  private RunEnd reason;
   private boolean isLast;
 
   /**
@@ -371,12 +372,12 @@ final class RunState {
     return isLast;
   }
 
-  void end(RunResult.End why) {
+  void end(RunEnd why) {
     reason = why;
     phase = RunPhase.ENDING;
   }
 
-  RunResult.End reason() {
+  RunEnd reason() {
     return reason;
   }
 

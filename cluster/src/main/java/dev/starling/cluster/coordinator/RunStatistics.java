@@ -6,22 +6,23 @@ import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
-import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.StalenessReport;
-import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
 import dev.starling.run.EarlyStopping;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
+import dev.starling.summary.RunEnd;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,10 +66,10 @@ final class RunStatistics {
   private double goneSeconds;
 
   private RunProgress latestProgress;
-  private Point previous;
+  private CounterSnapshot previous;
   private StalenessSum previousSum = StalenessSum.NONE;
-  private Point windowStart;
-  private Point windowEnd;
+  private CounterSnapshot windowStart;
+  private CounterSnapshot windowEnd;
   private AchievedGossip carriedInWindow = AchievedGossip.NONE;
   private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
   private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
@@ -193,14 +194,14 @@ final class RunStatistics {
    * @param leastUnheard fewest updates of the learners of which no node reports
    */
   RunProgress progress(long leastUnheard) {
-    Point now = now();
+    CounterSnapshot now = now();
     // What a resumed run brought along was done before: its first report has no rates.
-    Point first = run.checkpoints().isResumed() ? now : Point.ZERO;
-    Point before = previous == null ? first : previous;
+    CounterSnapshot first = run.checkpoints().isResumed() ? now : CounterSnapshot.ZERO;
+    CounterSnapshot before = previous == null ? first : previous;
     previous = now;
-    double updateRate = now.rateSince(before, LearnerCounter.UPDATES);
-    double gossipRate = now.rateSince(before, LearnerCounter.PUSHES_MIXED);
-    int learners = now.learners();
+    double updateRate = now.updateRateSince(before);
+    double gossipRate = now.gossipRateSince(before);
+    int learners = (int) sum(NodeReport::learners);
     AchievedGossip carried =
         reports.values().stream()
             .map(NodeReport::carried)
@@ -225,7 +226,7 @@ final class RunStatistics {
             Math.min(
                 leastUnheard,
                 reports.values().stream().mapToLong(NodeReport::updatesMin).min().orElse(0)),
-            (double) now.total(LearnerCounter.UPDATES) / learners,
+            (double) now.totals().get(LearnerCounter.UPDATES) / learners,
             reports.values().stream().mapToLong(NodeReport::updatesMax).max().orElse(0),
             updateRate,
             gossipRate,
@@ -244,7 +245,7 @@ final class RunStatistics {
                 .rms(),
             new StalenessReport(burnInOver, staleness.summary()),
             law.among(learners).staleness(updateRate, gossipRate),
-            now.sampleMeanSince(before),
+            now.localStalenessSince(before),
             stalenessRecent,
             now.totals(),
             lateness(goneUpdateLateness, NodeReport::updateLateness),
@@ -276,42 +277,21 @@ final class RunStatistics {
   }
 
   /** Whether the run is over by what was just reported. */
-  Optional<RunResult.End> endReached(RunProgress progress) {
+  Optional<RunEnd> endReached(RunProgress progress) {
     boolean stalled = progress.running() == 0 && progress.quarantined() > 0;
     stalledReports = stalled ? stalledReports + 1 : 0;
     if (stalledReports >= STALLED_REPORTS) {
-      return Optional.of(RunResult.End.DIVERGED);
+      return Optional.of(RunEnd.DIVERGED);
     }
-    return earlyEnd
-        .after(progress.accuracyMin(), progress.lossMax())
-        .map(
-            cause ->
-                switch (cause) {
-                  case ACCURACY -> RunResult.End.ACCURACY;
-                  case PATIENCE -> RunResult.End.PATIENCE;
-                });
+    return earlyEnd.after(progress.accuracyMin(), progress.lossMax()).map(RunEnd::of);
   }
 
   /** The part of the run in which all clocks ran and the burn-in was over. */
-  RunResult.MeasuredWindow window() {
-    if (windowStart == null || windowEnd == null || windowEnd.seconds() <= windowStart.seconds()) {
-      return RunResult.MeasuredWindow.NONE;
-    }
-    double seconds = windowEnd.seconds() - windowStart.seconds();
-    double updateRate = windowEnd.rateSince(windowStart, LearnerCounter.UPDATES);
-    return new RunResult.MeasuredWindow(
-        seconds,
-        updateRate,
-        windowEnd.rateSince(windowStart, LearnerCounter.PUSHES_MIXED),
-        windowEnd.sampleMeanSince(windowStart),
-        carriedInWindow,
-        windowEnd.totals().since(windowStart.totals()),
-        (windowEnd.total(LearnerCounter.UPDATES) - windowStart.total(LearnerCounter.UPDATES))
-            / (windowEnd.learnerSeconds() - windowStart.learnerSeconds())
-            * seconds);
+  MeasuredWindow window() {
+    return MeasuredWindow.between(windowStart, windowEnd, carriedInWindow);
   }
 
-  private void noteWindow(Point now, AchievedGossip carried, boolean burnInOver) {
+  private void noteWindow(CounterSnapshot now, AchievedGossip carried, boolean burnInOver) {
     boolean allRunning = sum(NodeReport::running) == churn.live().cardinality();
     if (burnInOver && allRunning) {
       if (windowStart == null) {
@@ -374,56 +354,19 @@ final class RunStatistics {
         : DoubleStream.of(sorted[middle - 1], sorted[middle]).average().orElseThrow();
   }
 
-  private Point now() {
+  private CounterSnapshot now() {
     CounterTotals totals = goneTotals.copy();
     unheard.values().forEach(totals::addAll);
-    int learners = 0;
     double seconds = goneSeconds;
     for (NodeReport report : reports.values()) {
       totals.addAll(report.totals());
-      learners += report.learners();
       seconds = Math.max(seconds, report.elapsedSeconds());
     }
-    return new Point(seconds, learners, totals, !run.clock().isPaced());
-  }
-
-  /**
-   * The run's totals at one moment. Rates are over the time for which learners have been there, by
-   * the same reports, so it does not matter that nodes report at different times, or have gone.
-   *
-   * @param evaluationCosts whether the time in evaluation is not for training; a paced clock makes
-   *     up for it
-   */
-  private record Point(
-      double seconds, int learners, CounterTotals totals, boolean evaluationCosts) {
-    private static final double NANOS = 1e9;
-    static final Point ZERO = new Point(0, 0, CounterTotals.none(), false);
-
-    long total(Counter tally) {
-      return totals.get(tally);
-    }
-
-    /** Sum over the learners of the time for which they have been there. */
-    double learnerSeconds() {
-      return total(LaneCounter.LEARNER_NS) / NANOS;
-    }
-
-    /** Per learner and second of training. */
-    double rateSince(Point earlier, Counter tally) {
-      double evaluation = countSince(earlier, LaneCounter.EVALUATION_NS);
-      double trained =
-          evaluationCosts ? 1 - evaluation / countSince(earlier, LaneCounter.LANE_NS) : 1;
-      return countSince(earlier, tally) / (trained * (learnerSeconds() - earlier.learnerSeconds()));
-    }
-
-    double sampleMeanSince(Point earlier) {
-      return countSince(earlier, LaneCounter.STALENESS_SAMPLE_MILLIS)
-          / countSince(earlier, LaneCounter.STALENESS_SAMPLES)
-          / 1e3;
-    }
-
-    private double countSince(Point earlier, Counter tally) {
-      return total(tally) - earlier.total(tally);
-    }
+    return new CounterSnapshot(
+        seconds,
+        totals.get(LaneCounter.LEARNER_NS) / 1e9,
+        totals.get(LaneCounter.STALENESS_SAMPLE_MILLIS) / 1e3,
+        totals,
+        !run.clock().isPaced());
   }
 }

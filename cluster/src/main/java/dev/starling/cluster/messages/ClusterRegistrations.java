@@ -39,6 +39,7 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LearnerSums;
 import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTotals;
+import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.OwnVersions;
 import dev.starling.measure.RowMaxima;
 import dev.starling.measure.StalenessPart;
@@ -185,7 +186,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(184, RunEvent.Failed.class)
         .record(185, RunProgress.class)
         .record(186, RunResult.class)
-        .record(187, RunResult.MeasuredWindow.class)
+        .record(187, MeasuredWindow.class)
         .record(188, RunEvent.Departed.class)
         .record(189, RunEvent.Recovered.class)
         .record(211, RunEvent.Arrived.class)

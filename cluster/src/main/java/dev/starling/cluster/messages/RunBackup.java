@@ -7,6 +7,7 @@ import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.CounterTotals;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +41,7 @@ public record RunBackup(
     RunSecret secret,
     ActorRef<RunEvent> submitter,
     boolean ending,
-    RunResult.End end,
+    RunEnd end,
     int[] incarnations,
     int[] lives,
     long[] updates,

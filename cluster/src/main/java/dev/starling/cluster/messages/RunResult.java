@@ -6,9 +6,9 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.measure.AchievedGossip;
-import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.MeasuredWindow;
+import dev.starling.summary.RunEnd;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ import java.util.Set;
  */
 public record RunResult(
     String runId,
-    End end,
+    RunEnd end,
     double seconds,
     RunProgress progress,
     MeasuredWindow window,
@@ -48,15 +48,16 @@ public record RunResult(
     test = List.copyOf(test);
   }
 
-  /** The same with other scores. */
-  public RunResult scored(List<LearnerScore> newValidation, List<LearnerScore> newTest) {
+  /** Returns a copy with other scores and another consensus distance. */
+  public RunResult scored(
+      List<LearnerScore> newValidation, List<LearnerScore> newTest, double newConsensusRms) {
     return new RunResult(
         runId,
         end,
         seconds,
         progress,
         window,
-        consensusRms,
+        newConsensusRms,
         newValidation,
         newTest,
         nodes,
@@ -99,46 +100,5 @@ public record RunResult(
   /** Of nodes before the end. */
   public List<NodeDeparture> departures() {
     return membershipEvents.departures();
-  }
-
-  /** Why a run ended. */
-  public enum End {
-    /** Every learner has made its updates. */
-    UPDATES,
-    /** Its time was up. */
-    SECONDS,
-    /** The worst learner reached the accuracy that was asked for. */
-    ACCURACY,
-    /** The worst learner has not got better for as long as was asked for. */
-    PATIENCE,
-    /** It was told to stop. */
-    STOPPED,
-    /** No learner trains any more, because those that have not finished have diverged. */
-    DIVERGED
-  }
-
-  /**
-   * The part of a run in which all clocks ran and the start was forgotten.
-   *
-   * @param seconds its length; 0 when the run was too short to have one
-   * @param updateRate r achieved, per learner and second
-   * @param gossipRate λ achieved: pushes fully mixed, per learner and second
-   * @param stalenessLocal mean of the learners' own samples in it
-   * @param carried what links and lanes carried, added up over the reports in it
-   * @param totals counted in it
-   * @param updatesPerLearner made in it
-   */
-  public record MeasuredWindow(
-      double seconds,
-      double updateRate,
-      double gossipRate,
-      double stalenessLocal,
-      AchievedGossip carried,
-      CounterTotals totals,
-      double updatesPerLearner)
-      implements ControlMessage {
-    public static final MeasuredWindow NONE =
-        new MeasuredWindow(
-            0, Double.NaN, Double.NaN, Double.NaN, AchievedGossip.NONE, CounterTotals.none(), 0);
   }
 }

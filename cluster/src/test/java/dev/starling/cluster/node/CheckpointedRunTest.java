@@ -12,6 +12,7 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import dev.starling.version.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,7 @@ class CheckpointedRunTest {
       assertThat(progress.updatesMin()).as("updates that came along").isGreaterThan(10);
       assertThat(progress.elapsedSeconds()).isGreaterThan(seconds);
       RunResult result = TestRun.resultOf(part.awaitEnd());
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::updates).containsOnly(UPDATES);
       assertThat(total(result, LearnerCounter.UPDATES)).isEqualTo(UPDATES * LEARNERS);
       assertThat(total(result, LearnerCounter.STEPS)).isEqualTo(UPDATES * LEARNERS);
@@ -96,7 +97,7 @@ class CheckpointedRunTest {
     RunDescription run = run("refused", 60, new Checkpoints(taken.toString(), 0.1));
     try (ClusterNode node = TestRun.startNode(1)) {
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(total(result, LaneCounter.CHECKPOINTS)).isPositive();
       assertThat(total(result, LaneCounter.CHECKPOINTS_FAILED)).isPositive();
     }
@@ -111,7 +112,7 @@ class CheckpointedRunTest {
     try (ClusterNode node = TestRun.startNode(1)) {
       RunDescription run = run("full", 60, new Checkpoints(small.toString(), 0.1));
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(total(result, LaneCounter.CHECKPOINTS_FAILED)).isPositive();
     } finally {
       assertThat(succeeds("umount", small.toString())).isTrue();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.summary.RunEnd;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class FullDriverDirectoryTest {
           TestRun.resultOf(new TestRun().run(node, TestRun.describe("full", 4, 200)));
 
       assertThat(small.toFile().getUsableSpace()).isZero();
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
     } finally {
       assertThat(succeeds("umount", "--lazy", small.toString())).isTrue();
     }

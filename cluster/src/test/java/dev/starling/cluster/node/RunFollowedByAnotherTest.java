@@ -7,6 +7,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ class RunFollowedByAnotherTest {
         comes.endRun("followed");
         RunResult result = TestRun.resultOf(followed.awaitEnd());
 
-        assertThat(result.end()).isEqualTo(RunResult.End.STOPPED);
+        assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
         assertThat(result.test()).hasSize(LEARNERS);
         assertThat(result.test()).allMatch(score -> score.updates() >= before);
         assertThat(followed.attended)
@@ -75,7 +76,7 @@ class RunFollowedByAnotherTest {
       try (ClusterClient comes = clientOf(first)) {
         TestRun.awaitStatus(comes, "the end of the run", status -> status.runId().isEmpty());
         RunResult result = TestRun.resultOf(comes.follow("ended", 0, followed.events::add));
-        assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+        assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
         assertThat(result.test()).hasSize(LEARNERS).allMatch(score -> score.updates() == 60);
         assertThat(modelsOf(result, comes)).hasSize(LEARNERS);
         assertThat(comes.readLinks(paced("ended", 60), result).learners()).isEqualTo(LEARNERS);

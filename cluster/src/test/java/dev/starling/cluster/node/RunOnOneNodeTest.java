@@ -12,6 +12,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,7 +29,7 @@ class RunOnOneNodeTest {
     try (ClusterNode node = TestRun.startNode(lanes)) {
       RunResult result =
           TestRun.resultOf(new TestRun().run(node, TestRun.describe("small", learners, 100)));
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::updates).containsOnly(100L);
       assertThat(result.test()).hasSize(learners);
       assertThat(result.test()).allMatch(score -> score.accuracy() > 0.7);
@@ -64,7 +65,7 @@ class RunOnOneNodeTest {
     Config strict = ConfigFactory.parseString("akka.actor.serialize-messages = on");
     try (ClusterNode node = TestRun.startNode(1, strict)) {
       RunEvent end = new TestRun().run(node, TestRun.describe("serialized", 2, 50));
-      assertThat(TestRun.resultOf(end).end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(TestRun.resultOf(end).end()).isEqualTo(RunEnd.UPDATES);
     }
   }
 
@@ -79,7 +80,7 @@ class RunOnOneNodeTest {
             "idle", 4, "digits", new RunDescription.Limits(0, 4, 0), TestRun.paced(50));
     try (ClusterNode node = TestRun.startNode(1, impatient)) {
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
-      assertThat(result.end()).isEqualTo(RunResult.End.SECONDS);
+      assertThat(result.end()).isEqualTo(RunEnd.SECONDS);
       assertThat(result.test()).hasSize(4).allMatch(score -> score.updates() > 100);
     }
   }
@@ -98,7 +99,7 @@ class RunOnOneNodeTest {
           .isEqualTo(new RunEvent.Refused("run first is under way: stop it, or wait for it"));
       node.endRun("first");
       RunResult stopped = TestRun.resultOf(first.awaitEnd());
-      assertThat(stopped.end()).isEqualTo(RunResult.End.STOPPED);
+      assertThat(stopped.end()).isEqualTo(RunEnd.STOPPED);
       RunResult third = TestRun.resultOf(new TestRun().run(node, TestRun.describe("third", 3, 50)));
       assertThat(third.test()).hasSize(3);
     }
@@ -149,7 +150,7 @@ class RunOnOneNodeTest {
       }
       node.endRun("many");
       RunResult result = TestRun.resultOf(run.awaitEnd());
-      assertThat(result.end()).as("before its time was up").isEqualTo(RunResult.End.STOPPED);
+      assertThat(result.end()).as("before its time was up").isEqualTo(RunEnd.STOPPED);
       assertThat(result.test()).hasSize(300);
     }
   }

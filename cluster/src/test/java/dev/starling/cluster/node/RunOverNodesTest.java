@@ -12,6 +12,7 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerScore;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ class RunOverNodesTest {
       client.submit(paced("over-three", 200), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.nodes()).hasSize(3);
       assertThat(Arrays.stream(result.homes()).distinct().count())
           .as("nodes with learners")
@@ -91,7 +92,7 @@ class RunOverNodesTest {
       assertThat(ended.get()).isEqualTo(NodeEnd.LEFT);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.nodes()).hasSize(2);
       assertThat(result.test()).hasSize(LEARNERS);
       assertThat(result.test()).allMatch(score -> score.updates() >= 600);
@@ -114,7 +115,7 @@ class RunOverNodesTest {
       Map<Integer, float[]> models = new TreeMap<>();
       client.readModels(result, models::put);
 
-      assertThat(result.end()).isEqualTo(RunResult.End.STOPPED);
+      assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
       assertThat(result.test()).hasSize(LEARNERS);
       assertThat(models).hasSize(LEARNERS);
       for (ClusterNode node : List.of(first, second)) {
@@ -136,7 +137,7 @@ class RunOverNodesTest {
         client.endRun("joined");
         RunResult result = TestRun.resultOf(run.awaitEnd());
 
-        assertThat(result.end()).isEqualTo(RunResult.End.STOPPED);
+        assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
         assertThat(result.nodes()).hasSize(2);
         assertThat(result.homes()).contains(0, 1);
         assertThat(run.attended)

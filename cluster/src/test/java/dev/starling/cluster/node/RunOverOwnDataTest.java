@@ -15,6 +15,7 @@ import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.measure.LearnerScore;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -50,7 +51,7 @@ class RunOverOwnDataTest {
       client.submit(own("everywhere", LEARNERS, 200, "law", 0), run.events::add);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.nodes()).hasSize(3);
       assertThat(homesByName(result, second, third, first))
           .as("learners in the order of the nodes' names")
@@ -95,7 +96,7 @@ class RunOverOwnDataTest {
       first.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS);
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::learner).containsExactly(3, 4, 5, 6);
       assertThat(result.test()).allMatch(score -> score.updates() >= 500);
       assertThat(result.progress().learners()).isEqualTo(4);
@@ -130,7 +131,7 @@ class RunOverOwnDataTest {
         client.endRun("returned");
         RunResult result = TestRun.resultOf(run.awaitEnd());
 
-        assertThat(result.end()).isEqualTo(RunResult.End.STOPPED);
+        assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
         assertThat(homesByName(result, first, second, again)).containsExactly(0, 0, 0, 1, 1, 2, 2);
         assertThat(result.test()).hasSize(LEARNERS);
         assertThat(result.test()).allMatch(score -> score.updates() >= LEFT_AFTER);

@@ -12,6 +12,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -37,7 +38,7 @@ class RunWithChurnTest {
     try (ClusterNode node = TestRun.startNode(2, strict)) {
       TestRun test = new TestRun();
       RunResult result = TestRun.resultOf(test.run(node, run));
-      assertThat(result.end()).isEqualTo(RunResult.End.SECONDS);
+      assertThat(result.end()).isEqualTo(RunEnd.SECONDS);
       assertThat(result.test()).extracting(LearnerScore::learner).containsExactly(0, 1, 2, 4, 5);
       long always = result.test().get(2).updates();
       assertThat(result.test().get(1).updates())
@@ -66,7 +67,7 @@ class RunWithChurnTest {
             ChurnEvent.of(1, 0, ChurnEvent.Kind.LEAVE));
     try (ClusterNode node = TestRun.startNode(1)) {
       RunResult result = TestRun.resultOf(new TestRun().run(node, run));
-      assertThat(result.end()).isEqualTo(RunResult.End.UPDATES);
+      assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.test()).extracting(LearnerScore::learner).containsExactly(1, 2, 3, 4, 5);
     }
   }

@@ -12,6 +12,7 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.run.NodeData;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -51,7 +52,7 @@ class UnfitNodeTest {
       first.endRun("goes-on");
       RunResult result = TestRun.resultOf(run.awaitEnd());
 
-      assertThat(result.end()).isEqualTo(RunResult.End.STOPPED);
+      assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
       assertThat(result.nodes()).hasSize(1);
       assertThat(result.test())
           .hasSize(LEARNERS)

@@ -98,8 +98,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
 
   private double figure(LearnerFigure figure, VirtualOutcome outcome) {
     return switch (figure) {
-      case STALENESS -> outcome.staleness().mean();
-      case LOCAL_STALENESS -> outcome.window().stalenessLocal();
+      case STALENESS -> outcome.measured().staleness().mean();
+      case LOCAL_STALENESS -> outcome.measured().window().stalenessLocal();
       case GOSSIP_RATIO -> gossipRatio(outcome);
       case SETTLING -> settlingSeconds(outcome);
       case OVERSHOOT -> firstChange().overshoot();
@@ -113,7 +113,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case DECAY -> decay.rate();
       case MEAN_LOSS -> losses(outcome).average().orElse(Double.NaN);
       case WORST_LOSS -> losses(outcome).max().orElse(Double.NaN);
-      case DISAGREEMENT -> outcome.consensusRms();
+      case DISAGREEMENT -> outcome.measured().consensusRms();
       case MEGABYTES -> outcome.network().bytes() / 1e6;
       case WORST_ACCURACY ->
           100

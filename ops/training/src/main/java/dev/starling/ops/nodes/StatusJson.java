@@ -10,7 +10,6 @@ import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
-import dev.starling.ops.results.PushTotals;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
 import java.util.Locale;
@@ -44,7 +43,7 @@ public final class StatusJson {
           .put("learners", report.learners())
           .put("updates", report.totals().get(LearnerCounter.UPDATES))
           .put("pushesMixed", report.totals().get(LearnerCounter.PUSHES_MIXED))
-          .put("framesDropped", PushTotals.of(report.totals()).droppedFrames());
+          .put("framesDropped", report.totals().droppedFrames());
     }
   }
 

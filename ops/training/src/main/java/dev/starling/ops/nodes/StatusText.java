@@ -7,7 +7,6 @@ import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
-import dev.starling.ops.results.PushTotals;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.NumberFormats;
@@ -79,7 +78,7 @@ public final class StatusText {
         NumberFormats.count(report.learners()),
         NumberFormats.compact(report.totals().get(LearnerCounter.UPDATES) / seconds),
         NumberFormats.compact(report.totals().get(LearnerCounter.PUSHES_MIXED) / seconds),
-        NumberFormats.count(PushTotals.of(report.totals()).droppedFrames()));
+        NumberFormats.count(report.totals().droppedFrames()));
   }
 
   /** Returns a short label for the node's state. */
@@ -128,8 +127,8 @@ public final class StatusText {
     if (now.stalest().isKnown()) {
       lines.add("stalest     " + last(now.stalest()));
     }
-    PushTotals.of(now.totals())
-        .dropped()
+    now.totals()
+        .droppedByReason()
         .forEach(
             (reason, count) ->
                 lines.add("dropped     " + reason + " " + NumberFormats.count(count)));

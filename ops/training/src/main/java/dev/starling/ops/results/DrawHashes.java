@@ -14,7 +14,7 @@ import dev.starling.measure.LaneCounter;
  * @param partitionsGap why there is no hash of partitions; empty when there is
  * @param drawsGap why there are none of batches and peers; empty when there are
  */
-record DrawHashes(
+public record DrawHashes(
     long partitions, long batches, long peers, String partitionsGap, String drawsGap) {
 
   /**

@@ -1,6 +1,9 @@
 package dev.starling.ops.results;
 
 import dev.starling.cluster.messages.RunProgress;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
@@ -114,16 +117,16 @@ public final class MetricsRows {
   }
 
   private static MetricsRow.Gossip gossip(RunProgress progress) {
-    PushTotals totals = PushTotals.of(progress.totals());
+    CounterTotals totals = progress.totals();
     return new MetricsRow.Gossip(
         progress.gossipRate(),
         progress.gossipRateRequired(),
-        totals.bytes(),
-        totals.sent(),
-        totals.mixed(),
-        totals.partial(),
-        totals.lost(),
-        totals.busy(),
+        totals.get(LaneCounter.BYTES_SENT),
+        totals.get(LearnerCounter.PUSHES_SENT),
+        totals.get(LearnerCounter.PUSHES_MIXED),
+        totals.get(LearnerCounter.PUSHES_PARTIAL),
+        totals.pushesLost(),
+        totals.get(LearnerCounter.PUSHES_BUSY),
         totals.droppedFrames(),
         progress.tickLateness().p99Ns() / NS_PER_MS,
         Clamp.of(progress.carried()));

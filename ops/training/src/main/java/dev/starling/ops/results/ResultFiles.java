@@ -8,8 +8,10 @@ import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.text.ProblemText;
 import dev.starling.ops.text.SummaryText;
+import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StalenessDetail;
+import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.io.IOException;
@@ -53,7 +55,7 @@ public final class ResultFiles {
     this.outcome = outcome;
     this.judge = judge;
     this.model = model;
-    detail = outcome.stalenessDetail();
+    detail = StalenessDetail.of(outcome.measured());
   }
 
   /** Writes all that is known as soon as the clocks stand. */
@@ -75,7 +77,9 @@ public final class ResultFiles {
    */
   public void writeSummary(Baselines bounds) {
     RunSummary measured =
-        outcome.summary(Versions.starling(), metrics.worstSecondsTo(GOOD), bounds).toBuilder()
+        RunSummariser.summarise(
+                outcome.measured(), Versions.starling(), metrics.worstSecondsTo(GOOD), bounds)
+            .toBuilder()
             .settling(SettlingAnalysis.judge(metrics.rows(), request.run()))
             .resumed(request.resumed().orElse(null))
             .build();
@@ -99,7 +103,7 @@ public final class ResultFiles {
   }
 
   public boolean hasDiverged() {
-    return outcome.hasDiverged();
+    return outcome.measured().hasDiverged();
   }
 
   /**
@@ -135,7 +139,7 @@ public final class ResultFiles {
         metrics,
         request.others(),
         split.table(),
-        outcome.learnerRows(split.table()),
+        LearnerRow.of(outcome.measured(), split.table()),
         request.config().render(),
         versions(),
         request.command(),

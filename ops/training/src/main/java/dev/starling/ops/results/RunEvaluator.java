@@ -60,7 +60,8 @@ public final class RunEvaluator {
   /** Looks at the model that stands for all, once that is written: at its classes, and its fit. */
   public void look(RunDirectory directory, Outcome outcome) {
     // Without a sound learner it is one that an earlier part of the run has left, if any.
-    boolean isOfThisRun = outcome.validation().stream().anyMatch(each -> !each.quarantined());
+    boolean isOfThisRun =
+        outcome.measured().validation().stream().anyMatch(each -> !each.quarantined());
     if (isOfThisRun && Files.isRegularFile(directory.model())) {
       model = Optional.of(directory.model());
       float[] theta = NpyFile.read(directory.model());
@@ -105,7 +106,7 @@ public final class RunEvaluator {
 
   private static Spread spread(Outcome outcome, DoubleUnaryOperator ofLoss) {
     return Spread.of(
-        outcome.test().stream()
+        outcome.measured().test().stream()
             .filter(score -> !score.quarantined())
             .mapToDouble(LearnerScore::loss)
             .map(ofLoss)

@@ -61,16 +61,16 @@ final class BaselineStep {
       throws InterruptedException {
     // Departed learners count as 0 updates.
     long[] updates = new long[request.run().learners()];
-    outcome.validation().forEach(score -> updates[score.learner()] = score.updates());
+    outcome.measured().validation().forEach(score -> updates[score.learner()] = score.updates());
     // A model whose code may change between runs has no cache key.
-    Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.seconds());
+    Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.measured().seconds());
     BaselineCache cache =
         new BaselineCache(request.config().boundsCache().orElseGet(BaselineStep::cache));
     Optional<Baselines> known = key.flatMap(cache::find);
     if (known.isPresent()) {
       return known.get();
     }
-    Baselines bounds = compute(assembly, updates, outcome.seconds());
+    Baselines bounds = compute(assembly, updates, outcome.measured().seconds());
     if (key.isPresent()) {
       store(cache, key.get(), bounds);
     }

@@ -5,7 +5,6 @@ import dev.starling.cluster.messages.RunResult;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.ProcessMemory;
 import dev.starling.ops.request.TrainRequest;
-import dev.starling.ops.results.ClusterOutcome;
 import dev.starling.ops.results.MetricsRows;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
@@ -104,7 +103,7 @@ final class FollowedRun implements AutoCloseable {
       place.readModels(result, models);
       scored = new StagedScores(assembly, directory).in(result);
     }
-    finished.accept(new ClusterOutcome(run, scored, place.readLinks(run, result)));
+    finished.accept(Outcome.of(run, scored, place.readLinks(run, result)));
     if (!run.isStaged()) {
       place.readModels(result, models);
     }

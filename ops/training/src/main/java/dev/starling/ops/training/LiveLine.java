@@ -5,7 +5,6 @@ import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.Symptom;
-import dev.starling.ops.results.PushTotals;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ final class LiveLine implements ProgressLine {
       parts.add(staleness(now));
       parts.add(gossipRate(now));
       parts.add(NumberFormats.megabytes(bytesPerSecond) + " MB/s");
-      parts.add(NumberFormats.count(PushTotals.of(now.totals()).droppedFrames()) + " dropped");
+      parts.add(NumberFormats.count(now.totals().droppedFrames()) + " dropped");
       lastLearners(now, parts);
     }
     return parts;

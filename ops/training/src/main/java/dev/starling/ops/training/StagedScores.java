@@ -3,11 +3,13 @@ package dev.starling.ops.training;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.data.DataSet;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ModelDistance;
 import dev.starling.model.Evaluation;
 import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,39 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
   RunResult in(RunResult result) {
     return result.scored(
         score(result.validation(), assembly.data().validation()),
-        score(result.test(), assembly.data().test()));
+        score(result.test(), assembly.data().test()),
+        consensusRms(result.validation()));
+  }
+
+  /** Returns the consensus distance of the complete replicas that have not diverged. */
+  private double consensusRms(List<LearnerScore> scores) {
+    int stages = assembly.description().stages();
+    ModelDistance distance = null;
+    // As in the simulator, a replica counts once for each of its learners that has not diverged.
+    for (LearnerScore score : scores) {
+      int first = score.learner() - score.learner() % stages;
+      if (!score.quarantined() && isComplete(first)) {
+        float[] replica = readReplica(first, stages);
+        distance = distance == null ? new ModelDistance(replica.length) : distance;
+        distance.add(replica);
+      }
+    }
+    return distance == null ? Double.NaN : distance.rms();
+  }
+
+  private float[] readReplica(int first, int stages) {
+    float[] replica = {};
+    for (int learner = first; learner < first + stages; learner++) {
+      float[] stage = NpyFile.read(directory.model(learner));
+      replica = Arrays.copyOf(replica, replica.length + stage.length);
+      System.arraycopy(stage, 0, replica, replica.length - stage.length, stage.length);
+    }
+    return replica;
+  }
+
+  private boolean isComplete(int first) {
+    return IntStream.range(first, first + assembly.description().stages())
+        .allMatch(learner -> Files.isRegularFile(directory.model(learner)));
   }
 
   private List<LearnerScore> score(List<LearnerScore> scores, DataSet part) {
@@ -50,10 +84,7 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
   }
 
   private Evaluation evaluate(int first, DataSet part) {
-    boolean isWhole =
-        IntStream.range(first, first + assembly.description().stages())
-            .allMatch(learner -> Files.isRegularFile(directory.model(learner)));
-    return isWhole
+    return isComplete(first)
         ? assembly.evaluateStages(part, stage -> NpyFile.read(directory.model(first + stage)))
         : NONE;
   }

@@ -6,7 +6,6 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.results.Outcome;
-import dev.starling.ops.results.SimulatedOutcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
 import dev.starling.run.RunAssembly;
@@ -77,9 +76,8 @@ public final class VirtualTrainer implements Trainer {
                   return interruption.isRequested();
                 }
               });
-      SimulatedOutcome result = new SimulatedOutcome(outcome, assembly.partitions());
-      finished.accept(result);
-      models.finish(result.validation(), request.average());
+      finished.accept(Outcome.of(outcome));
+      models.finish(outcome.measured().validation(), request.average());
     }
   }
 

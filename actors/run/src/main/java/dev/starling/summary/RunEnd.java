@@ -1,0 +1,38 @@
+package dev.starling.summary;
+
+import dev.starling.run.EarlyStopping;
+
+/** The reason why a run ended. */
+public enum RunEnd {
+  /** Every present learner has made its updates. */
+  UPDATES("updates"),
+  /** The time limit was reached. */
+  SECONDS("seconds"),
+  /** The worst learner reached the target accuracy. */
+  ACCURACY("until"),
+  /** Early stopping: the worst learner has not improved within the patience. */
+  PATIENCE("patience"),
+  /** The run was interrupted. */
+  STOPPED("interrupted"),
+  /** No learner can train any more, because the unfinished ones have diverged or left. */
+  DIVERGED("failed");
+
+  private final String word;
+
+  RunEnd(String word) {
+    this.word = word;
+  }
+
+  /** Returns the end that corresponds to a cause of early stopping. */
+  public static RunEnd of(EarlyStopping.Cause cause) {
+    return switch (cause) {
+      case ACCURACY -> ACCURACY;
+      case PATIENCE -> PATIENCE;
+    };
+  }
+
+  /** Returns the value of {@code run.exit} in the summary. */
+  public String word() {
+    return word;
+  }
+}
