@@ -1,22 +1,19 @@
 package dev.starling.sim;
 
-import dev.starling.learning.Learner;
-import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
-import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LastLearners;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.metrics.MetricsSample;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
-import dev.starling.summary.Clamp;
 import dev.starling.version.Version;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /** Turns what was measured into rows of metrics, rates since the last one. Used by one thread. */
 final class RowMaker {
@@ -50,16 +47,37 @@ final class RowMaker {
     if (!meter.isClosed() || !slowest.isKnown()) {
       diagnose(exact);
     }
-    return new MetricsRow(
-        now.seconds(),
-        updates(now, before),
-        scoring.accuracy(),
-        scoring.loss(),
-        scoring.consensusRms(),
-        run.learners() == 1 ? null : staleness(exact, now, before),
-        law.gossips() ? gossip(now, before) : null,
-        null,
-        null);
+    StalenessSum sumBefore = lastSum;
+    lastSum = meter.sum();
+    LongSummaryStatistics updates =
+        cluster.live().stream()
+            .mapToLong(id -> Version.count(cluster.learner(id).versions().own()))
+            .summaryStatistics();
+    int live = (int) updates.getCount();
+    double updateRate = now.updateRateSince(before);
+    double gossipRate = now.gossipRateSince(before);
+    return MetricsRow.of(
+        new MetricsSample(
+            now.seconds(),
+            updates.getAverage(),
+            live == 0 ? 0 : updates.getMin(),
+            live == 0 ? 0 : updates.getMax(),
+            updateRate,
+            gossipRate,
+            law.among(live).requiredGossipRate(updateRate),
+            scoring.accuracy(),
+            scoring.loss(),
+            scoring.consensusRms(),
+            run.learners() == 1 ? null : exact,
+            now.localStalenessSince(before),
+            law.among(live).staleness(updateRate, gossipRate),
+            lastSum.meanSince(sumBefore),
+            stalest,
+            slowest,
+            law.gossips(),
+            now.totals(),
+            carried(),
+            MetricsSample.RealTime.NONE));
   }
 
   /** The stalest learner, as of the last row in which all trained. */
@@ -83,61 +101,6 @@ final class RowMaker {
             id -> run.clock().updateRate() * run.clock().speedOf(id, run.learners()));
     stalest = LearnerDiagnosis.stalest(activities, exact.byHolder());
     slowest = LearnerDiagnosis.slowest(activities, exact.byHolder());
-  }
-
-  private MetricsRow.Updates updates(CounterSnapshot now, CounterSnapshot before) {
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    double sum = 0;
-    int live = live();
-    for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
-      Learner learner = cluster.learner(id);
-      long made = Version.count(learner.versions().own());
-      least = Math.min(least, made);
-      most = Math.max(most, made);
-      sum += made;
-    }
-    return new MetricsRow.Updates(
-        live == 0 ? 0 : sum / live,
-        live == 0 ? 0 : least,
-        most,
-        now.updateRateSince(before),
-        null,
-        slowest.isKnown() ? (Integer) slowest.learner() : null);
-  }
-
-  /** n: learners that are there now. */
-  private int live() {
-    return cluster.live().cardinality();
-  }
-
-  private MetricsRow.Staleness staleness(
-      StalenessSummary summary, CounterSnapshot now, CounterSnapshot before) {
-    double gossipRate = now.gossipRateSince(before);
-    StalenessSum sumBefore = lastSum;
-    lastSum = meter.sum();
-    return MetricsRow.Staleness.of(
-        summary,
-        now.localStalenessSince(before),
-        law.among(live()).staleness(now.updateRateSince(before), gossipRate),
-        stalest,
-        lastSum.meanSince(sumBefore));
-  }
-
-  private MetricsRow.Gossip gossip(CounterSnapshot now, CounterSnapshot before) {
-    CounterTotals totals = now.totals();
-    return new MetricsRow.Gossip(
-        now.gossipRateSince(before),
-        law.among(live()).requiredGossipRate(now.updateRateSince(before)),
-        totals.get(LaneCounter.BYTES_SENT),
-        totals.get(LearnerCounter.PUSHES_SENT),
-        totals.get(LearnerCounter.PUSHES_MIXED),
-        totals.get(LearnerCounter.PUSHES_PARTIAL),
-        totals.pushesLost(),
-        totals.get(LearnerCounter.PUSHES_BUSY),
-        totals.droppedFrames(),
-        null,
-        Clamp.of(carried()));
   }
 
   /** What the network carries of the gossip that the live learners ask for at this moment. */

@@ -1,214 +1,296 @@
 package dev.starling.metrics;
 
-import dev.starling.metrics.MetricsRow.Gossip;
-import dev.starling.metrics.MetricsRow.Memory;
-import dev.starling.metrics.MetricsRow.Staleness;
-import dev.starling.metrics.MetricsRow.Updates;
-import dev.starling.summary.Clamp;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.StalenessSummary;
 import dev.starling.summary.Spread;
 import java.util.function.Function;
 
 /**
- * The columns of {@code metrics.csv}, in their order: name, unit, meaning, and where a row keeps
- * the number. The column dictionary is written from this list, so that it cannot differ from the
- * file.
+ * The columns of {@code metrics.csv}, in file order. A constant is the whole declaration of a
+ * column: the rows of both hosts, the CSV writer and reader, and the column dictionary all follow
+ * this list.
  */
-@SuppressWarnings("ImmutableEnumChecker") // the functions below hold no state
-enum MetricsColumn {
-  SECONDS("seconds", "s", "run time of the sample", MetricsRow::seconds),
+@SuppressWarnings("ImmutableEnumChecker") // The functions hold no state.
+public enum MetricsColumn {
+  SECONDS("seconds", "s", "run time of the sample", Kind.REAL, MetricsSample::seconds),
   UPDATES_MEAN(
-      "updatesMean", "updates", "updates per learner, mean over learners", updates(Updates::mean)),
-  UPDATES_MIN("updatesMin", "updates", "updates of the slowest learner", updates(Updates::min)),
-  UPDATES_MAX("updatesMax", "updates", "updates of the fastest learner", updates(Updates::max)),
+      "updatesMean",
+      "updates",
+      "updates per learner, mean over learners",
+      Kind.REAL,
+      MetricsSample::updatesMean),
+  UPDATES_MIN(
+      "updatesMin",
+      "updates",
+      "updates of the slowest learner",
+      Kind.WHOLE,
+      MetricsSample::updatesMin),
+  UPDATES_MAX(
+      "updatesMax",
+      "updates",
+      "updates of the fastest learner",
+      Kind.WHOLE,
+      MetricsSample::updatesMax),
   UPDATE_RATE(
       "updateRate",
       "updates/s",
       "updates per second of one learner since the last row, mean",
-      updates(Updates::rate)),
+      Kind.INTERVAL,
+      MetricsSample::updateRate),
   LATE_MS_P99(
       "lateMsP99",
       "ms",
       "how late updates end on a paced clock, 99th percentile",
-      updates(Updates::lateMsP99)),
+      Kind.REAL,
+      sample -> sample.realTime().updateLateMsP99()),
   SLOWEST_LEARNER(
       "slowestLearner",
       "learner",
       "the learner with the fewest updates",
-      updates(Updates::slowest)),
+      Kind.WHOLE,
+      sample -> sample.slowest().isKnown() ? sample.slowest().learner() : null),
   ACCURACY_MIN(
       "accuracyMin",
       "share",
       "validation accuracy of the worst learner",
-      spread(MetricsRow::accuracy, Spread::min)),
+      Kind.REAL,
+      spread(MetricsSample::accuracy, Spread::min)),
   ACCURACY_MEDIAN(
       "accuracyMedian",
       "share",
       "validation accuracy, median over learners",
-      spread(MetricsRow::accuracy, Spread::median)),
+      Kind.REAL,
+      spread(MetricsSample::accuracy, Spread::median)),
   ACCURACY_MAX(
       "accuracyMax",
       "share",
       "validation accuracy of the best learner",
-      spread(MetricsRow::accuracy, Spread::max)),
+      Kind.REAL,
+      spread(MetricsSample::accuracy, Spread::max)),
   LOSS_MIN(
       "lossMin",
       "loss",
       "validation loss of the best learner",
-      spread(MetricsRow::loss, Spread::min)),
+      Kind.REAL,
+      spread(MetricsSample::loss, Spread::min)),
   LOSS_MEDIAN(
       "lossMedian",
       "loss",
       "validation loss, median over learners",
-      spread(MetricsRow::loss, Spread::median)),
+      Kind.REAL,
+      spread(MetricsSample::loss, Spread::median)),
   LOSS_MAX(
       "lossMax",
       "loss",
       "validation loss of the worst learner",
-      spread(MetricsRow::loss, Spread::max)),
+      Kind.REAL,
+      spread(MetricsSample::loss, Spread::max)),
   CONSENSUS_RMS(
       "consensusRms",
       "parameter",
       "root mean square distance of the learners' parameters to the mean model",
-      MetricsRow::consensusRms),
+      Kind.REAL,
+      MetricsSample::consensusRms),
   STALENESS_MEAN(
       "stalenessMean",
       "updates",
       "exact staleness, mean over ordered pairs of learners",
-      staleness(Staleness::mean)),
+      Kind.REAL,
+      staleness(sample -> sample.staleness().latestMean())),
   STALENESS_P99(
       "stalenessP99",
       "updates",
       "exact staleness, 99th percentile over pairs",
-      staleness(Staleness::p99)),
+      Kind.REAL,
+      staleness(sample -> sample.staleness().latestP99())),
   STALENESS_MAX(
-      "stalenessMax", "updates", "exact staleness, largest over pairs", staleness(Staleness::max)),
+      "stalenessMax",
+      "updates",
+      "exact staleness, largest over pairs",
+      Kind.REAL,
+      latestInstant(StalenessSummary::latestMax)),
   STALENESS_LOCAL(
       "stalenessLocal",
       "updates",
       "mean of the learners' own samples since the last row",
-      staleness(Staleness::local)),
+      Kind.INTERVAL,
+      staleness(MetricsSample::stalenessLocal)),
   STALENESS_LAW(
       "stalenessLaw",
       "updates",
       "what the law r H(n-1) / lambda gives for the achieved rates",
-      staleness(Staleness::law)),
+      Kind.INTERVAL,
+      staleness(MetricsSample::stalenessLaw)),
   STALENESS_RECENT(
       "stalenessRecent",
       "updates",
       "exact staleness, mean over pairs and over the grid since the last row",
-      staleness(Staleness::recent)),
+      Kind.INTERVAL,
+      staleness(MetricsSample::stalenessRecent)),
   PAIRS_NEVER_HEARD(
       "pairsNeverHeard",
       "pairs",
       "pairs whose holder has never heard of the origin; they count with all of its updates",
-      staleness(Staleness::neverHeard)),
+      Kind.WHOLE,
+      latestInstant(StalenessSummary::neverHeard)),
   INFORMATION_AGE(
       "informationAgeMs",
       "ms",
       "age of the newest update that a holder knows, mean over pairs that have heard",
-      staleness(Staleness::ageMs)),
+      Kind.REAL,
+      staleness(sample -> sample.staleness().age().latestMean() / 1e6)),
   STALEST_LEARNER(
       "stalestLearner",
       "learner",
       "the learner that is stalest as a holder, since the burn-in",
-      staleness(Staleness::stalest)),
+      Kind.WHOLE,
+      staleness(
+          sample ->
+              Double.isFinite(sample.stalest().staleness()) ? sample.stalest().learner() : null)),
   STALEST_MEAN(
       "stalestMean",
       "updates",
       "mean exact staleness of that learner since the burn-in",
-      staleness(Staleness::stalestMean)),
+      Kind.REAL,
+      staleness(sample -> sample.stalest().staleness())),
   GOSSIP_RATE(
       "gossipRate",
       "pushes/s",
       "lambda achieved: pushes mixed whole per second of one learner",
-      gossip(Gossip::rate)),
+      Kind.INTERVAL,
+      gossip(MetricsSample::gossipRate)),
   GOSSIP_REQUIRED(
       "gossipRequired",
       "pushes/s",
       "lambda that the law asks for the staleness target",
-      gossip(Gossip::required)),
+      Kind.INTERVAL,
+      gossip(MetricsSample::gossipRateRequired)),
   GOSSIP_BYTES(
-      "gossipBytes", "bytes", "bytes moved by pushes since the start", gossip(Gossip::bytes)),
-  PUSHES_SENT("pushesSent", "pushes", "pushes sent whole since the start", gossip(Gossip::sent)),
+      "gossipBytes",
+      "bytes",
+      "bytes moved by pushes since the start",
+      Kind.WHOLE,
+      gossipTotal(LaneCounter.BYTES_SENT)),
+  PUSHES_SENT(
+      "pushesSent",
+      "pushes",
+      "pushes sent whole since the start",
+      Kind.WHOLE,
+      gossipTotal(LearnerCounter.PUSHES_SENT)),
   PUSHES_MIXED(
-      "pushesMixed", "pushes", "pushes mixed whole since the start", gossip(Gossip::mixed)),
+      "pushesMixed",
+      "pushes",
+      "pushes mixed whole since the start",
+      Kind.WHOLE,
+      gossipTotal(LearnerCounter.PUSHES_MIXED)),
   PUSHES_PARTIAL(
       "pushesPartial",
       "pushes",
       "pushes that lack frames, since the start",
-      gossip(Gossip::partial)),
+      Kind.WHOLE,
+      gossipTotal(LearnerCounter.PUSHES_PARTIAL)),
   PUSHES_LOST(
       "pushesLost",
       "pushes",
-      "pushes of which no frame arrived, since the start",
-      gossip(Gossip::lost)),
+      "pushes sent but not mixed in full or in part, those in flight included, since the start",
+      Kind.WHOLE,
+      gossip(sample -> sample.totals().pushesLost())),
   PUSHES_BUSY(
       "pushesBusy",
       "ticks",
       "gossip ticks skipped while the last push was being sent, since the start",
-      gossip(Gossip::busy)),
+      Kind.WHOLE,
+      gossipTotal(LearnerCounter.PUSHES_BUSY)),
   FRAMES_DROPPED(
-      "framesDropped", "frames", "frames dropped since the start", gossip(Gossip::dropped)),
+      "framesDropped",
+      "frames",
+      "frames dropped since the start",
+      Kind.WHOLE,
+      gossip(sample -> sample.totals().droppedFrames())),
   TICK_LATE_MS_P99(
       "gossipLateMsP99",
       "ms",
       "how late gossip ticks run, 99th percentile",
-      gossip(Gossip::lateMsP99)),
+      Kind.REAL,
+      gossip(sample -> sample.realTime().pushLateMsP99())),
   CLAMPED_SHARE(
       "clampedShare",
       "share",
       "share of the learners whose pushes link or lane hold back now",
-      clamp(Clamp::share)),
+      Kind.REAL,
+      gossip(sample -> sample.carried().clampedShare())),
   CARRIED_RATE(
       "carriedRate",
       "pushes/s",
       "lambda that link and lane carry now, mean over learners",
-      clamp(Clamp::carriedRate)),
+      Kind.REAL,
+      gossip(sample -> sample.carried().rate())),
   PREDICTED_STALENESS(
       "predictedStaleness",
       "updates",
       "staleness that the carried rate will give, as the learners predict it",
-      clamp(Clamp::predictedStaleness)),
+      Kind.REAL,
+      gossip(sample -> sample.carried().predictedStaleness())),
   LANE_BUSY_MIN(
       "laneBusyMin",
       "share",
       "share of its time that the idlest lane of any node has worked so far",
-      spread(MetricsRow::laneBusy, Spread::min)),
+      Kind.REAL,
+      spread(sample -> sample.realTime().laneBusy(), Spread::min)),
   LANE_BUSY_MEDIAN(
       "laneBusyMedian",
       "share",
       "share of its time that a lane has worked so far, median over the lanes of all nodes",
-      spread(MetricsRow::laneBusy, Spread::median)),
+      Kind.REAL,
+      spread(sample -> sample.realTime().laneBusy(), Spread::median)),
   LANE_BUSY_MAX(
       "laneBusyMax",
       "share",
       "share of its time that the busiest lane of any node has worked so far",
-      spread(MetricsRow::laneBusy, Spread::max)),
+      Kind.REAL,
+      spread(sample -> sample.realTime().laneBusy(), Spread::max)),
   HEAP_MEGABYTES(
       "heapMegabytes",
       "1e6 bytes",
       "heap in use by the JVM that wrote the row, garbage included",
-      memory(Memory::heapMegabytes)),
+      Kind.REAL,
+      sample -> sample.realTime().memory().heapMegabytes()),
   RESIDENT_MEGABYTES(
       "residentMegabytes",
       "1e6 bytes",
       "resident memory of that process, parameters and mapped logs included",
-      memory(Memory::residentMegabytes));
+      Kind.REAL,
+      sample -> sample.realTime().memory().residentMegabytes());
+
+  /** The type of a column's cells. */
+  enum Kind {
+    /** A count or an id. */
+    WHOLE,
+    /** A real number. */
+    REAL,
+    /** A real number measured over the time since the previous row. */
+    INTERVAL
+  }
 
   private final String title;
   private final String unit;
   private final String meaning;
-  private final Function<MetricsRow, Number> value;
+  private final Kind kind;
+  private final Function<MetricsSample, Number> value;
 
-  MetricsColumn(String title, String unit, String meaning, Function<MetricsRow, Number> value) {
+  MetricsColumn(
+      String title, String unit, String meaning, Kind kind, Function<MetricsSample, Number> value) {
     this.title = title;
     this.unit = unit;
     this.meaning = meaning;
+    this.kind = kind;
     this.value = value;
   }
 
-  /** The word in the head line. */
-  String title() {
+  /** Returns the column's name in the header line. */
+  public String title() {
     return title;
   }
 
@@ -216,38 +298,52 @@ enum MetricsColumn {
     return unit;
   }
 
-  /** A few words without a quotation mark. */
+  /** Returns a short description, which contains no quotation mark. */
   String meaning() {
     return meaning;
   }
 
-  /** The cell of a row; null when it is empty. */
-  Number of(MetricsRow row) {
-    return value.apply(row);
+  Kind kind() {
+    return kind;
   }
 
-  private static Function<MetricsRow, Number> updates(Function<Updates, Number> field) {
-    return row -> field.apply(row.updates());
+  /** Returns this column's value; null or not finite for an empty cell. */
+  Number of(MetricsSample sample) {
+    return value.apply(sample);
   }
 
-  private static Function<MetricsRow, Number> staleness(Function<Staleness, Number> field) {
-    return row -> row.staleness() == null ? null : field.apply(row.staleness());
+  /** Parses a non-empty cell. */
+  Number parse(String text) {
+    try {
+      return kind == Kind.WHOLE ? (Number) Long.valueOf(text) : (Number) Double.valueOf(text);
+    } catch (NumberFormatException e) {
+      String expected = kind == Kind.WHOLE ? "a whole number" : "a number";
+      throw new IllegalArgumentException(title + " is \"" + text + "\", must be " + expected, e);
+    }
   }
 
-  private static Function<MetricsRow, Number> gossip(Function<Gossip, Number> field) {
-    return row -> row.gossip() == null ? null : field.apply(row.gossip());
+  private static Function<MetricsSample, Number> staleness(Function<MetricsSample, Number> value) {
+    return sample -> sample.staleness() == null ? null : value.apply(sample);
   }
 
-  private static Function<MetricsRow, Number> memory(Function<Memory, Number> field) {
-    return row -> row.memory() == null ? null : field.apply(row.memory());
+  /** Leaves the cell empty until staleness has been measured at one instant. */
+  private static Function<MetricsSample, Number> latestInstant(
+      Function<StalenessSummary, Number> value) {
+    return staleness(
+        sample ->
+            Double.isNaN(sample.staleness().latestMean()) ? null : value.apply(sample.staleness()));
   }
 
-  private static Function<MetricsRow, Number> clamp(Function<Clamp, Number> field) {
-    return gossip(gossip -> gossip.clamp() == null ? null : field.apply(gossip.clamp()));
+  private static Function<MetricsSample, Number> gossip(Function<MetricsSample, Number> value) {
+    return sample -> sample.gossips() ? value.apply(sample) : null;
   }
 
-  private static Function<MetricsRow, Number> spread(
-      Function<MetricsRow, Spread> section, Function<Spread, Number> field) {
-    return row -> section.apply(row) == null ? null : field.apply(section.apply(row));
+  private static Function<MetricsSample, Number> gossipTotal(Counter counter) {
+    return gossip(sample -> sample.totals().get(counter));
+  }
+
+  private static Function<MetricsSample, Number> spread(
+      Function<MetricsSample, Spread> section, Function<Spread, Number> value) {
+    return sample -> section.apply(sample) == null ? null : value.apply(section.apply(sample));
   }
 }

@@ -12,7 +12,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -78,7 +80,7 @@ public final class MetricsCsv implements AutoCloseable {
   public void append(MetricsRow row) {
     String separator = "";
     for (MetricsColumn column : MetricsColumn.values()) {
-      line.append(separator).append(cell(column.of(row)));
+      line.append(separator).append(cell(row.cells().get(column)));
       separator = ",";
     }
     try {
@@ -160,7 +162,14 @@ public final class MetricsCsv implements AutoCloseable {
               .formatted(file, number, cells.length, titles.size()));
     }
     try {
-      return new MetricsCells(titles, cells).row();
+      Map<MetricsColumn, Number> values = new EnumMap<>(MetricsColumn.class);
+      for (MetricsColumn column : MetricsColumn.values()) {
+        int index = titles.lastIndexOf(column.title());
+        if (index >= 0 && !cells[index].isEmpty()) {
+          values.put(column, column.parse(cells[index]));
+        }
+      }
+      return new MetricsRow(values).validated();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "%s line %d: %s".formatted(file, number, e.getMessage()), e);

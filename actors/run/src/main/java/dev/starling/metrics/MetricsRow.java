@@ -1,206 +1,269 @@
 package dev.starling.metrics;
 
-import dev.starling.measure.LearnerDiagnosis;
-import dev.starling.measure.StalenessSummary;
 import dev.starling.summary.Clamp;
-import dev.starling.summary.Finite;
 import dev.starling.summary.Spread;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
 
 /**
- * One sample of a running run: a row of {@code metrics.csv}. A section or boxed number that is null
- * was not known at that moment and is an empty cell. Immutable.
+ * One row of {@code metrics.csv}. {@link MetricsColumn} defines the cells. The named accessors are
+ * shorthands for frequently read columns; a new column needs none. Immutable.
  *
- * @param seconds run time of the sample, in the host's time
- * @param updates the update process so far
- * @param accuracy share of the validation samples right, 0 to 1, over learners; null for regression
- *     and before the first evaluation
- * @param loss mean loss per validation sample, over learners
- * @param consensusRms root of the mean squared distance of the models to their mean
- * @param staleness in updates, at the newest joined instant of the grid; null for one learner
- * @param gossip the gossip process so far; null without one
- * @param laneBusy share of its time that a lane works, over lanes, 0 to 1; null in virtual time
- * @param memory of the JVM that writes the row; null in virtual time
+ * @param cells the non-empty cells: {@code Long} for counts and ids, otherwise a finite {@code
+ *     Double}
  */
-public record MetricsRow(
-    double seconds,
-    Updates updates,
-    Spread accuracy,
-    Spread loss,
-    Double consensusRms,
-    Staleness staleness,
-    Gossip gossip,
-    Spread laneBusy,
-    Memory memory) {
-  private static final double NS_PER_MS = 1e6;
+public record MetricsRow(Map<MetricsColumn, Number> cells) {
 
-  /** Checks the time and that the updates are there. */
+  /**
+   * Drops values that are null or not finite, and converts the others to their column's type.
+   *
+   * @throws IllegalArgumentException if the run time is missing or negative
+   */
   public MetricsRow {
-    if (!Double.isFinite(seconds) || seconds < 0) {
-      throw new IllegalArgumentException("seconds is " + seconds + ", must be finite and from 0");
+    Map<MetricsColumn, Number> known = new EnumMap<>(MetricsColumn.class);
+    cells.forEach(
+        (column, value) -> {
+          if (value != null && column.kind() == MetricsColumn.Kind.WHOLE) {
+            known.put(column, value.longValue());
+          } else if (value != null && Double.isFinite(value.doubleValue())) {
+            known.put(column, value.doubleValue());
+          }
+        });
+    cells = Collections.unmodifiableMap(known);
+    double seconds = required(cells, MetricsColumn.SECONDS);
+    if (seconds < 0) {
+      throw new IllegalArgumentException("seconds is " + seconds + ", must be at least 0");
     }
-    if (updates == null) {
-      throw new IllegalArgumentException("a row of metrics needs its updates");
+  }
+
+  /** Returns the row that both hosts write for a sample. */
+  public static MetricsRow of(MetricsSample sample) {
+    Map<MetricsColumn, Number> cells = new EnumMap<>(MetricsColumn.class);
+    for (MetricsColumn column : MetricsColumn.values()) {
+      cells.put(column, column.of(sample));
     }
-    consensusRms = Finite.orNull(consensusRms);
+    return new MetricsRow(cells);
+  }
+
+  /** Returns a row with only the run time and the mean number of updates. */
+  public static MetricsRow at(double seconds, double updatesMean) {
+    return new MetricsRow(
+        Map.of(MetricsColumn.SECONDS, seconds, MetricsColumn.UPDATES_MEAN, updatesMean));
+  }
+
+  /** Returns a copy with one cell replaced; null empties the cell. */
+  public MetricsRow with(MetricsColumn column, Number value) {
+    Map<MetricsColumn, Number> changed = new EnumMap<>(cells);
+    changed.put(column, value);
+    return new MetricsRow(changed);
+  }
+
+  /** Returns a copy without the cells that are measured over the time since the previous row. */
+  public MetricsRow withoutRates() {
+    Map<MetricsColumn, Number> kept = new EnumMap<>(cells);
+    kept.keySet().removeIf(column -> column.kind() == MetricsColumn.Kind.INTERVAL);
+    return new MetricsRow(kept);
+  }
+
+  /** Returns a cell's value; null if the cell is empty. */
+  public Double number(MetricsColumn column) {
+    Number value = cells.get(column);
+    return value == null ? null : value.doubleValue();
+  }
+
+  /** Returns a count; 0 if the cell is empty, as in a file that is older than the column. */
+  public long count(MetricsColumn column) {
+    return cells.getOrDefault(column, 0L).longValue();
+  }
+
+  public double seconds() {
+    return number(MetricsColumn.SECONDS);
+  }
+
+  public Updates updates() {
+    return new Updates(this);
+  }
+
+  /** Returns validation accuracy over learners; null for regression or before any evaluation. */
+  public Spread accuracy() {
+    return spread(
+        MetricsColumn.ACCURACY_MIN, MetricsColumn.ACCURACY_MEDIAN, MetricsColumn.ACCURACY_MAX);
+  }
+
+  /** Returns validation loss over learners; null before any evaluation. */
+  public Spread loss() {
+    return spread(MetricsColumn.LOSS_MIN, MetricsColumn.LOSS_MEDIAN, MetricsColumn.LOSS_MAX);
+  }
+
+  public Double consensusRms() {
+    return number(MetricsColumn.CONSENSUS_RMS);
+  }
+
+  /** Returns the staleness columns; null for a single learner or before any measurement. */
+  public Staleness staleness() {
+    boolean isKnown =
+        cells.containsKey(MetricsColumn.STALENESS_MEAN)
+            || cells.containsKey(MetricsColumn.STALENESS_LOCAL)
+            || cells.containsKey(MetricsColumn.STALENESS_LAW)
+            || cells.containsKey(MetricsColumn.STALENESS_RECENT);
+    return isKnown ? new Staleness(this) : null;
+  }
+
+  /** Returns the gossip columns; null for a run without gossip. */
+  public Gossip gossip() {
+    return cells.containsKey(MetricsColumn.PUSHES_SENT) ? new Gossip(this) : null;
+  }
+
+  /** Returns the share of its time that a lane has worked, over lanes; null in a simulation. */
+  public Spread laneBusy() {
+    return spread(
+        MetricsColumn.LANE_BUSY_MIN, MetricsColumn.LANE_BUSY_MEDIAN, MetricsColumn.LANE_BUSY_MAX);
+  }
+
+  /** Returns the memory of the process that wrote the row; null in a simulation. */
+  public Memory memory() {
+    Double heap = number(MetricsColumn.HEAP_MEGABYTES);
+    return heap == null ? null : new Memory(heap, number(MetricsColumn.RESIDENT_MEGABYTES));
+  }
+
+  private Spread spread(MetricsColumn min, MetricsColumn median, MetricsColumn max) {
+    return cells.containsKey(min)
+        ? new Spread(number(min), required(cells, median), required(cells, max))
+        : null;
   }
 
   /**
-   * The update process.
+   * Checks a row that was read from a file, and returns it.
    *
-   * @param mean updates per learner, on average
-   * @param min updates of the slowest learner
-   * @param max updates of the fastest learner
-   * @param rate updates per second of one learner since the last row, on average
-   * @param lateMsP99 how late updates end, 99th percentile in milliseconds; null with the natural
-   *     clock
-   * @param slowest the learner with the fewest; null when not known
+   * @throws IllegalArgumentException if a minimum, median and maximum are incomplete or out of
+   *     order
    */
-  public record Updates(
-      double mean, long min, long max, Double rate, Double lateMsP99, Integer slowest) {
-    /** When the slowest learner has no name. */
-    public Updates(double mean, long min, long max, Double rate, Double lateMsP99) {
-      this(mean, min, max, rate, lateMsP99, null);
+  @SuppressWarnings("ReturnValueIgnored") // The accessors check their cells.
+  MetricsRow validated() {
+    accuracy();
+    loss();
+    laneBusy();
+    return this;
+  }
+
+  private static double required(Map<MetricsColumn, Number> cells, MetricsColumn column) {
+    if (!cells.containsKey(column)) {
+      throw new IllegalArgumentException(column.title() + " is empty, must be a finite number");
+    }
+    return cells.get(column).doubleValue();
+  }
+
+  /** The columns about updates; a boxed value is null if its cell is empty. */
+  public record Updates(MetricsRow row) {
+    public double mean() {
+      return row.cells.getOrDefault(MetricsColumn.UPDATES_MEAN, Double.NaN).doubleValue();
     }
 
-    /** Drops what is not finite. */
-    public Updates {
-      rate = Finite.orNull(rate);
-      lateMsP99 = Finite.orNull(lateMsP99);
+    public long min() {
+      return row.count(MetricsColumn.UPDATES_MIN);
+    }
+
+    public long max() {
+      return row.count(MetricsColumn.UPDATES_MAX);
+    }
+
+    public Double rate() {
+      return row.number(MetricsColumn.UPDATE_RATE);
+    }
+
+    public Integer slowest() {
+      return row.cells.containsKey(MetricsColumn.SLOWEST_LEARNER)
+          ? (int) row.count(MetricsColumn.SLOWEST_LEARNER)
+          : null;
+    }
+  }
+
+  /** The columns about staleness; a value is null if its cell is empty. */
+  public record Staleness(MetricsRow row) {
+    public Double mean() {
+      return row.number(MetricsColumn.STALENESS_MEAN);
+    }
+
+    public Double p99() {
+      return row.number(MetricsColumn.STALENESS_P99);
+    }
+
+    public Double max() {
+      return row.number(MetricsColumn.STALENESS_MAX);
+    }
+
+    public Double local() {
+      return row.number(MetricsColumn.STALENESS_LOCAL);
+    }
+
+    public Double law() {
+      return row.number(MetricsColumn.STALENESS_LAW);
+    }
+
+    public Long neverHeard() {
+      return (Long) row.cells.get(MetricsColumn.PAIRS_NEVER_HEARD);
+    }
+
+    public Integer stalest() {
+      return row.cells.containsKey(MetricsColumn.STALEST_LEARNER)
+          ? (int) row.count(MetricsColumn.STALEST_LEARNER)
+          : null;
+    }
+
+    public Double recent() {
+      return row.number(MetricsColumn.STALENESS_RECENT);
+    }
+  }
+
+  /** The columns about gossip; a boxed value is null if its cell is empty. */
+  public record Gossip(MetricsRow row) {
+    public Double rate() {
+      return row.number(MetricsColumn.GOSSIP_RATE);
+    }
+
+    public Double required() {
+      return row.number(MetricsColumn.GOSSIP_REQUIRED);
+    }
+
+    public long bytes() {
+      return row.count(MetricsColumn.GOSSIP_BYTES);
+    }
+
+    public long sent() {
+      return row.count(MetricsColumn.PUSHES_SENT);
+    }
+
+    public long mixed() {
+      return row.count(MetricsColumn.PUSHES_MIXED);
+    }
+
+    public long lost() {
+      return row.count(MetricsColumn.PUSHES_LOST);
+    }
+
+    public long dropped() {
+      return row.count(MetricsColumn.FRAMES_DROPPED);
+    }
+
+    /** Returns the back-pressure at this moment; null if unknown. */
+    public Clamp clamp() {
+      Double share = row.number(MetricsColumn.CLAMPED_SHARE);
+      return share == null
+          ? null
+          : new Clamp(
+              share,
+              row.number(MetricsColumn.CARRIED_RATE),
+              row.number(MetricsColumn.PREDICTED_STALENESS));
     }
   }
 
   /**
-   * Staleness in updates over ordered pairs of learners.
+   * Memory of a process, in 10⁶ bytes.
    *
-   * @param mean over pairs
-   * @param p99 99th percentile over pairs
-   * @param max over pairs
-   * @param local mean of the learners' own samples since the last row
-   * @param law what the law gives for the achieved rates; null where it does not hold
-   * @param neverHeard pairs in which the holder has never heard of the origin: they count with all
-   *     of its updates
-   * @param ageMs mean age of the newest update that a holder knows, in milliseconds
-   * @param stalest the learner that is stalest as a holder so far; null when not known
-   * @param stalestMean its mean staleness so far
-   * @param recent mean over pairs and over the grid since the last row
+   * @param heapMegabytes heap in use, including garbage
+   * @param residentMegabytes resident set size: heap, parameters and mapped logs; null if the
+   *     operating system does not report it
    */
-  public record Staleness(
-      Double mean,
-      Double p99,
-      Double max,
-      Double local,
-      Double law,
-      Long neverHeard,
-      Double ageMs,
-      Integer stalest,
-      Double stalestMean,
-      Double recent) {
-    /** Without what is known of single pairs and learners. */
-    public Staleness(Double mean, Double p99, Double max, Double local, Double law, Double recent) {
-      this(mean, p99, max, local, law, null, null, null, null, recent);
-    }
-
-    /**
-     * As it was measured. Where there is no law, or nothing of something, it is NaN.
-     *
-     * @param exact so far, with the newest joined instant
-     * @param local mean of the learners' own samples since the last row
-     * @param law for the rates since the last row
-     * @param stalest learner so far
-     * @param recent mean over pairs and over the grid since the last row
-     */
-    public static Staleness of(
-        StalenessSummary exact, double local, double law, LearnerDiagnosis stalest, double recent) {
-      return new Staleness(
-          exact.latestMean(),
-          exact.latestP99(),
-          Double.isNaN(exact.latestMean()) ? null : (Double) (double) exact.latestMax(),
-          local,
-          law,
-          exact.neverHeard(),
-          exact.age().latestMean() / NS_PER_MS,
-          stalest.learner(),
-          stalest.staleness(),
-          recent);
-    }
-
-    /** Drops what is not finite. */
-    public Staleness {
-      mean = Finite.orNull(mean);
-      p99 = Finite.orNull(p99);
-      max = Finite.orNull(max);
-      local = Finite.orNull(local);
-      law = Finite.orNull(law);
-      neverHeard = mean == null ? null : neverHeard;
-      ageMs = Finite.orNull(ageMs);
-      stalestMean = Finite.orNull(stalestMean);
-      stalest = stalestMean == null ? null : stalest;
-      recent = Finite.orNull(recent);
-    }
-  }
-
-  /**
-   * The gossip process; counts are totals over learners since the start.
-   *
-   * @param rate achieved λ since the last row: pushes mixed whole, per second of one learner
-   * @param required λ that the law asks for the target; null without a target
-   * @param bytes moved by pushes
-   * @param sent pushes handed to the transport whole
-   * @param mixed pushes mixed whole
-   * @param partial pushes of which some frames are missing
-   * @param lost pushes of which no frame arrived
-   * @param busy gossip ticks skipped because the last push was still being sent
-   * @param dropped frames dropped, for whatever reason
-   * @param lateMsP99 how late gossip ticks run, 99th percentile in milliseconds; null in virtual
-   *     time
-   * @param clamp how far the gossip is held back at this moment; null when not known
-   */
-  public record Gossip(
-      Double rate,
-      Double required,
-      long bytes,
-      long sent,
-      long mixed,
-      long partial,
-      long lost,
-      long busy,
-      long dropped,
-      Double lateMsP99,
-      Clamp clamp) {
-    /** Of which nothing more is known. */
-    public Gossip(
-        Double rate,
-        Double required,
-        long bytes,
-        long sent,
-        long mixed,
-        long partial,
-        long lost,
-        long busy,
-        long dropped) {
-      this(rate, required, bytes, sent, mixed, partial, lost, busy, dropped, null, null);
-    }
-
-    /** Drops what is not finite. */
-    public Gossip {
-      rate = Finite.orNull(rate);
-      required = Finite.orNull(required);
-      lateMsP99 = Finite.orNull(lateMsP99);
-    }
-  }
-
-  /**
-   * Memory in 10⁶ bytes.
-   *
-   * @param heapMegabytes objects on the heap, those that nobody holds any more included
-   * @param residentMegabytes of the whole process as the machine counts it: heap, parameters and
-   *     mapped logs; null where the machine does not say
-   */
-  public record Memory(Double heapMegabytes, Double residentMegabytes) {
-    /** Drops what is not finite. */
-    public Memory {
-      heapMegabytes = Finite.orNull(heapMegabytes);
-      residentMegabytes = Finite.orNull(residentMegabytes);
-    }
-  }
+  public record Memory(Double heapMegabytes, Double residentMegabytes) {}
 }

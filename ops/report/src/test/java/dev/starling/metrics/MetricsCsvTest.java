@@ -25,16 +25,7 @@ class MetricsCsvTest {
   @Test
   void shouldKeepWhatIsAbsentAbsent() {
     MetricsRow bare =
-        new MetricsRow(
-            0,
-            new MetricsRow.Updates(0, 0, 0, null, null),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        MetricsRow.at(0, 0).with(MetricsColumn.UPDATES_MIN, 0).with(MetricsColumn.UPDATES_MAX, 0);
 
     assertThat(MetricsCsv.read(write(List.of(bare)))).containsExactly(bare);
   }

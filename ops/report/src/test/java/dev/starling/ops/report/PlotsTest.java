@@ -2,10 +2,10 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
-import dev.starling.summary.Spread;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
@@ -117,16 +117,32 @@ class PlotsTest {
   @Test
   void shouldDrawRunsOfOneRowAndRunsThatNeverChange() {
     MetricsRow still =
-        new MetricsRow(
-            0,
-            new MetricsRow.Updates(0, 0, 0, 0.0, null),
-            new Spread(0, 0, 0),
-            new Spread(0, 0, 0),
-            0.001,
-            new MetricsRow.Staleness(0.0, 0.0, 0.0, 0.0, 0.0, 0.0),
-            new MetricsRow.Gossip(0.0, 0.0, 0, 0, 0, 0, 0, 0, 0),
-            null,
-            null);
+        MetricsRow.at(0, 0)
+            .with(MetricsColumn.UPDATES_MIN, 0)
+            .with(MetricsColumn.UPDATES_MAX, 0)
+            .with(MetricsColumn.UPDATE_RATE, 0.0)
+            .with(MetricsColumn.ACCURACY_MIN, 0)
+            .with(MetricsColumn.ACCURACY_MEDIAN, 0)
+            .with(MetricsColumn.ACCURACY_MAX, 0)
+            .with(MetricsColumn.LOSS_MIN, 0)
+            .with(MetricsColumn.LOSS_MEDIAN, 0)
+            .with(MetricsColumn.LOSS_MAX, 0)
+            .with(MetricsColumn.CONSENSUS_RMS, 0.001)
+            .with(MetricsColumn.STALENESS_MEAN, 0.0)
+            .with(MetricsColumn.STALENESS_P99, 0.0)
+            .with(MetricsColumn.STALENESS_MAX, 0.0)
+            .with(MetricsColumn.STALENESS_LOCAL, 0.0)
+            .with(MetricsColumn.STALENESS_LAW, 0.0)
+            .with(MetricsColumn.STALENESS_RECENT, 0.0)
+            .with(MetricsColumn.GOSSIP_RATE, 0.0)
+            .with(MetricsColumn.GOSSIP_REQUIRED, 0.0)
+            .with(MetricsColumn.GOSSIP_BYTES, 0)
+            .with(MetricsColumn.PUSHES_SENT, 0)
+            .with(MetricsColumn.PUSHES_MIXED, 0)
+            .with(MetricsColumn.PUSHES_PARTIAL, 0)
+            .with(MetricsColumn.PUSHES_LOST, 0)
+            .with(MetricsColumn.PUSHES_BUSY, 0)
+            .with(MetricsColumn.FRAMES_DROPPED, 0);
 
     for (int rows : new int[] {1, 2, 3}) {
       assertThat(Plots.all(input(IntStream.range(0, rows).mapToObj(i -> still).toList())))

@@ -1,5 +1,6 @@
 package dev.starling.ops.report;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
@@ -58,38 +59,40 @@ public final class SampleRun {
     double jitter = random.nextDouble() - 0.5;
     boolean started = seconds > 0;
     long pushes = (long) (276.5 * seconds * LEARNERS);
-    return new MetricsRow(
-        seconds,
-        new MetricsRow.Updates(
-            updates,
-            (long) (0.98 * updates),
-            (long) (1.02 * updates),
-            started ? 83.4 + jitter : null,
-            null),
-        accuracy,
-        loss,
-        rms,
-        started
-            ? new MetricsRow.Staleness(
-                1.0 + 0.12 * jitter,
-                4.0 + Math.rint(2 * random.nextDouble()),
-                6.0 + Math.rint(6 * random.nextDouble()),
-                1.0 + 0.1 * (random.nextDouble() - 0.5),
-                1.0 + 0.01 * jitter,
-                1.0 + 0.03 * jitter)
-            : null,
-        new MetricsRow.Gossip(
-            started ? 276.7 + 6 * jitter : null,
-            276.7 + 2 * jitter,
-            pushes * 54_000,
-            pushes,
-            Math.max(0, pushes - 42),
-            31,
-            11,
-            204,
-            31),
-        new Spread(0.93, 0.96, 0.98),
-        new MetricsRow.Memory(120.5 + 10 * jitter, started ? 612.352 : null));
+    return MetricsRow.at(seconds, updates)
+        .with(MetricsColumn.UPDATES_MIN, (long) (0.98 * updates))
+        .with(MetricsColumn.UPDATES_MAX, (long) (1.02 * updates))
+        .with(MetricsColumn.UPDATE_RATE, started ? 83.4 + jitter : null)
+        .with(MetricsColumn.ACCURACY_MIN, accuracy.min())
+        .with(MetricsColumn.ACCURACY_MEDIAN, accuracy.median())
+        .with(MetricsColumn.ACCURACY_MAX, accuracy.max())
+        .with(MetricsColumn.LOSS_MIN, loss.min())
+        .with(MetricsColumn.LOSS_MEDIAN, loss.median())
+        .with(MetricsColumn.LOSS_MAX, loss.max())
+        .with(MetricsColumn.CONSENSUS_RMS, rms)
+        .with(MetricsColumn.STALENESS_MEAN, started ? 1.0 + 0.12 * jitter : null)
+        .with(
+            MetricsColumn.STALENESS_P99, started ? 4.0 + Math.rint(2 * random.nextDouble()) : null)
+        .with(
+            MetricsColumn.STALENESS_MAX, started ? 6.0 + Math.rint(6 * random.nextDouble()) : null)
+        .with(
+            MetricsColumn.STALENESS_LOCAL, started ? 1.0 + 0.1 * (random.nextDouble() - 0.5) : null)
+        .with(MetricsColumn.STALENESS_LAW, started ? 1.0 + 0.01 * jitter : null)
+        .with(MetricsColumn.STALENESS_RECENT, started ? 1.0 + 0.03 * jitter : null)
+        .with(MetricsColumn.GOSSIP_RATE, started ? 276.7 + 6 * jitter : null)
+        .with(MetricsColumn.GOSSIP_REQUIRED, 276.7 + 2 * jitter)
+        .with(MetricsColumn.GOSSIP_BYTES, pushes * 54_000)
+        .with(MetricsColumn.PUSHES_SENT, pushes)
+        .with(MetricsColumn.PUSHES_MIXED, Math.max(0, pushes - 42))
+        .with(MetricsColumn.PUSHES_PARTIAL, 31)
+        .with(MetricsColumn.PUSHES_LOST, 11)
+        .with(MetricsColumn.PUSHES_BUSY, 204)
+        .with(MetricsColumn.FRAMES_DROPPED, 31)
+        .with(MetricsColumn.LANE_BUSY_MIN, 0.93)
+        .with(MetricsColumn.LANE_BUSY_MEDIAN, 0.96)
+        .with(MetricsColumn.LANE_BUSY_MAX, 0.98)
+        .with(MetricsColumn.HEAP_MEGABYTES, 120.5 + 10 * jitter)
+        .with(MetricsColumn.RESIDENT_MEGABYTES, started ? 612.352 : null);
   }
 
   static SplitTable split() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.config.RunConfig;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunDescription;
@@ -97,17 +98,10 @@ class SettlingTest {
     for (int i = 1; i <= 80; i++) {
       double seconds = 0.25 * i;
       rows.add(
-          new MetricsRow(
-              seconds,
-              new MetricsRow.Updates(i, i, i, null, null),
-              null,
-              null,
-              null,
-              new MetricsRow.Staleness(
-                  null, null, null, null, null, staleness.applyAsDouble(seconds)),
-              null,
-              null,
-              null));
+          MetricsRow.at(seconds, i)
+              .with(MetricsColumn.UPDATES_MIN, i)
+              .with(MetricsColumn.UPDATES_MAX, i)
+              .with(MetricsColumn.STALENESS_RECENT, staleness.applyAsDouble(seconds)));
     }
     return rows;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import org.junit.jupiter.api.Test;
 
@@ -13,16 +14,9 @@ class CurvesTest {
     Curves curves = new Curves();
     for (int i = 0; i < 10_000; i++) {
       curves.add(
-          new MetricsRow(
-              i,
-              new MetricsRow.Updates(i, i, i, null, null),
-              null,
-              null,
-              null,
-              null,
-              null,
-              null,
-              null));
+          MetricsRow.at(i, i)
+              .with(MetricsColumn.UPDATES_MIN, i)
+              .with(MetricsColumn.UPDATES_MAX, i));
     }
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     curves.writeTo(json);

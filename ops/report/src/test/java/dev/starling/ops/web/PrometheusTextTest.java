@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.training.LiveLineTest;
-import dev.starling.summary.Spread;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,16 +17,19 @@ class PrometheusTextTest {
     RunBoard board = new RunBoard(new RunFacts("a-run", 4, List.of(), 0, 0, null));
     board.enter("training", true);
     board.add(
-        new MetricsRow(
-            2.5,
-            new MetricsRow.Updates(10, 9, 11, null, null),
-            new Spread(0.5, 0.6, 0.7),
-            null,
-            null,
-            null,
-            new MetricsRow.Gossip(null, null, 1000, 7, 6, 0, 1, 0, 3),
-            null,
-            null));
+        MetricsRow.at(2.5, 10)
+            .with(MetricsColumn.UPDATES_MIN, 9)
+            .with(MetricsColumn.UPDATES_MAX, 11)
+            .with(MetricsColumn.ACCURACY_MIN, 0.5)
+            .with(MetricsColumn.ACCURACY_MEDIAN, 0.6)
+            .with(MetricsColumn.ACCURACY_MAX, 0.7)
+            .with(MetricsColumn.GOSSIP_BYTES, 1000)
+            .with(MetricsColumn.PUSHES_SENT, 7)
+            .with(MetricsColumn.PUSHES_MIXED, 6)
+            .with(MetricsColumn.PUSHES_PARTIAL, 0)
+            .with(MetricsColumn.PUSHES_LOST, 1)
+            .with(MetricsColumn.PUSHES_BUSY, 0)
+            .with(MetricsColumn.FRAMES_DROPPED, 3));
     assertThat(linesOf(board))
         .contains(
             "# TYPE starling_updates_total counter",

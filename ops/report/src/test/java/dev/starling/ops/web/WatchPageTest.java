@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.rundir.SplitTable;
-import dev.starling.summary.Spread;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,15 +95,14 @@ class WatchPageTest {
   }
 
   private static MetricsRow row(double seconds, long updates) {
-    return new MetricsRow(
-        seconds,
-        new MetricsRow.Updates(updates, updates, updates, null, null),
-        new Spread(0.5, 0.6, 0.7),
-        new Spread(0.1, 0.2, 0.3),
-        null,
-        null,
-        null,
-        null,
-        null);
+    return MetricsRow.at(seconds, updates)
+        .with(MetricsColumn.UPDATES_MIN, updates)
+        .with(MetricsColumn.UPDATES_MAX, updates)
+        .with(MetricsColumn.ACCURACY_MIN, 0.5)
+        .with(MetricsColumn.ACCURACY_MEDIAN, 0.6)
+        .with(MetricsColumn.ACCURACY_MAX, 0.7)
+        .with(MetricsColumn.LOSS_MIN, 0.1)
+        .with(MetricsColumn.LOSS_MEDIAN, 0.2)
+        .with(MetricsColumn.LOSS_MAX, 0.3);
   }
 }

@@ -1,6 +1,7 @@
 package dev.starling.ops.resume;
 
 import dev.starling.config.RunConfig;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
@@ -61,27 +62,8 @@ public record EarlierRun(
     if (before == null || now == null) {
       return row;
     }
-    return new MetricsRow(
-        row.seconds(),
-        row.updates(),
-        row.accuracy(),
-        row.loss(),
-        row.consensusRms(),
-        row.staleness(),
-        new MetricsRow.Gossip(
-            now.rate(),
-            now.required(),
-            before.bytes() + now.bytes(),
-            now.sent(),
-            now.mixed(),
-            now.partial(),
-            now.lost(),
-            now.busy(),
-            before.dropped() + now.dropped(),
-            now.lateMsP99(),
-            now.clamp()),
-        row.laneBusy(),
-        row.memory());
+    return row.with(MetricsColumn.GOSSIP_BYTES, before.bytes() + now.bytes())
+        .with(MetricsColumn.FRAMES_DROPPED, before.dropped() + now.dropped());
   }
 
   /** Returns the time of the last row; -1 if there is none. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.config.RunConfig;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Versions;
@@ -104,16 +105,18 @@ class DetachedRunTest {
   }
 
   private static MetricsRow row(double seconds, long bytes) {
-    return new MetricsRow(
-        seconds,
-        new MetricsRow.Updates(seconds, 1, 9, null, null),
-        null,
-        null,
-        null,
-        null,
-        new MetricsRow.Gossip(1.0, 1.0, bytes, 5, 4, 0, 1, 0, 0),
-        null,
-        null);
+    return MetricsRow.at(seconds, seconds)
+        .with(MetricsColumn.UPDATES_MIN, 1)
+        .with(MetricsColumn.UPDATES_MAX, 9)
+        .with(MetricsColumn.GOSSIP_RATE, 1.0)
+        .with(MetricsColumn.GOSSIP_REQUIRED, 1.0)
+        .with(MetricsColumn.GOSSIP_BYTES, bytes)
+        .with(MetricsColumn.PUSHES_SENT, 5)
+        .with(MetricsColumn.PUSHES_MIXED, 4)
+        .with(MetricsColumn.PUSHES_PARTIAL, 0)
+        .with(MetricsColumn.PUSHES_LOST, 1)
+        .with(MetricsColumn.PUSHES_BUSY, 0)
+        .with(MetricsColumn.FRAMES_DROPPED, 0);
   }
 
   private void summarise(String exit, ResumeSummary resumed) {

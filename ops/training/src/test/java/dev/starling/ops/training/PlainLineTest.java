@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.messages.RunProgress;
 import dev.starling.config.RunConfig;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.Spread;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,16 +44,12 @@ class PlainLineTest {
   @Test
   void shouldSayTheSameOfARowOfARunInVirtualTime() {
     MetricsRow row =
-        new MetricsRow(
-            1,
-            new MetricsRow.Updates(300, 300, 300, null, null),
-            new Spread(0.8, 0.9, 0.95),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        MetricsRow.at(1, 300)
+            .with(MetricsColumn.UPDATES_MIN, 300)
+            .with(MetricsColumn.UPDATES_MAX, 300)
+            .with(MetricsColumn.ACCURACY_MIN, 0.8)
+            .with(MetricsColumn.ACCURACY_MEDIAN, 0.9)
+            .with(MetricsColumn.ACCURACY_MAX, 0.95);
 
     assertThat(PlainLine.of(row, 2))
         .isEqualTo("accuracy 90.0 % (worst learner 80.0 %)  300 updates each");
