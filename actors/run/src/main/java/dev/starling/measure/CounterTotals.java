@@ -39,11 +39,14 @@ public record CounterTotals(long[] counts) {
   }
 
   /**
-   * Returns the pushes that were sent but mixed neither fully nor in part, including those still in
-   * flight. This is a difference, because no node can count a push that never reaches it.
+   * Returns the pushes that were sent but arrived neither complete nor in part, including those
+   * still in flight. This is a difference, because no node can count a push that never reaches it.
    */
   public long pushesLost() {
-    long arrived = get(LearnerCounter.PUSHES_MIXED) + get(LearnerCounter.PUSHES_PARTIAL);
+    // Only asynchronous algorithms count received messages; the others mix every complete push.
+    long complete =
+        Math.max(get(LearnerCounter.PUSHES_MIXED), get(LearnerCounter.MESSAGES_RECEIVED));
+    long arrived = complete + get(LearnerCounter.PUSHES_PARTIAL);
     return Math.max(0, get(LearnerCounter.PUSHES_SENT) - arrived);
   }
 

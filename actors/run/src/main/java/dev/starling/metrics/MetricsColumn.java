@@ -194,7 +194,7 @@ public enum MetricsColumn {
   PUSHES_LOST(
       "pushesLost",
       "pushes",
-      "pushes sent but not mixed in full or in part, those in flight included, since the start",
+      "pushes sent but not received, those in flight included, since the start",
       Kind.WHOLE,
       gossip(sample -> sample.totals().pushesLost())),
   PUSHES_BUSY(

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param sent pushes handed to the transport whole
  * @param mixed pushes mixed whole
  * @param partial pushes of which some frames are missing
- * @param lost pushes of which no frame arrived
+ * @param lost pushes sent but received neither complete nor in part, including those in flight
  * @param busy gossip ticks skipped because the last push was still being sent
  * @param dropped frames dropped, by reason, in alphabetical order; empty when none was
  * @param bytes moved by pushes, versions included

@@ -238,6 +238,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     if (!peerMessage.isWhole()) {
       return Mixed.NOTHING;
     }
+    counters.increment(LearnerCounter.MESSAGES_RECEIVED);
     long version = peerMessage.news().sourceVersion();
     peerMessage.contents().setVersion(version, Version.incarnation(version));
     if (!isOpened(peerMessage)) {

@@ -91,7 +91,12 @@ public enum LearnerCounter implements Counter {
   /** Pushes sent compressed. */
   PUSHES_PACKED,
   /** Updates delayed because the link had no capacity for their pushes. */
-  UPDATES_SLOWED;
+  UPDATES_SLOWED,
+  /**
+   * Messages of an asynchronous algorithm that arrived complete. The algorithm may keep a model and
+   * replace it with a newer one, or use a message without mixing it.
+   */
+  MESSAGES_RECEIVED;
 
   /** Number of counters. */
   public static final int COUNT = values().length;
