@@ -29,7 +29,7 @@ class FiguresOverNodesTest {
     assertThat(two.readSummary().run().nodes()).isEqualTo(2);
 
     for (RunDirectory run : List.of(one, two)) {
-      double expected = rmsOfTwoSavedModels(run);
+      double expected = rmsOfTwoSavedModels(run, 1);
       List<MetricsRow> rows = run.readMetrics();
       MetricsRow last = rows.get(rows.size() - 1);
       assertThat(expected).isPositive();
@@ -42,10 +42,30 @@ class FiguresOverNodesTest {
         .isCloseTo(one.readSummary().consensus().rms(), withinPercentage(1e-3));
   }
 
+  @Test
+  void shouldReportTheConsensusOfWholeReplicasOfAStagedRunOnBothHosts() {
+    String staged =
+        "--learners 4 --stages 2 --gossip-rate 0 --data digits --model mlp:8,8 --updates 20"
+            + " --seed 7 --no-bounds --quiet --set output.report=false";
+    for (String command : List.of("simulate", "train")) {
+      RunDirectory run = runWith(staged, command);
+
+      // A replica is saved under its first learner.
+      assertThat(run.readSummary().consensus().rms())
+          .as(command)
+          .isPositive()
+          .isCloseTo(rmsOfTwoSavedModels(run, 2), withinPercentage(1e-3));
+    }
+  }
+
   private RunDirectory run(String... command) {
+    return runWith(OPTIONS, command);
+  }
+
+  private RunDirectory runWith(String options, String... command) {
     Path out = folder.resolve(command[0]);
     List<String> words = new ArrayList<>(List.of(command));
-    words.addAll(List.of(OPTIONS.split(" ")));
+    words.addAll(List.of(options.split(" ")));
     words.addAll(List.of("--out", out.toString()));
     Capture run = Capture.of(words.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
@@ -53,9 +73,9 @@ class FiguresOverNodesTest {
   }
 
   /** Each of two models is half their difference away from their mean. */
-  private static double rmsOfTwoSavedModels(RunDirectory run) {
+  private static double rmsOfTwoSavedModels(RunDirectory run, int other) {
     float[] first = NpyFile.read(run.root().resolve("models/0.npy"));
-    float[] second = NpyFile.read(run.root().resolve("models/1.npy"));
+    float[] second = NpyFile.read(run.root().resolve("models/" + other + ".npy"));
     double sum = 0;
     for (int i = 0; i < first.length; i++) {
       sum += StrictMath.pow(((double) first[i] - second[i]) / 2, 2);
