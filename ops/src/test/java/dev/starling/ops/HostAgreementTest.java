@@ -61,7 +61,10 @@ class HostAgreementTest {
           // Only the order of mixing differs. 0.03 is 11 of the 359 test samples.
           Rule.within(
               "accuracy.(min|median|max)|classes.balancedAccuracy|fit.(training|test)", 0.03),
-          Rule.within("bounds.(centralised|isolated.*)|loss.*", 0.03),
+          Rule.within("bounds.(centralised|isolated.*)", 0.03),
+          // Stalls change the path of training: three JVMs ended 6 % higher at a load of 21 on two
+          // cores.
+          Rule.factor("loss.*", 1.25, 0),
           // The validation set has 180 samples, and a class has about 36 test samples.
           Rule.within("accuracy(Min|Median|Max)", 0.05),
           Rule.within("classes.rows.*(recall|precision)", 0.2),

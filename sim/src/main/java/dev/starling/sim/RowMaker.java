@@ -15,7 +15,7 @@ import dev.starling.version.Version;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/** Turns what was measured into rows of metrics, rates since the last one. Used by one thread. */
+/** Fills a {@link MetricsSample} at each evaluation of a simulation. Used by one thread. */
 final class RowMaker {
   private final RunDescription run;
   private final RunLaw law;
@@ -37,7 +37,7 @@ final class RowMaker {
     last = cluster.snapshot();
   }
 
-  /** The row of this moment; the learners have just been scored. */
+  /** Returns the current row; the learners must just have been evaluated. */
   MetricsRow next() {
     CounterSnapshot now = cluster.snapshot();
     CounterSnapshot before = last;
@@ -80,17 +80,17 @@ final class RowMaker {
             MetricsSample.RealTime.NONE));
   }
 
-  /** The stalest learner, as of the last row in which all trained. */
+  /** Returns the stalest learner of the last row in which all learners trained. */
   LearnerDiagnosis stalest() {
     return stalest;
   }
 
-  /** The slowest learner, as of the last row in which all trained. */
+  /** Returns the slowest learner of the last row in which all learners trained. */
   LearnerDiagnosis slowest() {
     return slowest;
   }
 
-  /** Who was behind the others in the last row. */
+  /** Returns the worst, slowest and stalest learners of the last row. */
   LastLearners last() {
     return new LastLearners(scoring.worst(), slowest, stalest, byHolder);
   }
@@ -103,7 +103,7 @@ final class RowMaker {
     slowest = LearnerDiagnosis.slowest(activities, exact.byHolder());
   }
 
-  /** What the network carries of the gossip that the live learners ask for at this moment. */
+  /** Returns the current back-pressure on the gossip of the live learners. */
   AchievedGossip carried() {
     AchievedGossip carried = AchievedGossip.NONE;
     for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {

@@ -47,12 +47,12 @@ final class StalenessMeter {
     grid.expect(cluster.live());
   }
 
-  /** When it is to be recorded next; {@link Long#MAX_VALUE} when it is over. */
+  /** Returns the next grid instant; {@link Long#MAX_VALUE} once the window has closed. */
   long nextNs() {
     return closed ? Long.MAX_VALUE : grid.timeNs(index);
   }
 
-  /** The instant has come. */
+  /** Records the versions of all live learners at the current grid instant. */
   void record() {
     if (cluster.churned() != churnSeen) {
       churnSeen = cluster.churned();
@@ -80,17 +80,17 @@ final class StalenessMeter {
     }
   }
 
-  /** Whether the figures are of a window after the burn-in. */
+  /** Returns whether the burn-in has ended and the window has begun. */
   boolean isBurnInOver() {
     return windowStart != null;
   }
 
-  /** What each link has carried, beside its staleness. */
+  /** Returns the traffic and staleness of each link. */
   LinkTable links() {
     return grid.links(cluster.links());
   }
 
-  /** Whether it is over: some learner has finished, or there is only one. */
+  /** Returns whether measuring has ended: a learner has finished, or there is only one. */
   boolean isClosed() {
     return closed;
   }

@@ -1,12 +1,12 @@
 package dev.starling.measure;
 
 /**
- * One learner's own model on one part of the data.
+ * The evaluation of one learner's model on the validation or test set.
  *
- * @param updates that it had made
+ * @param updates updates made before the evaluation
  * @param loss mean loss
- * @param accuracy share of the samples classified rightly; NaN for regression
- * @param quarantined whether it has diverged, so that the figures are not to be trusted
+ * @param accuracy share of the samples classified correctly; NaN for regression
+ * @param quarantined whether the learner has diverged, which makes the scores meaningless
  * @param passDelay by how many updates its parameters had moved on when a gradient came, in the
  *     mean; NaN where it holds a whole model
  */
@@ -17,7 +17,7 @@ public record LearnerScore(
     double accuracy,
     boolean quarantined,
     double passDelay) {
-  /** Of a learner that holds a whole model. */
+  /** Creates the score of a learner that holds a whole model. */
   public LearnerScore(
       int learner, long updates, double loss, double accuracy, boolean quarantined) {
     this(learner, updates, loss, accuracy, quarantined, Double.NaN);

@@ -53,7 +53,7 @@ final class RunStatistics {
   private final Map<String, CoordinatorMessage.Scored> scores = new HashMap<>();
   private final ModelRanking ranking = new ModelRanking();
 
-  /** Nodes that have gone: what they say later is not heard. */
+  /** Departed nodes; their later reports are ignored. */
   private final Set<String> gone = new HashSet<>();
 
   /** By address, nodes of a former coordinator that have not reported to this one. */
@@ -106,7 +106,7 @@ final class RunStatistics {
     }
   }
 
-  /** Learners that a node had and has no more are ranked no more. */
+  /** Removes from the ranking the learners that the node no longer hosts. */
   private void forgetOthers(CoordinatorMessage.Scored before, List<LearnerScore> now) {
     if (before != null) {
       Set<Integer> there = now.stream().map(LearnerScore::learner).collect(Collectors.toSet());
@@ -117,7 +117,7 @@ final class RunStatistics {
     }
   }
 
-  /** A node has gone: what its learners had done by its last report stays counted. */
+  /** Removes a departed node; the counts of its last report stay in the totals. */
   void forget(String node) {
     gone.add(node);
     forgetOthers(scores.remove(node), List.of());
@@ -132,7 +132,7 @@ final class RunStatistics {
     }
   }
 
-  /** A node takes part, perhaps one that comes back under the name of one that has gone. */
+  /** Accepts reports from a node, which may reuse the name of a departed one. */
   void welcome(String node) {
     gone.remove(node);
   }
@@ -145,12 +145,12 @@ final class RunStatistics {
     unheard.put(address, counted.withoutDraws());
   }
 
-  /** The node of that address reports by itself. */
+  /** Drops the backed-up counts of a node that now reports for itself. */
   void hearFrom(String address) {
     unheard.remove(address);
   }
 
-  /** The node of that address has gone: see {@link #expect}. */
+  /** Keeps the backed-up counts of a departed node for good; see {@link #expect}. */
   void giveUp(String address) {
     CounterTotals counted = unheard.remove(address);
     if (counted != null) {
@@ -158,17 +158,17 @@ final class RunStatistics {
     }
   }
 
-  /** What nodes have counted of which only that is known. */
+  /** Adds the counts of nodes that departed under a former coordinator. */
   void addGone(CounterTotals counted) {
     goneTotals.addAll(counted.withoutDraws());
   }
 
-  /** What the nodes have counted that have gone. */
+  /** Returns the totals of all departed nodes. */
   CounterTotals countedByGone() {
     return goneTotals.copy();
   }
 
-  /** What a node has counted, as it reported last. */
+  /** Returns the totals of a node's last report. */
   CounterTotals counted(String node) {
     return latest(node).map(NodeReport::totals).orElseGet(CounterTotals::none);
   }
@@ -178,18 +178,18 @@ final class RunStatistics {
     return Optional.ofNullable(reports.get(node));
   }
 
-  /** What {@link #progress} said last. */
+  /** Returns the last result of {@link #progress}. */
   Optional<RunProgress> latestProgress() {
     return Optional.ofNullable(latestProgress);
   }
 
-  /** How the run stands since the last call, with all learners on nodes that have reported. */
+  /** Returns the progress, assuming that every learner is on a node that has reported. */
   RunProgress progress() {
     return progress(Long.MAX_VALUE);
   }
 
   /**
-   * How the run stands since the last call.
+   * Returns the progress, with rates since the last call.
    *
    * @param leastUnheard fewest updates of the learners of which no node reports
    */
@@ -276,7 +276,7 @@ final class RunStatistics {
     slowest = LearnerDiagnosis.slowest(all, byHolder);
   }
 
-  /** Whether the run is over by what was just reported. */
+  /** Returns the reason to end the run after this progress, if there is one. */
   Optional<RunEnd> endReached(RunProgress progress) {
     boolean stalled = progress.running() == 0 && progress.quarantined() > 0;
     stalledReports = stalled ? stalledReports + 1 : 0;
@@ -302,14 +302,14 @@ final class RunStatistics {
     }
   }
 
-  /** Of all nodes with learners, those that have gone included. */
+  /** Merges the staleness of all nodes, including departed ones. */
   private StalenessPart staleness() {
     return reports.values().stream()
         .map(NodeReport::staleness)
         .reduce(goneStaleness, StalenessPart::plus);
   }
 
-  /** Whether all nodes with learners say so; a learner alone has none. */
+  /** Returns whether every node with learners has ended its burn-in; false for one learner. */
   private boolean isBurnInOver(StalenessPart staleness) {
     return staleness.learners() > 0
         && !reports.isEmpty()

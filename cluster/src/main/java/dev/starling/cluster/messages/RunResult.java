@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What came of a run. Scores are those of each learner's own θ as it was when the clocks stopped.
+ * The coordinator's result of a run. Scores are of each learner's own final model.
  *
  * @param end why it ended
  * @param seconds for which the clocks ran
@@ -26,7 +26,7 @@ import java.util.Set;
  * @param test by ascending learner
  * @param nodes that took part to the end
  * @param homes for each learner the index of its node, or -1
- * @param membershipEvents who came and went before the end
+ * @param membershipEvents joins and departures before the end
  */
 public record RunResult(
     String runId,
@@ -65,7 +65,7 @@ public record RunResult(
         membershipEvents);
   }
 
-  /** The same for one who can read from these nodes alone. */
+  /** Returns a copy restricted to the given reachable nodes. */
   public RunResult on(Set<ActorRef<ReporterMessage>> there) {
     List<ActorRef<ReporterMessage>> left = nodes.stream().filter(there::contains).toList();
     int[] homesLeft =
@@ -85,9 +85,9 @@ public record RunResult(
   }
 
   /**
-   * Where a learner lived at the end.
+   * Returns the node that hosted a learner at the end.
    *
-   * @return HOST:PORT of its node; empty of one that had none, and of this process's own
+   * @return HOST:PORT; empty if the learner had no node or its node is this process
    */
   public Optional<String> homeOf(int learner) {
     return homes[learner] < 0
@@ -97,7 +97,7 @@ public record RunResult(
             .map(NodeAddress::text);
   }
 
-  /** Of nodes before the end. */
+  /** Returns the nodes that left before the end. */
   public List<NodeDeparture> departures() {
     return membershipEvents.departures();
   }

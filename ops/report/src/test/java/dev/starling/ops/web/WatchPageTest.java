@@ -95,7 +95,7 @@ class WatchPageTest {
   }
 
   private static MetricsRow row(double seconds, long updates) {
-    return MetricsRow.at(seconds, updates)
+    return MetricsRow.at(seconds, (double) updates)
         .with(MetricsColumn.UPDATES_MIN, updates)
         .with(MetricsColumn.UPDATES_MAX, updates)
         .with(MetricsColumn.ACCURACY_MIN, 0.5)
