@@ -119,6 +119,21 @@ public final class NpyFile {
     }
   }
 
+  /**
+   * Reads at most {@code count} values, starting at index {@code from}.
+   *
+   * @return fewer values at the end of the file, and none past it
+   */
+  public static float[] read(Path file, long from, int count) {
+    try (FileChannel channel = FileChannel.open(file)) {
+      long left = Math.max(0, lengthOf(file, channel) - from);
+      channel.position(channel.position() + from * Float.BYTES);
+      return readFloats(channel, (int) Math.min(count, left));
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot read " + file + ": " + FileFault.words(fault), fault);
+    }
+  }
+
   /** Validates the header and returns the array length, leaving the channel at the first value. */
   private static int lengthOf(Path file, FileChannel channel) throws IOException {
     ByteBuffer prefix = readFully(channel, PREFIX_BYTES);

@@ -95,4 +95,14 @@ class NpyFileTest {
         .replace(from, to)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
+
+  @Test
+  void shouldReadARangeAndStopAtTheEndOfTheFile(@TempDir Path directory) {
+    Path file = directory.resolve("range.npy");
+    NpyFile.write(file, new float[] {1, 2, 3, 4, 5});
+
+    assertThat(NpyFile.read(file, 1, 2)).containsExactly(2, 3);
+    assertThat(NpyFile.read(file, 4, 2)).containsExactly(5);
+    assertThat(NpyFile.read(file, 5, 2)).isEmpty();
+  }
 }

@@ -9,7 +9,6 @@ import dev.starling.run.RunAssembly;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +20,7 @@ import java.util.stream.IntStream;
  * thread-safe.
  */
 record StagedScores(RunAssembly assembly, RunDirectory directory) {
+  private static final int BLOCK_PARAMETERS = 1 << 20;
   private static final Evaluation NONE = new Evaluation(Double.NaN, Double.NaN, 0);
 
   /**
@@ -33,30 +33,39 @@ record StagedScores(RunAssembly assembly, RunDirectory directory) {
         consensusRms(result.validation()));
   }
 
-  /** Returns the consensus distance of the complete replicas that have not diverged. */
+  /**
+   * Returns the consensus distance of the complete replicas that have not diverged; NaN if there is
+   * none. Reads block by block, because a replica need not fit into this process.
+   */
   private double consensusRms(List<LearnerScore> scores) {
     int stages = assembly.description().stages();
-    ModelDistance distance = null;
     // As in the simulator, a replica counts once for each of its learners that has not diverged.
-    for (LearnerScore score : scores) {
-      int first = score.learner() - score.learner() % stages;
-      if (!score.quarantined() && isComplete(first)) {
-        float[] replica = readReplica(first, stages);
-        distance = distance == null ? new ModelDistance(replica.length) : distance;
-        distance.add(replica);
+    int[] firstLearners =
+        scores.stream()
+            .filter(score -> !score.quarantined())
+            .mapToInt(score -> score.learner() - score.learner() % stages)
+            .filter(this::isComplete)
+            .toArray();
+    if (firstLearners.length == 0) {
+      return Double.NaN;
+    }
+    double squares = 0;
+    long parameters = 0;
+    for (int stage = 0; stage < stages; stage++) {
+      int length = BLOCK_PARAMETERS;
+      for (long from = 0; length == BLOCK_PARAMETERS; from += length) {
+        ModelDistance distance = null;
+        for (int first : firstLearners) {
+          float[] block = NpyFile.read(directory.model(first + stage), from, BLOCK_PARAMETERS);
+          length = block.length;
+          distance = distance == null ? new ModelDistance(length) : distance;
+          distance.add(block);
+        }
+        squares += distance.rms() * distance.rms() * length;
+        parameters += length;
       }
     }
-    return distance == null ? Double.NaN : distance.rms();
-  }
-
-  private float[] readReplica(int first, int stages) {
-    float[] replica = {};
-    for (int learner = first; learner < first + stages; learner++) {
-      float[] stage = NpyFile.read(directory.model(learner));
-      replica = Arrays.copyOf(replica, replica.length + stage.length);
-      System.arraycopy(stage, 0, replica, replica.length - stage.length, stage.length);
-    }
-    return replica;
+    return Math.sqrt(squares / parameters);
   }
 
   private boolean isComplete(int first) {
