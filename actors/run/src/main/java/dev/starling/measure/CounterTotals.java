@@ -47,7 +47,9 @@ public record CounterTotals(long[] counts) {
     long complete =
         Math.max(get(LearnerCounter.PUSHES_MIXED), get(LearnerCounter.MESSAGES_RECEIVED));
     long arrived = complete + get(LearnerCounter.PUSHES_PARTIAL);
-    return Math.max(0, get(LearnerCounter.PUSHES_SENT) - arrived);
+    // An exchange is mixed twice, so the difference misses its losses; its initiator counts them.
+    return Math.max(
+        get(LearnerCounter.EXCHANGES_UNANSWERED), get(LearnerCounter.PUSHES_SENT) - arrived);
   }
 
   /** Returns the dropped frames by reason, such as {@code absent}, without counts of zero. */

@@ -37,4 +37,15 @@ class CounterTotalsTest {
     assertThat(totals.pushesLost()).isEqualTo(55);
     assertThat(totals.add(LearnerCounter.MESSAGES_RECEIVED, 90).pushesLost()).isEqualTo(5);
   }
+
+  @Test
+  void shouldCountUnansweredExchangesAsLostAlthoughBothPartnersMix() {
+    CounterTotals totals =
+        CounterTotals.none()
+            .add(LearnerCounter.PUSHES_SENT, 60)
+            .add(LearnerCounter.PUSHES_MIXED, 100)
+            .add(LearnerCounter.EXCHANGES_UNANSWERED, 10);
+
+    assertThat(totals.pushesLost()).isEqualTo(10);
+  }
 }
