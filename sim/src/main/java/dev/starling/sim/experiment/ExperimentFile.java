@@ -79,7 +79,7 @@ public final class ExperimentFile {
    *
    * @param sets overrides, such as {@code sweep.learners=[10, 100]}
    * @param seeds runs per point, except theory-only points; empty to use the file's value
-   * @param engines the engines, by the names allowed for the key {@code engine}
+   * @param engines the engines, by the names that an experiment file may choose
    */
   public static Experiment read(
       Path file, List<String> sets, OptionalInt seeds, Map<String, SweepEngine> engines) {
