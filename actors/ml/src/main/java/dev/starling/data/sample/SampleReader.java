@@ -8,6 +8,8 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.preprocessing.MedianImputer;
+import dev.starling.data.preprocessing.Moments;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.NearestName;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
-import dev.starling.data.sample.Scaling;
+import dev.starling.data.preprocessing.Scaling;
 import dev.starling.random.RandomStream;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 
 /**

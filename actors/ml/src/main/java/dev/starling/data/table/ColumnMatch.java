@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ShareableText;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 
 /** Statistics of one column for type inference, collected in the first pass over a table. */

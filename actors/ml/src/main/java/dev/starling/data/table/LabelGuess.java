@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.sample.PredictionInput;
-import dev.starling.data.sample.RowScaler;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;

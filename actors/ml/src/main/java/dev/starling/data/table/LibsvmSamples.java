@@ -6,6 +6,7 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
+import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;

@@ -1,4 +1,4 @@
-package dev.starling.data.sample;
+package dev.starling.data.preprocessing;
 
 import dev.starling.data.Scale;
 
@@ -6,7 +6,7 @@ import dev.starling.data.Scale;
  * Online mean and standard deviation (Welford, "Note on a method for calculating corrected sums of
  * squares and products", 1962). NaN is ignored.
  */
-final class Moments {
+public final class Moments {
   /** A deviation below this fraction of the mean's magnitude is rounding noise. */
   private static final double ROUNDING = 1e-13;
 
@@ -14,7 +14,7 @@ final class Moments {
   private double mean;
   private double squares;
 
-  void add(double value) {
+  public void add(double value) {
     if (Double.isNaN(value)) {
       return;
     }
@@ -25,7 +25,7 @@ final class Moments {
   }
 
   /** Returns the scale that standardizes the values; its deviation is 0 if they are constant. */
-  Scale scale() {
+  public Scale scale() {
     double deviation = count == 0 ? 0 : Math.sqrt(squares / count);
     return new Scale(mean, deviation <= ROUNDING * Math.abs(mean) ? 0 : deviation);
   }

@@ -1,4 +1,4 @@
-package dev.starling.data.table;
+package dev.starling.data.preprocessing;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +9,7 @@ import java.util.List;
  * occurrence. Lookups take a character range and allocate no string. Used by one thread while it
  * grows.
  */
-final class CategoryIndex {
+public final class CategoryIndex {
   private static final int NOWHERE = -1;
 
   private final int most;
@@ -22,19 +22,19 @@ final class CategoryIndex {
   /**
    * @param most maximum number of categories; further ones only set the overflow flag
    */
-  CategoryIndex(int most) {
+  public CategoryIndex(int most) {
     this.most = most;
     Arrays.fill(slots, NOWHERE);
   }
 
-  static CategoryIndex of(List<String> words) {
+  public static CategoryIndex of(List<String> words) {
     CategoryIndex table = new CategoryIndex(words.size());
     words.forEach(word -> table.add(word.toCharArray(), 0, word.length(), 0));
     return table;
   }
 
   /** Counts an occurrence of a category in {@code line}. */
-  void add(char[] text, int from, int to, long line) {
+  public void add(char[] text, int from, int to, long line) {
     int slot = slotOf(text, from, to);
     int index = slots[slot];
     if (index == NOWHERE) {
@@ -52,34 +52,34 @@ final class CategoryIndex {
   }
 
   /** Returns the index of a category, or −1 if it is absent. */
-  int find(char[] text, int from, int to) {
+  public int find(char[] text, int from, int to) {
     return slots[slotOf(text, from, to)];
   }
 
   /** Returns whether there were more distinct categories than the maximum. */
-  boolean isOverflown() {
+  public boolean isOverflown() {
     return overflown;
   }
 
-  int size() {
+  public int size() {
     return words.size();
   }
 
-  String word(int index) {
+  public String word(int index) {
     return words.get(index);
   }
 
-  List<String> words() {
+  public List<String> words() {
     return words;
   }
 
   /** Returns the number of occurrences of a category. */
-  long count(int index) {
+  public long count(int index) {
     return counts[index];
   }
 
   /** Returns the line of a category's first occurrence. */
-  long line(int index) {
+  public long line(int index) {
     return lines[index];
   }
 

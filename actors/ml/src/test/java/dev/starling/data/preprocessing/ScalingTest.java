@@ -1,4 +1,4 @@
-package dev.starling.data.sample;
+package dev.starling.data.preprocessing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
-package dev.starling.data.sample;
+package dev.starling.data.preprocessing;
 
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Imputes missing values in numeric columns with the column's median. */
-final class MedianImputer {
+public final class MedianImputer {
   /** Maximum number of rows used for a median; larger data are subsampled at a fixed stride. */
   private static final int MEDIAN_ROWS = 20_000;
 
@@ -26,14 +26,14 @@ final class MedianImputer {
    * @param sizes number of rows in each split
    * @param decides selects the splits on which the medians are fitted
    */
-  MedianImputer(float[][] parts, int[] sizes, IntPredicate decides) {
+  public MedianImputer(float[][] parts, int[] sizes, IntPredicate decides) {
     this.parts = parts;
     this.sizes = sizes;
     this.decides = decides;
   }
 
   /** Returns {@code schema} with the medians as imputation values. */
-  DataSchema measure(DataSchema schema) {
+  public DataSchema measure(DataSchema schema) {
     return schema.filled(medians(schema));
   }
 
@@ -88,7 +88,7 @@ final class MedianImputer {
    *
    * @param parts scaled, row-major features of each split; NaN for a missing value
    */
-  static void fill(float[][] parts, DataSchema schema) {
+  public static void fill(float[][] parts, DataSchema schema) {
     int width = schema.features();
     float[] fillings = new float[width];
     int at = 0;

@@ -1,4 +1,4 @@
-package dev.starling.data.sample;
+package dev.starling.data.preprocessing;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
