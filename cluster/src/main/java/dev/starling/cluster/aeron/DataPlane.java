@@ -165,7 +165,7 @@ public final class DataPlane implements AutoCloseable {
       beginOutage(streams.isClosed() ? "its Aeron client was closed" : "the media driver is gone");
     }
     if (outages.isDue(nowNs)) {
-      mend();
+      reopen();
     }
   }
 
@@ -360,7 +360,7 @@ public final class DataPlane implements AutoCloseable {
     CloseHelper.quietClose(streams);
   }
 
-  private void mend() {
+  private void reopen() {
     Streams next = null;
     try {
       next = connect();

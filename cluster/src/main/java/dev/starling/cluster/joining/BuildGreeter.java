@@ -61,8 +61,8 @@ public final class BuildGreeter extends AbstractActor {
    * @return the node's canonical address
    * @throws NodeException with a one-line message if the builds differ or no node answers in time
    */
-  public static HostPort find(ActorSystem<?> system, HostPort node, Build own, Duration patience) {
-    return find(system, node, false, own, patience);
+  public static HostPort find(ActorSystem<?> system, HostPort node, Build own, Duration timeout) {
+    return find(system, node, false, own, timeout);
   }
 
   /**
@@ -116,12 +116,12 @@ public final class BuildGreeter extends AbstractActor {
       ActorSystem<?> system,
       HostPort node,
       Build own,
-      Duration patience,
+      Duration timeout,
       CompletableFuture<Found> found) {
     ActorSelection greeter =
         Adapter.toClassic(system)
             .actorSelection("akka://%s@%s/system/%s".formatted(system.name(), node, NAME));
-    return Patterns.ask(greeter, own.text(), patience)
+    return Patterns.ask(greeter, own.text(), timeout)
         .thenAccept(answer -> found.complete(new Found(node, answer.toString())))
         .toCompletableFuture();
   }

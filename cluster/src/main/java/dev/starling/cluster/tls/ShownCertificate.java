@@ -10,12 +10,12 @@ import javax.net.ssl.X509TrustManager;
  * one thread.
  */
 public final class ShownCertificate implements X509TrustManager {
-  private final X509TrustManager judge;
+  private final X509TrustManager delegate;
   private X509Certificate shown;
   private boolean trusted;
 
-  public ShownCertificate(X509TrustManager judge) {
-    this.judge = judge;
+  public ShownCertificate(X509TrustManager delegate) {
+    this.delegate = delegate;
   }
 
   /** Returns the certificate that the server presented, if the handshake got that far. */
@@ -32,18 +32,18 @@ public final class ShownCertificate implements X509TrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String method)
       throws CertificateException {
     shown = chain[0];
-    judge.checkServerTrusted(chain, method);
+    delegate.checkServerTrusted(chain, method);
     trusted = true;
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String method)
       throws CertificateException {
-    judge.checkClientTrusted(chain, method);
+    delegate.checkClientTrusted(chain, method);
   }
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return judge.getAcceptedIssuers();
+    return delegate.getAcceptedIssuers();
   }
 }

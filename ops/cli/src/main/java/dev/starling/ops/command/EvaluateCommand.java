@@ -118,17 +118,17 @@ public final class EvaluateCommand implements Callable<Integer> {
             ? null
             : DataSources.with(
                 data, Map.of("target", target, "header", header, "encoding", encoding));
-    EvaluatedModel judged =
+    EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    judged.doubt().ifPresent(line -> console.people().println("starling: " + line));
-    judge(judged.model(), judged.samples());
+    evaluated.doubt().ifPresent(line -> console.people().println("starling: " + line));
+    printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {
-      tellCurvature(judged.model(), judged.samples());
+      printCurvature(evaluated.model(), evaluated.samples());
     }
     return ExitCode.OK.number();
   }
 
-  private void judge(SavedModel saved, DataSet samples) {
+  private void printScores(SavedModel saved, DataSet samples) {
     Target told = saved.description().data().target();
     String kind = saved.description().model();
     ModelScore score =
@@ -141,7 +141,7 @@ public final class EvaluateCommand implements Callable<Integer> {
     }
   }
 
-  private void tellCurvature(SavedModel saved, DataSet samples) {
+  private void printCurvature(SavedModel saved, DataSet samples) {
     Curvature curvature = Curvature.of(saved.description().spec(), saved.theta(), samples);
     console
         .result()

@@ -64,7 +64,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
           "--model %s, but %s is %s: leave --model out"
               .formatted(wanted.model(), wanted.file(), model.description().model()));
     }
-    return judged(wanted, model, run);
+    return withSamples(wanted, model, run);
   }
 
   /** Finds the run's configuration next to the model, or one level up for {@code models/}. */
@@ -78,7 +78,8 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
   }
 
   /** Selects the samples: by default all rows of another file, or the run's own held-out set. */
-  private static EvaluatedModel judged(Wanted wanted, SavedModel model, Optional<Path> config) {
+  private static EvaluatedModel withSamples(
+      Wanted wanted, SavedModel model, Optional<Path> config) {
     if (config.isEmpty() && wanted.data() == null) {
       throw new IllegalArgumentException(wanted.file() + " lies in no run directory: name --data");
     }
@@ -110,10 +111,10 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
-    HeldOutData judging = HeldOutData.like(run.data().source(), run.seed(), null, known);
+    HeldOutData heldOut = HeldOutData.like(run.data().source(), run.seed(), null, known);
     return switch (part) {
-      case VALIDATION -> judging.validation();
-      case TEST -> judging.test();
+      case VALIDATION -> heldOut.validation();
+      case TEST -> heldOut.test();
       case TRAIN ->
           throw new IllegalArgumentException(
               "--part train: each node trained on data of its own, which are not here");

@@ -113,9 +113,9 @@ public final class LocalJvm {
   }
 
   /** Waits for the process to exit, and kills it after the timeout. */
-  void end(long patience, TimeUnit unit) {
+  void end(long timeout, TimeUnit unit) {
     try {
-      if (!process.waitFor(patience, unit)) {
+      if (!process.waitFor(timeout, unit)) {
         process.destroyForcibly().waitFor();
       }
     } catch (InterruptedException interrupted) {
