@@ -8,12 +8,14 @@ import dev.starling.cluster.node.NodeSettings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** By which node, and under which name, a command reaches a standing cluster. */
+/**
+ * Options that identify a long-running cluster: the address of one node, and the cluster's name.
+ */
 public final class ClusterOption {
-  /** The name of a cluster that was given none. */
+  /** Default cluster name. */
   public static final String DEFAULT_NAME = NodeSettings.DEFAULT_CLUSTER;
 
-  /** What a command says meanwhile. */
+  /** Message printed while a command waits for the coordinator. */
   public static final String WAITING =
       "starling: the node that keeps the cluster's runs does not answer: waiting for it, or for the"
           + " one that takes its place";
@@ -34,13 +36,13 @@ public final class ClusterOption {
 
   @Mixin private TlsOptions tls;
 
-  /** Reaches the cluster. */
+  /** Connects to the cluster through the node given by {@code --cluster}. */
   public ClusterClient connect() {
     return connect(node);
   }
 
   /**
-   * Reaches the cluster by another of its nodes.
+   * Connects to the same cluster through another node.
    *
    * @param other {@code HOST[:PORT]}
    */

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Earlier runs beside a new one, each called by its directory, and by its step schedule too when
- * these differ. Immutable.
+ * Earlier runs to plot beside a new run. Each is labelled with its directory, and also with its
+ * learning-rate schedule if the schedules differ. Immutable.
  *
- * @param name of the new run's curves
+ * @param name label of the new run's curves
  */
 public record ComparedRuns(String name, List<MetricsSeries> others) {
   public ComparedRuns {
@@ -22,10 +22,11 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
   }
 
   /**
-   * Reads the earlier runs.
+   * Reads the metrics of the earlier runs.
    *
-   * @param schedule of the new run's step
-   * @throws IllegalArgumentException when one of {@code earlier} is no directory of a finished run
+   * @param schedule learning-rate schedule of the new run
+   * @throws IllegalArgumentException if a path in {@code earlier} is not the directory of a
+   *     finished run
    */
   static ComparedRuns of(Path directory, String schedule, List<Path> earlier) {
     List<RunDirectory> runs = earlier.stream().map(RunDirectory::open).toList();
@@ -40,7 +41,7 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
     return new ComparedRuns(names.get(0), series);
   }
 
-  /** What directories are called beside each other: by their last parts where these differ. */
+  /** Returns a label per directory: the file names if they are distinct, otherwise the paths. */
   public static List<String> names(List<Path> paths) {
     List<String> last =
         paths.stream()
@@ -62,7 +63,9 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
     return names;
   }
 
-  /** Empty when the run's configuration is not one of this version. */
+  /**
+   * Returns the run's learning-rate schedule, or "" if this version cannot read its configuration.
+   */
   private static String schedule(RunDirectory run) {
     try {
       return RunConfig.load(Optional.of(run.config()), List.of()).describe().steps().schedule();

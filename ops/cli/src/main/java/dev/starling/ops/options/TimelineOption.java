@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Whether what the lanes do is written down, and where. */
+/** The {@code --timeline} option, which writes a trace of the worker threads' activity. */
 public final class TimelineOption {
   @Option(
       names = "--timeline",
@@ -18,9 +18,9 @@ public final class TimelineOption {
   private String typed;
 
   /**
-   * Empty when nothing is to be written.
+   * Returns the trace file, or empty if the option was not given.
    *
-   * @param directory where the file is that has no name of its own
+   * @param directory location of {@code timeline.json}, used if the option names no file
    */
   public Optional<Path> file(Path directory) {
     return Optional.ofNullable(typed)

@@ -6,12 +6,12 @@ import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** The certificates by which nodes, and those who talk to them, know each other. */
+/** Options for mutual TLS between nodes, and between a command and a node. */
 public final class TlsOptions {
   @ArgGroup(exclusive = false)
   private Files files;
 
-  /** The three of them, of which none goes without the others. */
+  /** Key, certificate and certificate authority; all three must be given together. */
   public static final class Files {
     @Option(
         names = "--tls-key",
@@ -39,7 +39,7 @@ public final class TlsOptions {
     }
   }
 
-  /** What was given; empty when nothing was. */
+  /** Returns the TLS settings, or empty if no TLS option was given. */
   public Optional<TlsSettings> settings() {
     return Optional.ofNullable(files).map(Files::settings);
   }

@@ -9,14 +9,14 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Lays the options of a command that makes a run out under headings, in the order of their table.
- * Stateless.
+ * Groups the options of the training commands under headings in {@code --help}, in the order of
+ * {@link TrainKeyOption}. Stateless.
  */
 public final class TrainHelp {
   private static final List<String> RESULTS =
       List.of("--format", "--quiet", "--average", "--compare", "--resume", "--web", "--timeline");
 
-  /** Options of one command alone. */
+  /** Options that say where a run executes; each belongs to only one command. */
   private static final List<String> PLACE =
       List.of(
           "--cluster",
@@ -29,7 +29,7 @@ public final class TrainHelp {
 
   private TrainHelp() {}
 
-  /** Adds the options that stand for keys, and the layout. */
+  /** Adds the options of {@link TrainKeyOption} and the grouped help layout to {@code command}. */
   public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     Arrays.stream(TrainKeyOption.values()).map(TrainKeyOption::spec).forEach(spec::addOption);
@@ -44,7 +44,7 @@ public final class TrainHelp {
       if (members.isEmpty()) {
         continue;
       }
-      // One layout for all options would do, but for the headings between.
+      // Each group needs its own layout, because a layout cannot contain headings.
       Help.Layout layout = help.createDefaultLayout(all, List.of(), help.colorScheme());
       layout.addOptions(members, help.parameterLabelRenderer());
       text.append(text.isEmpty() ? "" : System.lineSeparator())

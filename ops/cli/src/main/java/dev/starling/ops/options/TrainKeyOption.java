@@ -74,7 +74,7 @@ public enum TrainKeyOption {
     this.aliases = List.of(aliases);
   }
 
-  /** Headings of the help text, in its order. */
+  /** Headings of the help text, in display order. */
   enum Group {
     PLACE("Where"),
     TRAINED("What is trained"),
@@ -96,7 +96,7 @@ public enum TrainKeyOption {
     }
   }
 
-  /** As it is typed: {@code --step-size}. */
+  /** Returns the option's name on the command line, such as {@code --step-size}. */
   public String option() {
     return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -140,7 +140,7 @@ public enum TrainKeyOption {
     return (first + " " + second).replace("%", "%%");
   }
 
-  /** Configuration keys and values that were typed as options, in an order that means nothing. */
+  /** Returns the options given on the command line with their values; the order has no meaning. */
   public static Map<TrainKeyOption, String> given(ParseResult parsed) {
     Map<TrainKeyOption, String> values = new EnumMap<>(TrainKeyOption.class);
     for (TrainKeyOption option : values()) {
@@ -153,10 +153,10 @@ public enum TrainKeyOption {
   }
 
   /**
-   * The overrides, {@code key=value}, that options and {@code --set} amount to; of two for one key
-   * the later counts. An option that makes sense in one mode only switches to it.
+   * Converts the options and {@code --set} to {@code key=value} overrides; for a repeated key the
+   * last one wins. An option that applies to only one mode also selects that mode.
    *
-   * @param sets as typed after {@code --set}
+   * @param sets the arguments of {@code --set}
    */
   public static List<String> overrides(List<String> sets, Map<TrainKeyOption, String> given) {
     Map<String, String> implied = new LinkedHashMap<>();

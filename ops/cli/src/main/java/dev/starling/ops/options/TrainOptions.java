@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of a command that makes a run: its file, its keys, and what is told of it. With those
- * of {@link TrainKeyOption} they are all that {@code train} and {@code simulate} take, so that a
- * run moves between real and virtual time by one word.
+ * Options for a run's configuration and output. {@code train} and {@code simulate} share these and
+ * the options of {@link TrainKeyOption}, so changing the command name is enough to move a run
+ * between real and virtual time.
  */
 public final class TrainOptions {
   @Spec(Spec.Target.MIXEE)
@@ -84,25 +84,25 @@ public final class TrainOptions {
   @Mixin private TimelineOption timeline;
 
   /**
-   * What was asked for, checked.
+   * Validates the options and builds the request.
    *
-   * @throws IllegalArgumentException when it cannot be; the message is one line
+   * @throws IllegalArgumentException if an option is invalid; the message is one line
    */
   public TrainRequest request(Console console) {
     return resumed == null ? newRun(console) : goingOn(StoppedRun.find(resumed));
   }
 
   /**
-   * The run that is to go on, as it was submitted to a cluster.
+   * Returns the run named by {@code --resume} as it was submitted to a cluster.
    *
-   * @return empty when its results are there, so that it cannot be followed
+   * @return empty if the run already has results and so cannot be followed
    * @throws IllegalArgumentException as {@link #request}
    */
   public Optional<TrainRequest> abandoned() {
     return DetachedRun.find(resumed).map(this::goingOn);
   }
 
-  /** Whether a run is to go on that was stopped. */
+  /** Returns whether {@code --resume} was given. */
   public boolean isResume() {
     return resumed != null;
   }
@@ -127,7 +127,9 @@ public final class TrainOptions {
         null);
   }
 
-  /** All that decides how a run goes on is in its directory: no option may say something else. */
+  /**
+   * Builds the request from the run directory alone, and rejects options that would change the run.
+   */
   private TrainRequest goingOn(EarlierRun begun) {
     Stream<String> typed =
         Stream.concat(
@@ -168,13 +170,13 @@ public final class TrainOptions {
         begun);
   }
 
-  /** An option of the whole program. */
+  /** Reads {@code --verbose}, which belongs to the root command. */
   private boolean isVerbose() {
     OptionSpec verbose = spec.root().findOption("--verbose");
     return verbose != null && Boolean.TRUE.equals(verbose.getValue());
   }
 
-  /** Messages name keys; who typed an option should read its name too. */
+  /** Appends the option's name to an error that mentions only the key which the option sets. */
   private static IllegalArgumentException namingTheOption(
       IllegalArgumentException fault, Map<TrainKeyOption, String> given) {
     String message = String.valueOf(fault.getMessage());
@@ -191,7 +193,7 @@ public final class TrainOptions {
   private String command() {
     return Stream.concat(
             Stream.of(spec.root().name()),
-            // These begin with the name of the command.
+            // The original arguments start with the subcommand's name.
             spec.commandLine().getParseResult().originalArgs().stream())
         .map(ShellWord::of)
         .collect(Collectors.joining(" "));

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** Whether there is a page to watch, and where. */
+/** The {@code --web} option, which serves the live page. */
 public final class WebOption {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int MAX_PORT = 65_535;
@@ -23,7 +23,9 @@ public final class WebOption {
               + " HOST for others too. Without a port it takes a free one.")
   private String typed;
 
-  /** Port 0 means a free one; empty when there is to be no page. */
+  /**
+   * Returns the address to listen on (port 0 selects a free port), or empty without {@code --web}.
+   */
   public Optional<InetSocketAddress> address() {
     return Optional.ofNullable(typed).map(WebOption::parse);
   }

@@ -1,7 +1,7 @@
 /**
- * What can be typed behind a command that makes a run or talks to a cluster, and what it asks for.
+ * Command-line options shared by the commands that start a run or connect to a cluster.
  *
- * <p>{@code TrainKeyOption} has the options that stand for keys of the configuration; what comes of
- * all of them is a {@link dev.starling.ops.request.TrainRequest}.
+ * <p>{@code TrainKeyOption} lists the options that set configuration keys. The parsed options
+ * become a {@link dev.starling.ops.request.TrainRequest}.
  */
 package dev.starling.ops.options;
