@@ -25,15 +25,15 @@ public final class CheckpointQueue {
   private static final long IDLE_SECONDS = 2;
 
   private final CheckpointFiles store;
-  private final Consumer<String> onFirstFault;
+  private final Consumer<String> onFirstFailure;
   private final Executor disk;
   private final Semaphore room = new Semaphore(MAX_WAITING);
   private final ConcurrentLinkedQueue<CheckpointImage> idle = new ConcurrentLinkedQueue<>();
   private final AtomicLong failed = new AtomicLong();
-  private boolean faultSaid;
+  private boolean failureReported;
 
   /** Creates a queue with its own I/O thread. */
-  public static CheckpointQueue start(CheckpointFiles store, Consumer<String> onFirstFault) {
+  public static CheckpointQueue start(CheckpointFiles store, Consumer<String> onFirstFailure) {
     ThreadPoolExecutor thread =
         new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
     thread.setThreadFactory(
@@ -43,18 +43,18 @@ public final class CheckpointQueue {
           return made;
         });
     thread.allowCoreThreadTimeOut(true);
-    return new CheckpointQueue(store, onFirstFault, thread);
+    return new CheckpointQueue(store, onFirstFailure, thread);
   }
 
   /**
    * Creates a queue on the given executor.
    *
-   * @param onFirstFault receives a one-line message for the first failed save only
+   * @param onFirstFailure receives a one-line message for the first failed save only
    * @param disk must run tasks sequentially
    */
-  CheckpointQueue(CheckpointFiles store, Consumer<String> onFirstFault, Executor disk) {
+  CheckpointQueue(CheckpointFiles store, Consumer<String> onFirstFailure, Executor disk) {
     this.store = store;
-    this.onFirstFault = onFirstFault;
+    this.onFirstFailure = onFirstFailure;
     this.disk = disk;
   }
 
@@ -131,9 +131,9 @@ public final class CheckpointQueue {
       store.save(image);
     } catch (IOException | RuntimeException fault) {
       failed.incrementAndGet();
-      if (!faultSaid) {
-        faultSaid = true;
-        onFirstFault.accept(fault.toString());
+      if (!failureReported) {
+        failureReported = true;
+        onFirstFailure.accept(fault.toString());
       }
     }
   }

@@ -91,7 +91,7 @@ public final class FrameWriter {
     }
     if (!Double.isFinite(capacityIntegral)) {
       throw new IllegalArgumentException(
-          "the capacity trim must be finite, was " + capacityIntegral);
+          "the capacity integral must be finite, was " + capacityIntegral);
     }
     this.run = run;
     this.source = source;

@@ -16,7 +16,7 @@ public final class SentVersions {
   private SentVersions() {}
 
   /** Decides which versions are plausible. */
-  public interface Judge {
+  public interface Validator {
     /**
      * @param column the version's column in a {@link dev.starling.version.VersionVector}; may be
      *     out of range
@@ -42,13 +42,13 @@ public final class SentVersions {
   }
 
   /**
-   * Replaces each version that {@code judge} rejects with {@link Version#NONE}, as if the source
-   * had never heard of that learner.
+   * Replaces each version that {@code validator} rejects with {@link Version#NONE}, as if the
+   * source had never heard of that learner.
    *
    * @param frameBytes size of the frame, which starts at index 0 and has a complete header
    * @return the number of versions replaced
    */
-  public static int strike(MutableDirectBuffer frame, int frameBytes, Judge judge) {
+  public static int strike(MutableDirectBuffer frame, int frameBytes, Validator validator) {
     FrameKind kind = FrameLayout.kindOf(frame.getByte(FrameLayout.KIND_OFFSET));
     if (kind == null || kind.payload() != Payload.VERSIONS) {
       return 0;
@@ -56,7 +56,7 @@ public final class SentVersions {
     int column = frame.getInt(FrameLayout.OFFSET_OFFSET, ORDER);
     int struck = 0;
     for (int at = FrameLayout.HEADER_BYTES; at <= frameBytes - Long.BYTES; at += Long.BYTES) {
-      if (!judge.allows(column, frame.getLong(at, ORDER))) {
+      if (!validator.allows(column, frame.getLong(at, ORDER))) {
         frame.putLong(at, Version.NONE, ORDER);
         struck++;
       }

@@ -15,12 +15,12 @@ final class FrameBytes {
   static final int TARGET = 1_000_000;
   static final long SEQUENCE = 0x0102030405060708L;
   static final long VERSION = (3L << 40) | 258;
-  static final double TRIM = -0.5;
+  static final double INTEGRAL = -0.5;
 
   private FrameBytes() {}
 
   static FrameWriter writer() {
-    return new FrameWriter().push(RUN, SOURCE, TARGET, SEQUENCE, VERSION, TRIM);
+    return new FrameWriter().push(RUN, SOURCE, TARGET, SEQUENCE, VERSION, INTEGRAL);
   }
 
   static UnsafeBuffer buffer(int bytes) {

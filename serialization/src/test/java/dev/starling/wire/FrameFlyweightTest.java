@@ -23,7 +23,7 @@ class FrameFlyweightTest {
     assertThat(frame.target()).isEqualTo(FrameBytes.TARGET);
     assertThat(frame.pushSequence()).isEqualTo(FrameBytes.SEQUENCE);
     assertThat(frame.sourceVersion()).isEqualTo(FrameBytes.VERSION);
-    assertThat(frame.capacityIntegral()).isEqualTo(FrameBytes.TRIM);
+    assertThat(frame.capacityIntegral()).isEqualTo(FrameBytes.INTEGRAL);
     assertThat(frame)
         .hasToString(
             "PUSH_VERSIONS 7 to 10 of "

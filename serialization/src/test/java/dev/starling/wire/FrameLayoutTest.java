@@ -19,7 +19,7 @@ class FrameLayoutTest {
           + "40420f00" // target
           + "0807060504030201" // push sequence
           + "0201000000030000" // source version: incarnation 3, count 258
-          + "000000000000e0bf"; // capacity trim: -0.5
+          + "000000000000e0bf"; // capacity integral: -0.5
 
   private static final String VERSIONS =
       "53545201" // protocol

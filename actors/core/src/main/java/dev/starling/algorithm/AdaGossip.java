@@ -40,8 +40,8 @@ public final class AdaGossip extends ChocoSgd {
       double error = neighbours.get(i) - known.get(i);
       double square = MEMORY * squares.get(i) + (1 - MEMORY) * error * error;
       squares.set(i, (float) square);
-      double usual = Math.sqrt(square / (1 - forgotten)) + LEAST;
-      theta.set(i, (float) (theta.get(i) + Math.min(boldness, size / usual) * error));
+      double rms = Math.sqrt(square / (1 - forgotten)) + LEAST;
+      theta.set(i, (float) (theta.get(i) + Math.min(boldness, size / rms) * error));
     }
   }
 

@@ -19,10 +19,10 @@ public final class AdaptivePga extends RoundAlgorithm {
   private static final int LONGEST = 16;
 
   private final int first;
-  private boolean isTeller;
+  private boolean isReporter;
   private final List<RoundMixing> mean =
       List.of(
-          RoundMixing.ofNumber(RoundMixing.Among.EVERYBODY, this::meanLoss, this::judge),
+          RoundMixing.ofNumber(RoundMixing.Among.EVERYBODY, this::meanLoss, this::adaptPeriod),
           RoundMixing.ofNumber(RoundMixing.Among.EVERYBODY, this::tell, this::adapt),
           RoundMixing.ofModels(RoundMixing.Among.EVERYBODY));
   private int learners;
@@ -42,7 +42,7 @@ public final class AdaptivePga extends RoundAlgorithm {
   @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
     learners = chosen.size();
-    isTeller = place == 0;
+    isReporter = place == 0;
     return chosen;
   }
 
@@ -66,10 +66,10 @@ public final class AdaptivePga extends RoundAlgorithm {
   }
 
   private double tell() {
-    return isTeller ? wanted : 0;
+    return isReporter ? wanted : 0;
   }
 
-  private void judge(double loss) {
+  private void adaptPeriod(double loss) {
     losses = 0;
     batches = 0;
     firstLoss = firstLoss == 0 ? loss : firstLoss;

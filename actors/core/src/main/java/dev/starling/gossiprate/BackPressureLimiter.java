@@ -102,7 +102,7 @@ public final class BackPressureLimiter {
     // Backlogged ticks arrive in a burst, so the window must also span enough time.
     double windowSeconds = (nowNs - windowStartNs) / NS_PER_SECOND;
     if (windowSeconds * limit(asked) >= enough / 2.0) {
-      judge(asked, windowSeconds);
+      adjustLimit(asked, windowSeconds);
       begin(nowNs);
     }
   }
@@ -143,7 +143,7 @@ public final class BackPressureLimiter {
     delaySum = 0;
   }
 
-  private void judge(double asked, double windowSeconds) {
+  private void adjustLimit(double asked, double windowSeconds) {
     double carried = sent / windowSeconds;
     boolean linkFull = busy > ticks * (holding ? BUSY_TO_KEEP : BUSY_TO_HOLD);
     boolean laneFull = leastLateNs / NS_PER_SECOND * limit(asked) > 1;

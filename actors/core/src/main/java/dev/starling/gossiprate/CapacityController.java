@@ -51,7 +51,7 @@ public interface CapacityController {
   }
 
   /**
-   * Reports a mixed push. Closed-loop controllers override this method and {@link #trim()};
+   * Reports a mixed push. Closed-loop controllers override this method and {@link #integral()};
    * open-loop controllers ignore it.
    *
    * @param staleness number of the source's updates that were new, or NaN if not informative
@@ -61,7 +61,7 @@ public interface CapacityController {
   default void onMixed(double staleness, double weight, double sourceIntegral) {}
 
   /** Returns the integral term, piggybacked on each push and averaged like the model; 0 if none. */
-  default double trim() {
+  default double integral() {
     return 0;
   }
 

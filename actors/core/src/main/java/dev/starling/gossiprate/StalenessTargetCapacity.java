@@ -37,7 +37,7 @@ public final class StalenessTargetCapacity implements CapacityController {
   private final boolean feedback;
   private final double gain;
 
-  private double trim;
+  private double integral;
   private int factorOf;
   private double factor;
 
@@ -60,7 +60,7 @@ public final class StalenessTargetCapacity implements CapacityController {
       factorOf = live;
       factor = (lawful ? StalenessLaw.harmonic(live - 1) : 1) / readersPerEvent;
     }
-    return updateRate * factor / target * StrictMath.exp(trim);
+    return updateRate * factor / target * StrictMath.exp(integral);
   }
 
   @Override
@@ -68,20 +68,20 @@ public final class StalenessTargetCapacity implements CapacityController {
     if (!feedback) {
       return;
     }
-    trim = (1 - weight) * trim + weight * sourceIntegral;
+    integral = (1 - weight) * integral + weight * sourceIntegral;
     if (!Double.isNaN(staleness)) {
-      trim += gain * (staleness / target - 1);
+      integral += gain * (staleness / target - 1);
     }
-    trim = Math.max(-INTEGRAL_LIMIT, Math.min(INTEGRAL_LIMIT, trim));
+    integral = Math.max(-INTEGRAL_LIMIT, Math.min(INTEGRAL_LIMIT, integral));
   }
 
   @Override
-  public double trim() {
-    return trim;
+  public double integral() {
+    return integral;
   }
 
   @Override
   public void restoreIntegral(double saved) {
-    trim = saved;
+    integral = saved;
   }
 }

@@ -261,7 +261,7 @@ public final class Learner implements AutoCloseable {
     } else {
       armGossip(nowNs, effects);
       if (state == LearnerState.RUNNING) {
-        updates.onNews(nowNs, effects);
+        updates.onVersionsAdvanced(nowNs, effects);
       }
     }
   }
@@ -325,7 +325,7 @@ public final class Learner implements AutoCloseable {
 
   /** Returns the integral term I of the gossip-rate controller, piggybacked on each push. */
   public double capacityIntegral() {
-    return gossip.trim();
+    return gossip.integral();
   }
 
   /**

@@ -206,7 +206,7 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /** Ends the wait for stragglers if a newly mixed model shows that they have caught up. */
-  void onNews(long nowNs, LearnerEffects effects) {
+  void onVersionsAdvanced(long nowNs, LearnerEffects effects) {
     if (isAhead && !leads()) {
       isAhead = false;
       if (!held) {

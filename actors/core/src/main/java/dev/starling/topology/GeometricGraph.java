@@ -44,8 +44,8 @@ final class GeometricGraph {
 
   static Topology draw(GraphRequest request) {
     int size = request.learners();
-    double usual = Math.sqrt(2 * StrictMath.log(size) / size);
-    double radius = request.numberOr(usual, 2, "geometric:0.3");
+    double defaultValue = Math.sqrt(2 * StrictMath.log(size) / size);
+    double radius = request.numberOr(defaultValue, 2, "geometric:0.3");
     RandomStream random = request.random();
     EdgeList.requireRoom(Math.min(1, Math.PI * radius * radius) * size * (size - 1) / 2);
     double least = Math.sqrt(StrictMath.log(size) / (Math.PI * size));

@@ -39,12 +39,12 @@ record GraphRequest(String spec, String argument, int learners, long seed, TextO
   }
 
   /**
-   * Parses the argument as a number in (0, {@code most}]; returns the default {@code usual} if it
-   * is absent.
+   * Parses the argument as a number in (0, {@code most}]; returns the default {@code defaultValue}
+   * if it is absent.
    */
-  double numberOr(double usual, double most, String example) {
+  double numberOr(double defaultValue, double most, String example) {
     if (argument.isEmpty()) {
-      return usual;
+      return defaultValue;
     }
     double number = number(argument, example);
     if (number > 0 && number <= most) {

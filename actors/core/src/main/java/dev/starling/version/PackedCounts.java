@@ -92,9 +92,9 @@ final class PackedCounts {
   static int fillIn(long[] known, long[] received, int width) {
     int filled = 0;
     for (int i = 0; i < known.length; i++) {
-      long news = ~reach(known[i], 1, width) & reach(received[i], 1, width);
-      known[i] |= received[i] & belowTops(news, width);
-      filled += Long.bitCount(news);
+      long unseen = ~reach(known[i], 1, width) & reach(received[i], 1, width);
+      known[i] |= received[i] & belowTops(unseen, width);
+      filled += Long.bitCount(unseen);
     }
     return filled;
   }

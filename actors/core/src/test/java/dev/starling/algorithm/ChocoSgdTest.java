@@ -66,8 +66,9 @@ class ChocoSgdTest {
 
   @Test
   void shouldMixOnAGraphThatStaysWhenLearnersAreLost() {
-    AlgorithmSettings usual = AlgorithmRegistry.get("choco").defaults();
-    try (ChocoSgd choco = new ChocoSgd(TestSettings.roundSetup(usual, new SgdOptimizer(0), 9, 1))) {
+    AlgorithmSettings defaults = AlgorithmRegistry.get("choco").defaults();
+    try (ChocoSgd choco =
+        new ChocoSgd(TestSettings.roundSetup(defaults, new SgdOptimizer(0), 9, 1))) {
       assertThat(choco.graph(Topologies.exactMean(6), 0).period()).isEqualTo(1);
     }
   }

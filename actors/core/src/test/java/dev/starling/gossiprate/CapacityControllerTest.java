@@ -19,31 +19,31 @@ class CapacityControllerTest {
     assertThat(law.rate(3, 2)).isEqualTo(1.5);
     assertThat(law.rate(3, 1)).isZero();
     law.onMixed(50, 0.5, 1);
-    assertThat(law.trim()).as("no feedback").isZero();
+    assertThat(law.integral()).as("no feedback").isZero();
   }
 
   @Test
-  void shouldRaiseTheTrimWhenPushesBringMoreThanTheTarget() {
+  void shouldRaiseTheIntegralWhenPushesBringMoreThanTheTarget() {
     CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
     loop.onMixed(3, 0.5, 0);
-    assertThat(loop.trim()).isCloseTo(0.02, within(1e-12));
+    assertThat(loop.integral()).isCloseTo(0.02, within(1e-12));
     loop.onMixed(1, 0.5, 0.12);
-    assertThat(loop.trim()).as("averaged as the models are").isCloseTo(0.07, within(1e-12));
+    assertThat(loop.integral()).as("averaged as the models are").isCloseTo(0.07, within(1e-12));
     assertThat(loop.rate(1, 2)).isCloseTo(StrictMath.exp(0.07), within(1e-12));
   }
 
   @Test
-  void shouldKeepTheTrimWithinItsLimit() {
+  void shouldKeepTheIntegralWithinItsLimit() {
     CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
     loop.onMixed(1e6, 0.5, 0);
-    assertThat(loop.trim()).isEqualTo(2);
+    assertThat(loop.integral()).isEqualTo(2);
   }
 
   @Test
-  void shouldOnlyAverageTheTrimWhereASampleSaysNothing() {
+  void shouldOnlyAverageTheIntegralWhereASampleSaysNothing() {
     CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", ALL);
     loop.onMixed(Double.NaN, 0.5, 1);
-    assertThat(loop.trim()).isEqualTo(0.5);
+    assertThat(loop.integral()).isEqualTo(0.5);
   }
 
   @Test
@@ -51,9 +51,9 @@ class CapacityControllerTest {
     Origins half = Origins.of(8, 1, 4, 0);
     CapacityController loop = controller(CapacitySettings.Law.closedLoop(1), "complete", half);
     loop.onMixed(2, 0.5, 0);
-    assertThat(loop.trim()).isCloseTo(0.02, within(1e-12));
+    assertThat(loop.integral()).isCloseTo(0.02, within(1e-12));
     loop.onMixed(Double.NaN, 0.5, 0);
-    assertThat(loop.trim()).isCloseTo(0.01, within(1e-12));
+    assertThat(loop.integral()).isCloseTo(0.01, within(1e-12));
   }
 
   @Test
@@ -61,7 +61,7 @@ class CapacityControllerTest {
     CapacityController loop = controller(CapacitySettings.Law.feedForward(1), "ring", ALL);
     assertThat(loop.rate(3, 9)).isEqualTo(3);
     loop.onMixed(2, 0.5, 0);
-    assertThat(loop.trim()).isPositive();
+    assertThat(loop.integral()).isPositive();
   }
 
   @Test

@@ -69,7 +69,7 @@ class LearnerStateTest {
     float[] straight = learner.parameters().toArray();
     List<String> trace = effects.trace;
     LearnerCounters counters = learner.counters();
-    double trim = learner.capacityIntegral();
+    double integral = learner.capacityIntegral();
 
     effects = new RecordedEffects();
     start(settings);
@@ -80,7 +80,7 @@ class LearnerStateTest {
     assertThat(effects.trace).as("seed %d", SEED).isEqualTo(trace);
     assertThat(learner.parameters().toArray()).as("seed %d", SEED).isEqualTo(straight);
     assertThat(learner.counters()).usingRecursiveComparison().isEqualTo(counters);
-    assertThat(learner.capacityIntegral()).isEqualTo(trim);
+    assertThat(learner.capacityIntegral()).isEqualTo(integral);
     assertThat(learner.versions().own()).isEqualTo(500);
   }
 
@@ -122,12 +122,12 @@ class LearnerStateTest {
     start(settings);
     run(100 * TAU);
     restore(settings, 1);
-    double trim = learner.capacityIntegral();
+    double integral = learner.capacityIntegral();
     peerVersions[2] += 300;
     receivePush();
     assertThat(learner.capacityIntegral())
         .as("averaged with the peer's of 0.1, and no more")
-        .isBetween(Math.min(trim, 0.1), Math.max(trim, 0.1));
+        .isBetween(Math.min(integral, 0.1), Math.max(integral, 0.1));
     assertThat(learner.versions().of(2)).isEqualTo(peerVersions[2]);
     double before = learner.gossipRate();
     run(10 * TAU);
@@ -196,7 +196,7 @@ class LearnerStateTest {
   }
 
   @Test
-  void shouldNotTakeTheNewsOfTheFirstModelsForUnrest() {
+  void shouldNotTakeTheVersionsOfTheFirstModelsForUnrest() {
     learner = new Learner(1, settings(Shape.PACED), task, TOPOLOGY, SEED, 1);
     learner.awaitModel(0, 0, 5, effects);
     Arrays.fill(peerVersions, 500);
@@ -361,7 +361,7 @@ class LearnerStateTest {
 
   private void receivePush() {
     peerVersions[2]++;
-    frame.push(2, 1, ++peerSequence).sourceVersion(peerVersions[2]).trim(0.1);
+    frame.push(2, 1, ++peerSequence).sourceVersion(peerVersions[2]).integral(0.1);
     learner.onFrame(frame.versions(peerVersions, 0, 4), nowNs, effects);
     learner.onFrame(frame.parameters(peerModel, 0, PARAMETERS), nowNs, effects);
   }

@@ -13,7 +13,7 @@ public final class TestFrame implements FrameView {
   private int target;
   private long sequence = 1;
   private long sourceVersion;
-  private double trim;
+  private double integral;
   private FrameKind kind;
   private long value;
   private int offset;
@@ -37,8 +37,8 @@ public final class TestFrame implements FrameView {
     return this;
   }
 
-  public TestFrame trim(double changed) {
-    trim = changed;
+  public TestFrame integral(double changed) {
+    integral = changed;
     return this;
   }
 
@@ -77,7 +77,7 @@ public final class TestFrame implements FrameView {
     copy.target = target;
     copy.sequence = sequence;
     copy.sourceVersion = sourceVersion;
-    copy.trim = trim;
+    copy.integral = integral;
     copy.kind = kind;
     copy.value = value;
     copy.offset = offset;
@@ -134,7 +134,7 @@ public final class TestFrame implements FrameView {
 
   @Override
   public double capacityIntegral() {
-    return trim;
+    return integral;
   }
 
   @Override

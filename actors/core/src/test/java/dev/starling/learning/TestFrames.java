@@ -13,7 +13,7 @@ public final class TestFrames {
     frame
         .push(source, message.target(), message.sequence())
         .sourceVersion(message.sourceVersion())
-        .trim(message.capacityIntegral());
+        .integral(message.capacityIntegral());
     if (message.headKind() != null) {
       each.accept(frame.value(message.headKind(), message.value()));
     }

@@ -104,10 +104,10 @@ class VersionsTest {
           received[i] =
               Version.of(random.nextInt(40) == 0 ? 1 : push / 100, random.nextInt(push + 1));
           long known = vector.column(i);
-          boolean news = i != vector.ownColumn() && received[i] > known;
-          expected[i] = news ? received[i] : known;
-          heard += news && known == Version.NONE ? 1 : 0;
-          advances += news && known != Version.NONE ? Version.behind(known, received[i]) : 0;
+          boolean isNewer = i != vector.ownColumn() && received[i] > known;
+          expected[i] = isNewer ? received[i] : known;
+          heard += isNewer && known == Version.NONE ? 1 : 0;
+          advances += isNewer && known != Version.NONE ? Version.behind(known, received[i]) : 0;
         }
         vector.raise(received);
         long[] raised = new long[3];

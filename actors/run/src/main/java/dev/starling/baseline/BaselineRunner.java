@@ -27,7 +27,7 @@ public final class BaselineRunner {
   private final CentralisedSgd centralised;
   private final BaselineProgress progress;
   private final AtomicInteger nextJob = new AtomicInteger();
-  private final AtomicReference<Throwable> firstFault = new AtomicReference<>();
+  private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
   private final BaselineScore[] scores;
 
   private BaselineRunner(
@@ -107,8 +107,8 @@ public final class BaselineRunner {
       pool.shutdown();
       pool.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
     }
-    if (firstFault.get() != null) {
-      throw failure(firstFault.get());
+    if (firstFailure.get() != null) {
+      throw failure(firstFailure.get());
     }
   }
 
@@ -123,7 +123,7 @@ public final class BaselineRunner {
     try {
       work();
     } catch (RuntimeException | Error fault) {
-      firstFault.compareAndSet(null, fault);
+      firstFailure.compareAndSet(null, fault);
       progress.cancel();
     }
   }

@@ -27,7 +27,7 @@ public final class LocalOnlyBaseline {
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
     try (Learner learner = assembly.newLearner(id, 0, settings, workspace)) {
-      new SolitaryHost(paced, seconds).train(learner, updates, () -> progress.add(gradients));
+      new StandaloneHost(paced, seconds).train(learner, updates, () -> progress.add(gradients));
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),

@@ -235,17 +235,17 @@ final class DescriptionReader {
   private AlgorithmSettings algorithm() {
     String name = algorithm.spec().name();
     if (algorithm.spec().timing() == Timing.GOSSIP) {
-      requireUsual(
+      requireDefault(
           "algorithm.mixing",
           RobustRules.NONE,
           "needs the models of several learners at once, and " + name + " mixes each as it comes");
       if (protocol().equals(EXCHANGE)) {
-        requireUsual(
+        requireDefault(
             "algorithm.compression",
             Compressors.NONE,
             "changes what is sent, and exchange keeps the exact sum of two models");
       } else if (!mixing().equals(GossipMixingRule.half())) {
-        requireUsual(
+        requireDefault(
             "algorithm.compression",
             Compressors.NONE,
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
@@ -255,9 +255,9 @@ final class DescriptionReader {
     return algorithm.values();
   }
 
-  private void requireUsual(String key, String usual, String reason) {
+  private void requireDefault(String key, String defaultValue, String reason) {
     String value = settings.text(key);
-    if (!value.equals(usual)) {
+    if (!value.equals(defaultValue)) {
       throw settings.refused(
           key,
           value

@@ -39,7 +39,7 @@ final class IdleKeys {
 
   private static final String CHECKPOINTS = "checkpoint.dir";
 
-  private static final List<String> REAL_TIME_ALONE =
+  private static final List<String> REAL_TIME_ONLY =
       List.of("faults.delay", "faults.duplication", "faults.links", "faults.egress", CHECKPOINTS);
 
   private static final List<String> CHURN = List.of("churn.events", "churn.trace", "churn.mean-up");
@@ -49,7 +49,7 @@ final class IdleKeys {
   /** One line for each key that is for real time alone, and for idle checkpoints. */
   static List<String> warningsInVirtualTime(Settings settings) {
     List<String> lines = new ArrayList<>();
-    for (String key : REAL_TIME_ALONE) {
+    for (String key : REAL_TIME_ONLY) {
       String like =
           key.equals(CHECKPOINTS) ? "churn.checkpoint is its like" : "network has its like";
       if (isSet(key, settings)) {

@@ -57,11 +57,11 @@ final class LearnerPlan {
       // Who diverges stands still for good, and would hold up all others.
       return 0;
     }
-    return (int) Math.ceil(run.clock().lead() * ageOfNews(run));
+    return (int) Math.ceil(run.clock().lead() * expectedVersionAge(run));
   }
 
   /** In updates; 0 in rounds and at a fixed rate, where counts say nothing of who is ahead. */
-  private static double ageOfNews(RunDescription run) {
+  private static double expectedVersionAge(RunDescription run) {
     RunDescription.Gossip gossip = run.gossip();
     if (gossip.hasTarget()) {
       return Math.max(1, gossip.stalenessTarget());

@@ -127,7 +127,7 @@ public final class RunAssembly {
     String print =
         DataFingerprint.of(share.data(), !description.data().placement().isLocal())
             + StartingModel.print(from)
-            + RunInput.MODEL.open(description, () -> printOfModel(description.model()));
+            + RunInput.MODEL.open(description, () -> modelFingerprint(description.model()));
     requireSame(description.data().print(), print, node);
     return new RunAssembly(description.withDataFingerprint(print), share, from);
   }
@@ -143,7 +143,7 @@ public final class RunAssembly {
         && run.data().equals(description.data());
   }
 
-  private static String printOfModel(String name) {
+  private static String modelFingerprint(String name) {
     String print = Models.parse(name).print();
     return print.isEmpty() ? "" : ", network " + print;
   }

@@ -91,5 +91,9 @@ class DecisionsWithoutMatrixTest {
    * @param thetaBits first parameter of each model
    */
   private record Decisions(
-      long trace, List<Integer> thetaBits, List<Double> rates, List<Double> trims, long pushes) {}
+      long trace,
+      List<Integer> thetaBits,
+      List<Double> rates,
+      List<Double> integrals,
+      long pushes) {}
 }

@@ -33,7 +33,7 @@ class LinkClampInVirtualTimeTest {
           .allMatch(learner -> learner.gossip().isClamped());
       host.runUntil(160);
       double predicted = predicted(host);
-      DoubleSummaryStatistics trims =
+      DoubleSummaryStatistics integrals =
           Arrays.stream(host.learners).mapToDouble(Learner::capacityIntegral).summaryStatistics();
       host.measureFromNow();
       host.runUntil(1000);
@@ -43,7 +43,7 @@ class LinkClampInVirtualTimeTest {
       assertThat(host.learners)
           .as("frozen while the clamp holds, seed %d", SEED)
           .extracting(Learner::capacityIntegral)
-          .allMatch(trim -> Math.abs(trim - trims.getAverage()) < 0.1);
+          .allMatch(integral -> Math.abs(integral - integrals.getAverage()) < 0.1);
     }
   }
 

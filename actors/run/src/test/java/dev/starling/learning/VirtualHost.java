@@ -218,7 +218,7 @@ public final class VirtualHost implements AutoCloseable {
     frame
         .push(source.id(), peer, source.pushSequence())
         .sourceVersion(from.ownVersion)
-        .trim(from.trim);
+        .integral(from.integral);
     long[] versions = from.versions;
     for (int at = 0; at < versions.length; at += FRAME_LENGTH) {
       frame.versions(versions, at, Math.min(FRAME_LENGTH, versions.length - at));
@@ -259,7 +259,7 @@ public final class VirtualHost implements AutoCloseable {
     private PeerMessage message;
     private int peer;
     private long ownVersion;
-    private double trim;
+    private double integral;
 
     Slot(int id, int columns) {
       this.id = id;
@@ -274,7 +274,7 @@ public final class VirtualHost implements AutoCloseable {
     void capture(Learner learner) {
       learner.versions().copyTo(versions);
       ownVersion = learner.versions().own();
-      trim = learner.capacityIntegral();
+      integral = learner.capacityIntegral();
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * end of the run. A value is accepted while no report covers it. One thread writes; any thread may
  * read.
  */
-public final class VersionLimits implements SentVersions.Judge {
+public final class VersionLimits implements SentVersions.Validator {
   /** Far more than the growth between two reports of a node, except for the very first updates. */
   static final int LEAP = 4;
 

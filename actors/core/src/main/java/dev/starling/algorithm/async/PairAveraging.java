@@ -31,7 +31,7 @@ public final class PairAveraging extends AsyncAlgorithm {
   private final CumulativeSums paid;
 
   /** Updates left until the outstanding request times out; 0 if there is none. */
-  private int patience;
+  private int waitUpdates;
 
   public PairAveraging(AsyncSetup setup) {
     super(setup);
@@ -45,11 +45,11 @@ public final class PairAveraging extends AsyncAlgorithm {
 
   @Override
   protected void share(long update, Outbox out) {
-    patience = Math.max(0, patience - 1);
-    if (patience == 0) {
+    waitUpdates = Math.max(0, waitUpdates - 1);
+    if (waitUpdates == 0) {
       for (int target : drawn(update, Math.min(1, topology().degree(self())))) {
         out.add(target, MODEL);
-        patience = LONGEST_WAIT;
+        waitUpdates = LONGEST_WAIT;
       }
     }
   }
@@ -75,7 +75,7 @@ public final class PairAveraging extends AsyncAlgorithm {
       out.add(source, DIFFERENCES);
       return;
     }
-    patience = 0;
+    waitUpdates = 0;
     Kernels.axpy(-1, message.vector(), theta);
   }
 
@@ -87,7 +87,7 @@ public final class PairAveraging extends AsyncAlgorithm {
   /** Clears the outgoing sums, which may be outdated after a restart. */
   @Override
   public void onReturned() {
-    patience = 0;
+    waitUpdates = 0;
     owed.clear();
     paid.doubt();
   }
@@ -95,13 +95,13 @@ public final class PairAveraging extends AsyncAlgorithm {
   @Override
   public void save(StateWriter out) {
     super.save(out);
-    out.putInt(patience);
+    out.putInt(waitUpdates);
   }
 
   @Override
   public void restore(StateReader in) {
     super.restore(in);
-    patience = in.getInt();
+    waitUpdates = in.getInt();
   }
 
   /** Sets θ ← θ + e and {@code sum} ← {@code sum} + e. Overwrites {@code other}. */

@@ -14,8 +14,8 @@ public final class Compressors {
   public static final String ADAPTIVE = "adaptive";
 
   private static final Pattern NAMED = Pattern.compile("([a-z-]+)(?::([0-9]+(?:\\.[0-9]+)?))?");
-  private static final double USUAL_SHARE = 0.05;
-  private static final int USUAL_BITS = 4;
+  private static final double DEFAULT_SHARE = 0.05;
+  private static final int DEFAULT_BITS = 4;
   private static final int MOST_BITS = 16;
 
   private Compressors() {}
@@ -71,7 +71,7 @@ public final class Compressors {
   }
 
   private static double share(String number) {
-    double share = number == null ? USUAL_SHARE : Double.parseDouble(number);
+    double share = number == null ? DEFAULT_SHARE : Double.parseDouble(number);
     if (!(share > 0 && share <= 1)) {
       throw new IllegalArgumentException(
           "a compression sends a share in (0, 1], such as top-k:0.05, was " + number);
@@ -80,7 +80,7 @@ public final class Compressors {
   }
 
   private static int bits(String name, String number, int least, int most) {
-    double bits = number == null ? USUAL_BITS : Double.parseDouble(number);
+    double bits = number == null ? DEFAULT_BITS : Double.parseDouble(number);
     if (bits != Math.rint(bits) || bits < least || bits > most) {
       throw new IllegalArgumentException(
           "%s takes %d to %d bits, such as %s:4, was %s"

@@ -50,8 +50,8 @@ public final class RobustRules {
           "there is no mixing '%s'; choose %s, %s"
               .formatted(text, NONE, String.join(", ", ALL.keySet())));
     }
-    int usual = isWary(text) ? 1 : 0;
-    int liars = parts.length == 1 ? usual : liars(text, parts[1]);
+    int defaultValue = isWary(text) ? 1 : 0;
+    int liars = parts.length == 1 ? defaultValue : liars(text, parts[1]);
     RobustRule rule = maker.apply(liars);
     return Optional.of(
         (theta, others, weights) ->

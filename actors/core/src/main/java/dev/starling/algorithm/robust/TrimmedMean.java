@@ -38,7 +38,7 @@ final class TrimmedMean implements RobustRule {
         for (int model = 0; model < models; model++) {
           insert(values, model, blocks[model][i]);
         }
-        blocks[0][i] = middleOf(values);
+        blocks[0][i] = trimmedMeanOf(values);
       }
       theta.copyFrom(from, blocks[0], 0, count);
     }
@@ -57,7 +57,7 @@ final class TrimmedMean implements RobustRule {
     values[at] = value;
   }
 
-  private float middleOf(float[] sorted) {
+  private float trimmedMeanOf(float[] sorted) {
     int dropped = Math.min(liars, (sorted.length - 1) / 2);
     double sum = 0;
     for (int i = dropped; i < sorted.length - dropped; i++) {

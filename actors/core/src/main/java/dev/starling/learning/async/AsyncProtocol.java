@@ -39,10 +39,10 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   private final MixedModel model;
   private final LearnerCounters counters;
   private final FrameValidator check;
-  private final RoundTimeout patience;
+  private final RoundTimeout timeout;
   private final IncomingMessages arriving;
   private final WholeModel whole;
-  private final AsyncSender post;
+  private final AsyncSender sender;
   private final BufferedMetadata kept;
 
   private boolean hasModel;
@@ -63,17 +63,17 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     counters = model.counters();
     kept = new BufferedMetadata(algorithm, model);
     check = new FrameValidator(model.versions(), model.parameters());
-    patience = new RoundTimeout(settings.gossip().exchangeTimeoutNs());
+    timeout = new RoundTimeout(settings.gossip().exchangeTimeoutNs());
     arriving = new IncomingMessages(settings.slotCount(), algorithm, model);
     Contents contents = new Contents(model.parameters());
     whole = new WholeModel(model, contents.vector());
     MessageOutbox outbox = new MessageOutbox(counters, outboxLimit());
-    post = new AsyncSender(model, algorithm, peers, whole, outbox, contents, incarnation);
+    sender = new AsyncSender(model, algorithm, peers, whole, outbox, contents, incarnation);
   }
 
   @Override
   public boolean isBroken() {
-    return post.isBroken();
+    return sender.isBroken();
   }
 
   @Override
@@ -83,12 +83,12 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
 
   @Override
   public boolean isSending() {
-    return post.isSending();
+    return sender.isSending();
   }
 
   @Override
   public long sequence() {
-    return post.sequence();
+    return sender.sequence();
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   @Override
   public void onModelLost(long nowNs, LearnerEffects effects) {
     hasModel = false;
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     askForWhole(nowNs, effects);
   }
 
@@ -120,10 +120,10 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       rests++;
       share(effects);
       restUntilNext(nowNs, effects);
-    } else if (!hasModel && patience.endsWait(nowNs)) {
+    } else if (!hasModel && timeout.endsWait(nowNs)) {
       askForWhole(nowNs, effects);
     } else if (!hasModel) {
-      effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+      effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
     }
   }
 
@@ -138,7 +138,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
-    if (check.isOutlived(frame)) {
+    if (check.isSuperseded(frame)) {
       counters.increment(LearnerCounter.FRAMES_OUTLIVED);
       return Mixed.NOTHING;
     }
@@ -146,8 +146,8 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       return hasModel ? takeFrame(frame, effects) : Mixed.NOTHING;
     }
     if (frame.kind() == FrameKind.REQUEST && hasModel) {
-      post.give(frame.source());
-      post.sendNext(effects);
+      sender.give(frame.source());
+      sender.sendNext(effects);
       return Mixed.NOTHING;
     }
     boolean isOfModel =
@@ -155,14 +155,14 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     if (hasModel || !isOfModel || !whole.isFrom(frame.source())) {
       return Mixed.NOTHING;
     }
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     return whole.take(frame, effects) ? Mixed.REPLACEMENT : Mixed.NOTHING;
   }
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    post.onSent(outcome);
-    post.sendNext(effects);
+    sender.onSent(outcome);
+    sender.sendNext(effects);
   }
 
   @Override
@@ -179,19 +179,19 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   @Override
   public void abandonAll() {
     arriving.abandonAll();
-    post.clear();
+    sender.clear();
   }
 
   @Override
   public void save(StateWriter out) {
-    out.putLong(post.sequence());
+    out.putLong(sender.sequence());
     out.putLong(rests);
     kept.save(out);
   }
 
   @Override
   public void restore(StateReader in) {
-    if (post.restore(in.getLong())) {
+    if (sender.restore(in.getLong())) {
       algorithm.onReturned();
     }
     rests = in.getLong();
@@ -201,11 +201,11 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   @Override
   public void close() {
     arriving.close();
-    post.close();
+    sender.close();
   }
 
-  AsyncSender post() {
-    return post;
+  AsyncSender sender() {
+    return sender;
   }
 
   /** Returns a limit with room for one message of each kind and one whole model per learner. */
@@ -215,10 +215,10 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   }
 
   private void share(LearnerEffects effects) {
-    algorithm.onUpdate(model.theta(), Version.count(model.versions().own()) + rests, post);
+    algorithm.onUpdate(model.theta(), Version.count(model.versions().own()) + rests, sender);
     model.check().forget();
     kept.settle(effects);
-    post.sendNext(effects);
+    sender.sendNext(effects);
   }
 
   private void restUntilNext(long nowNs, LearnerEffects effects) {
@@ -239,28 +239,28 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       return Mixed.NOTHING;
     }
     counters.increment(LearnerCounter.MESSAGES_RECEIVED);
-    long version = peerMessage.news().sourceVersion();
+    long version = peerMessage.metadata().sourceVersion();
     peerMessage.contents().setVersion(version, Version.incarnation(version));
     if (!isOpened(peerMessage)) {
       arriving.finish(peerMessage);
-      post.sendNext(effects);
+      sender.sendNext(effects);
       return Mixed.NOTHING;
     }
     // Merge the metadata of models mixed at the start of the update before a newer model replaces
     // it.
     kept.settle(effects);
-    algorithm.receive(model.theta(), peerMessage.source(), peerMessage.contents(), post);
+    algorithm.receive(model.theta(), peerMessage.source(), peerMessage.contents(), sender);
     kept.onTaken(peerMessage, effects);
     model.check().forget();
     arriving.finish(peerMessage);
-    post.sendNext(effects);
+    sender.sendNext(effects);
     return Mixed.MODEL;
   }
 
   private boolean isTakenInto(IncomingMessage peerMessage, FrameView frame) {
     return switch (frame.kind()) {
       case NUMBER -> peerMessage.takeNumber(frame);
-      case MODEL_VERSIONS -> !check.claimsOurFuture(frame) && peerMessage.takeVersions(frame);
+      case MODEL_VERSIONS -> !check.claimsFutureVersion(frame) && peerMessage.takeVersions(frame);
       case PACKED_MODEL -> {
         counters.increment(LearnerCounter.FRAMES_MIXED);
         yield algorithm.isPacked(peerMessage.contents().kind())
@@ -286,7 +286,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
    */
   private boolean isOpened(IncomingMessage peerMessage) {
     if (algorithm.isPacked(peerMessage.contents().kind())) {
-      return algorithm.unpack(peerMessage.source(), model.theta(), peerMessage.contents(), post)
+      return algorithm.unpack(peerMessage.source(), model.theta(), peerMessage.contents(), sender)
           && model.guard().isSane(peerMessage.contents().vector());
     }
     CumulativeSums sums = algorithm.sumsOf(peerMessage.contents().kind());
@@ -297,11 +297,11 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
 
   private void askForWhole(long nowNs, LearnerEffects effects) {
     int giver = peers.draw();
-    if (giver >= 0 && !post.isSending()) {
+    if (giver >= 0 && !sender.isSending()) {
       whole.expectFrom(giver);
-      post.ask(giver);
-      post.sendNext(effects);
+      sender.ask(giver);
+      sender.sendNext(effects);
     }
-    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
   }
 }

@@ -186,7 +186,7 @@ final class AsyncSender implements Outbox, AutoCloseable {
     long number = Double.doubleToRawLongBits(contents.number());
     peerMessage.aim(PeerMessage.Type.SHARE, peerMessage.target(), sequence, number);
     model.versions().copyTo(versions);
-    peerMessage.carryVersions(versions, model.versions().own(), model.gossip().trim());
+    peerMessage.carryVersions(versions, model.versions().own(), model.gossip().integral());
     peerMessage.carryParameters(contents.vector(), contents.from(), contents.to());
     peerMessage.vouch();
     if (algorithm.isPush(kind)) {

@@ -34,7 +34,7 @@ final class BufferedMetadata {
       kept.put(peerMessage.source(), peerMessage.handOverMetadata());
       learnOfMixed(effects);
     } else {
-      model.learn(peerMessage.news(), INTEGRAL_WEIGHT, false, effects);
+      model.learn(peerMessage.metadata(), INTEGRAL_WEIGHT, false, effects);
     }
   }
 
@@ -48,22 +48,22 @@ final class BufferedMetadata {
 
   void save(StateWriter out) {
     out.putInt(kept.size());
-    kept.values().forEach(news -> news.save(out));
+    kept.values().forEach(metadata -> metadata.save(out));
   }
 
   void restore(StateReader in) {
     for (int left = in.getInt(); left > 0; left--) {
-      SourceMetadata news = new SourceMetadata();
-      news.restore(in);
-      kept.put(news.source(), news);
+      SourceMetadata metadata = new SourceMetadata();
+      metadata.restore(in);
+      kept.put(metadata.source(), metadata);
     }
   }
 
   private void learnOfMixed(LearnerEffects effects) {
     for (int source = algorithm.nextMixed(); source >= 0; source = algorithm.nextMixed()) {
-      SourceMetadata news = kept.remove(source);
-      if (news != null) {
-        model.learn(news, 0, false, effects);
+      SourceMetadata metadata = kept.remove(source);
+      if (metadata != null) {
+        model.learn(metadata, 0, false, effects);
       }
     }
   }

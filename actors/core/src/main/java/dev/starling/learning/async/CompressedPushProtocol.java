@@ -27,7 +27,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
   private static final int MOST_WAITING = 6;
 
   private final AsyncProtocol messages;
-  private final AsyncSender post;
+  private final AsyncSender sender;
   private final MixedModel model;
   private final CompressedPush algorithm;
   private final int[] kinds;
@@ -46,7 +46,7 @@ public final class CompressedPushProtocol implements GossipProtocol {
     this.algorithm = algorithm;
     algorithm.beginWith(model.theta());
     messages = new AsyncProtocol(settings, algorithm, peers, model, incarnation);
-    post = messages.post();
+    sender = messages.sender();
     kinds = algorithm.choices();
     budget = new LinkBudget(Arrays.stream(kinds).map(algorithm::endOf).toArray());
     // Slowing the updates does not lower a fixed gossip rate.
@@ -106,14 +106,14 @@ public final class CompressedPushProtocol implements GossipProtocol {
       model.counters().increment(LearnerCounter.PUSHES_BUSY);
       return;
     }
-    if (!post.isSending()) {
+    if (!sender.isSending()) {
       leavingSinceNs = nowNs;
     }
-    int waiting = post.waiting();
-    post.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
+    int waiting = sender.waiting();
+    sender.add(peer, algorithm.takeKind(peer, kinds[budget.choice()]));
     // A push to that peer may already be queued.
-    model.counters().add(LearnerCounter.PUSHES_BUSY, post.waiting() == waiting ? 1 : 0);
-    post.sendNext(effects);
+    model.counters().add(LearnerCounter.PUSHES_BUSY, sender.waiting() == waiting ? 1 : 0);
+    sender.sendNext(effects);
   }
 
   @Override
@@ -132,15 +132,15 @@ public final class CompressedPushProtocol implements GossipProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    if (post.leaving().isPush() && outcome != Offer.SENT) {
-      algorithm.onUnsent(post.leaving().target());
-    } else if (post.leaving().isPush()) {
+    if (sender.leaving().isPush() && outcome != Offer.SENT) {
+      algorithm.onUnsent(sender.leaving().target());
+    } else if (sender.leaving().isPush()) {
       int before = budget.choice();
       model.gossip().onSent(nowNs - leavingSinceNs);
       budget.onSent(
-          post.wordsLeaving(), nowNs - leavingSinceNs, model.gossip().gossipRate(), isJammed());
+          sender.wordsLeaving(), nowNs - leavingSinceNs, model.gossip().gossipRate(), isJammed());
       if (budget.choice() > before) {
-        post.discard();
+        sender.discard();
       }
     }
     leavingSinceNs = nowNs;
@@ -173,6 +173,6 @@ public final class CompressedPushProtocol implements GossipProtocol {
   }
 
   private boolean isJammed() {
-    return post.waiting() >= Math.max(1, Math.min(MOST_WAITING, algorithm.neighbours()));
+    return sender.waiting() >= Math.max(1, Math.min(MOST_WAITING, algorithm.neighbours()));
   }
 }

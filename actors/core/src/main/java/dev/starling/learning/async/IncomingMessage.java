@@ -13,7 +13,7 @@ import org.agrona.collections.IntHashSet;
  */
 final class IncomingMessage implements AutoCloseable {
   private final Contents contents;
-  private SourceMetadata news = new SourceMetadata();
+  private SourceMetadata metadata = new SourceMetadata();
   private final IntHashSet offsets = new IntHashSet();
   private boolean isOpen;
   private int source;
@@ -35,7 +35,7 @@ final class IncomingMessage implements AutoCloseable {
     sequence = frame.pushSequence();
     hasNumber = false;
     offsets.clear();
-    news.begin(frame, known);
+    metadata.begin(frame, known);
   }
 
   void release() {
@@ -67,14 +67,14 @@ final class IncomingMessage implements AutoCloseable {
     usedAt = now;
   }
 
-  SourceMetadata news() {
-    return news;
+  SourceMetadata metadata() {
+    return metadata;
   }
 
   /** Returns the metadata and transfers its ownership to the caller. */
   SourceMetadata handOverMetadata() {
-    SourceMetadata given = news;
-    news = new SourceMetadata();
+    SourceMetadata given = metadata;
+    metadata = new SourceMetadata();
     return given;
   }
 
@@ -90,10 +90,10 @@ final class IncomingMessage implements AutoCloseable {
 
   /** Adds a version frame, and returns whether it was the next one expected. */
   boolean takeVersions(FrameView frame) {
-    if (!news.expects(frame)) {
+    if (!metadata.expects(frame)) {
       return false;
     }
-    news.take(frame);
+    metadata.take(frame);
     return true;
   }
 
@@ -110,7 +110,7 @@ final class IncomingMessage implements AutoCloseable {
   }
 
   boolean isWhole() {
-    return hasNumber && missing == 0 && news.isComplete();
+    return hasNumber && missing == 0 && metadata.isComplete();
   }
 
   @Override

@@ -17,7 +17,7 @@ import dev.starling.version.VersionVector;
  */
 final class AnsweredExchange implements AutoCloseable {
   private final ParameterView slice = new ParameterView();
-  private final SourceMetadata news = new SourceMetadata();
+  private final SourceMetadata metadata = new SourceMetadata();
 
   private boolean open;
   private boolean settled;
@@ -85,8 +85,8 @@ final class AnsweredExchange implements AutoCloseable {
     usedNs = nowNs;
   }
 
-  SourceMetadata news() {
-    return news;
+  SourceMetadata metadata() {
+    return metadata;
   }
 
   boolean isReplacing() {
@@ -129,14 +129,14 @@ final class AnsweredExchange implements AutoCloseable {
 
   boolean expectsVersions(FrameView frame, VersionVector known) {
     if (!hasMetadata) {
-      news.begin(frame, known);
+      metadata.begin(frame, known);
       hasMetadata = true;
     }
-    return news.expects(frame);
+    return metadata.expects(frame);
   }
 
   boolean expectsParameters(FrameView frame) {
-    return hasMetadata && news.isComplete() && frame.offset() == received;
+    return hasMetadata && metadata.isComplete() && frame.offset() == received;
   }
 
   /** Adds half the difference between the peer's slice and θ to θ, and stores that amount. */
@@ -189,6 +189,6 @@ final class AnsweredExchange implements AutoCloseable {
     }
     model.versions().copyTo(ownVersions);
     ownVersion = model.versions().own();
-    ownIntegral = model.gossip().trim();
+    ownIntegral = model.gossip().integral();
   }
 }

@@ -24,7 +24,7 @@ final class AnsweredExchanges implements AutoCloseable {
   private final MixedModel model;
   private final MessageOutbox outbox;
   private final LearnerCounters counters;
-  private final FrameValidator judge;
+  private final FrameValidator validator;
   private final long timeoutNs;
   private final AnsweredExchange[] slots;
   private long lastTicket;
@@ -36,12 +36,12 @@ final class AnsweredExchanges implements AutoCloseable {
       GossipSettings settings,
       MixedModel model,
       MessageOutbox outbox,
-      FrameValidator judge,
+      FrameValidator validator,
       int incarnation) {
     this.model = model;
     this.outbox = outbox;
     this.counters = model.counters();
-    this.judge = judge;
+    this.validator = validator;
     this.timeoutNs = settings.exchangeTimeoutNs();
     this.lastTicket = Version.of(incarnation, 0);
     slots = new AnsweredExchange[settings.exchangeSlots()];
@@ -102,7 +102,7 @@ final class AnsweredExchanges implements AutoCloseable {
       return GossipProtocol.Mixed.NOTHING;
     }
     boolean replaced = slot.isReplacing();
-    model.learn(slot.news(), replaced ? 1 : ExchangeProtocol.WEIGHT, replaced, effects);
+    model.learn(slot.metadata(), replaced ? 1 : ExchangeProtocol.WEIGHT, replaced, effects);
     settle(slot);
     return replaced ? GossipProtocol.Mixed.REPLACEMENT : GossipProtocol.Mixed.MODEL;
   }
@@ -185,11 +185,11 @@ final class AnsweredExchanges implements AutoCloseable {
   }
 
   private void takeVersions(AnsweredExchange slot, FrameView frame) {
-    if (judge.claimsOurFuture(frame)) {
+    if (validator.claimsFutureVersion(frame)) {
       model.counters().increment(LearnerCounter.FRAMES_IMPOSSIBLE);
       settlePartly(slot);
     } else if (slot.expectsVersions(frame, model.versions())) {
-      slot.news().take(frame);
+      slot.metadata().take(frame);
     } else {
       counters.increment(LearnerCounter.FRAMES_STALE);
     }

@@ -57,7 +57,7 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   private final MixedModel model;
   private final LearnerCounters counters;
-  private final FrameValidator judge;
+  private final FrameValidator validator;
   private final MessageOutbox outbox;
   private final StartedExchange started;
   private final AnsweredExchanges answered;
@@ -68,11 +68,11 @@ public final class ExchangeProtocol implements GossipProtocol {
   public ExchangeProtocol(GossipSettings settings, MixedModel model, int incarnation) {
     this.model = model;
     this.counters = model.counters();
-    this.judge = new FrameValidator(model.versions(), model.parameters());
+    this.validator = new FrameValidator(model.versions(), model.parameters());
     this.outbox = new MessageOutbox(counters);
     this.started =
-        new StartedExchange(model, outbox, judge, settings.exchangeTimeoutNs(), incarnation);
-    this.answered = new AnsweredExchanges(settings, model, outbox, judge, incarnation);
+        new StartedExchange(model, outbox, validator, settings.exchangeTimeoutNs(), incarnation);
+    this.answered = new AnsweredExchanges(settings, model, outbox, validator, incarnation);
     this.versions = new long[model.versions().count()];
   }
 
@@ -110,11 +110,11 @@ public final class ExchangeProtocol implements GossipProtocol {
 
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
-    if (!judge.isWellFormed(frame)) {
+    if (!validator.isWellFormed(frame)) {
       counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
-    if (frame.kind() == FrameKind.REQUEST && judge.isOutlived(frame)) {
+    if (frame.kind() == FrameKind.REQUEST && validator.isSuperseded(frame)) {
       counters.increment(LearnerCounter.FRAMES_OUTLIVED);
       return Mixed.NOTHING;
     }
@@ -207,7 +207,7 @@ public final class ExchangeProtocol implements GossipProtocol {
           return false;
         }
         model.versions().copyTo(versions);
-        peerMessage.carryVersions(versions, model.versions().own(), model.gossip().trim());
+        peerMessage.carryVersions(versions, model.versions().own(), model.gossip().integral());
         peerMessage.carryParameters(model.theta(), 0, model.parameters());
         return true;
       }

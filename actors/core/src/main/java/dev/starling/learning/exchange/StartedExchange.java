@@ -26,9 +26,9 @@ final class StartedExchange {
   private final MixedModel model;
   private final MessageOutbox outbox;
   private final LearnerCounters counters;
-  private final FrameValidator judge;
+  private final FrameValidator validator;
   private final long timeoutNs;
-  private final SourceMetadata news = new SourceMetadata();
+  private final SourceMetadata metadata = new SourceMetadata();
 
   private Phase phase = Phase.IDLE;
   private int peer;
@@ -43,13 +43,13 @@ final class StartedExchange {
   StartedExchange(
       MixedModel model,
       MessageOutbox outbox,
-      FrameValidator judge,
+      FrameValidator validator,
       long timeoutNs,
       int incarnation) {
     this.model = model;
     this.outbox = outbox;
     this.counters = model.counters();
-    this.judge = judge;
+    this.validator = validator;
     this.timeoutNs = timeoutNs;
     this.id = Version.of(incarnation, 0);
   }
@@ -199,13 +199,13 @@ final class StartedExchange {
 
   private void takeVersions(FrameView frame) {
     if (!hasMetadata) {
-      news.begin(frame, model.versions());
+      metadata.begin(frame, model.versions());
       hasMetadata = true;
     }
-    if (judge.claimsOurFuture(frame)) {
+    if (validator.claimsFutureVersion(frame)) {
       model.counters().increment(LearnerCounter.FRAMES_IMPOSSIBLE);
-    } else if (news.expects(frame)) {
-      news.take(frame);
+    } else if (metadata.expects(frame)) {
+      metadata.take(frame);
     } else {
       counters.increment(LearnerCounter.FRAMES_STALE);
     }
@@ -229,11 +229,11 @@ final class StartedExchange {
     counters.increment(LearnerCounter.EXCHANGES_COMPLETED);
     model.gossip().onSent(nowNs - begunNs);
     outbox.add(PeerMessage.Type.RECEIPT, peer, ticket, 0);
-    if (end < model.parameters() || !hasMetadata || !news.isComplete()) {
+    if (end < model.parameters() || !hasMetadata || !metadata.isComplete()) {
       model.counters().increment(LearnerCounter.PUSHES_PARTIAL);
       return GossipProtocol.Mixed.NOTHING;
     }
-    model.learn(news, ExchangeProtocol.WEIGHT, false, effects);
+    model.learn(metadata, ExchangeProtocol.WEIGHT, false, effects);
     return GossipProtocol.Mixed.MODEL;
   }
 

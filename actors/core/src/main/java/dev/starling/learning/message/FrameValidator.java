@@ -36,7 +36,7 @@ public final class FrameValidator {
   }
 
   /** Whether the frame's versions claim an update that the receiver has not made. */
-  public boolean claimsOurFuture(FrameView frame) {
+  public boolean claimsFutureVersion(FrameView frame) {
     int index = known.ownColumn() - frame.offset();
     return known.ownColumn() >= 0
         && index >= 0
@@ -49,7 +49,7 @@ public final class FrameValidator {
    * that was paused or partitioned, and that has missed its peers' progress since. Always false for
    * an untracked source.
    */
-  public boolean isOutlived(FrameView frame) {
+  public boolean isSuperseded(FrameView frame) {
     return Version.incarnation(frame.sourceVersion())
         < Version.incarnation(known.of(frame.source()));
   }

@@ -21,7 +21,7 @@ public final class SourceMetadata implements ReceivedVersions {
   private long staleness;
   private boolean wasHeardBefore;
   private boolean isWithoutGap;
-  private double trim;
+  private double integral;
   private int next;
 
   /** Starts from a message's first frame; {@code known} is the receiver's version vector. */
@@ -31,7 +31,7 @@ public final class SourceMetadata implements ReceivedVersions {
     }
     source = frame.source();
     sourceVersion = frame.sourceVersion();
-    trim = frame.capacityIntegral();
+    integral = frame.capacityIntegral();
     long knownVersion = known.of(source);
     wasHeardBefore = knownVersion != Version.NONE;
     isWithoutGap = !known.isCatchingUp();
@@ -119,8 +119,8 @@ public final class SourceMetadata implements ReceivedVersions {
   }
 
   /** Returns the integral term of the source's rate controller. */
-  public double trim() {
-    return trim;
+  public double integral() {
+    return integral;
   }
 
   /** Saves all fields. Requires {@link #isComplete()}. */
@@ -129,7 +129,7 @@ public final class SourceMetadata implements ReceivedVersions {
     out.putLong(sourceVersion);
     out.putLong(staleness);
     out.putInt((wasHeardBefore ? 1 : 0) + (isWithoutGap ? 2 : 0));
-    out.putDouble(trim);
+    out.putDouble(integral);
     out.putInt(versions.length);
     for (long version : versions()) {
       out.putLong(version);
@@ -143,7 +143,7 @@ public final class SourceMetadata implements ReceivedVersions {
     int flags = in.getInt();
     wasHeardBefore = (flags & 1) != 0;
     isWithoutGap = (flags & 2) != 0;
-    trim = in.getDouble();
+    integral = in.getDouble();
     versions = new long[in.getInt()];
     lent = null;
     next = versions.length;

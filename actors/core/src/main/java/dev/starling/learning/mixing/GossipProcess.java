@@ -167,8 +167,8 @@ public final class GossipProcess {
   }
 
   /** Returns the rate controller's integral term I, piggybacked on each model. */
-  public double trim() {
-    return capacity.trim();
+  public double integral() {
+    return capacity.integral();
   }
 
   /** Returns the last estimate r̂ of updates per second per learner. */
@@ -196,7 +196,7 @@ public final class GossipProcess {
     out.putLong(windowEndNs - nowNs);
     out.putDouble(updateRate);
     out.putDouble(gossipRate);
-    out.putDouble(capacity.trim());
+    out.putDouble(capacity.integral());
   }
 
   /** Restores the saved state; {@link #resume} then schedules the next tick. */

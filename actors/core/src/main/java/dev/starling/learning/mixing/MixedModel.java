@@ -82,11 +82,11 @@ public final class MixedModel {
     return firstModels.isGathering() ? 1 : 0;
   }
 
-  /** Returns the mixing weight w for the model that {@code news} describes. */
-  public double weightOf(SourceMetadata news) {
+  /** Returns the mixing weight w for the model that {@code metadata} describes. */
+  public double weightOf(SourceMetadata metadata) {
     return firstModels.isGathering()
         ? firstModels.nextWeight()
-        : mixing.weight(versions, news.sourceVersion(), news);
+        : mixing.weight(versions, metadata.sourceVersion(), metadata);
   }
 
   /**
@@ -96,26 +96,27 @@ public final class MixedModel {
    * @param replaced whether the model replaced θ, in which case its versions replace the peers'
    *     entries too
    */
-  public void learn(SourceMetadata news, double weight, boolean replaced, LearnerEffects effects) {
+  public void learn(
+      SourceMetadata metadata, double weight, boolean replaced, LearnerEffects effects) {
     counters.increment(LearnerCounter.PUSHES_MIXED);
-    int column = versions.origins().columnOf(news.source());
+    int column = versions.origins().columnOf(metadata.source());
     boolean isTracked = column >= 0;
     if (!gossip.relaysVersions()) {
-      news.keepOnly(column);
+      metadata.keepOnly(column);
     }
-    boolean isSample = isTracked && news.isWithoutGap();
+    boolean isSample = isTracked && metadata.isWithoutGap();
     if (isSample) {
-      effects.record(LearnerEffects.Measure.STALENESS_SAMPLE, (double) news.staleness());
+      effects.record(LearnerEffects.Measure.STALENESS_SAMPLE, (double) metadata.staleness());
     }
     // On first contact the source's whole history counts as staleness, which says nothing about
     // the gossip rate.
-    boolean isTelling = isSample && news.wasHeardBefore();
-    gossip.onMixed(isTelling ? news.staleness() : Double.NaN, weight, news.trim());
+    boolean isUsable = isSample && metadata.wasHeardBefore();
+    gossip.onMixed(isUsable ? metadata.staleness() : Double.NaN, weight, metadata.integral());
     if (replaced) {
-      versions.replace(news.versions());
+      versions.replace(metadata.versions());
     } else {
       boolean catchesUp = versions.isCatchingUp();
-      news.raise(versions);
+      metadata.raise(versions);
       if (catchesUp) {
         rates.onCaughtUp(versions);
       } else {

@@ -10,7 +10,7 @@ public final class RoundTimeout {
   private static final long SHORTEST_NS = 50_000_000;
 
   private final long longestNs;
-  private long usualNs = SHORTEST_NS;
+  private long baseNs = SHORTEST_NS;
   private long timeoutNs = SHORTEST_NS;
   private long heardNs;
 
@@ -29,7 +29,7 @@ public final class RoundTimeout {
   /** Restarts the timer and resets the backoff: expected data arrived, so any next loss is new. */
   public void hearNext(long nowNs) {
     heardNs = nowNs;
-    timeoutNs = usualNs;
+    timeoutNs = baseNs;
   }
 
   /** Whether the timeout has expired. If so, doubles it and restarts the timer. */
@@ -45,15 +45,15 @@ public final class RoundTimeout {
 
   /** Raises the base timeout after a duplicate, which suggests a premature retransmission. */
   public void hearAgain() {
-    usualNs = Math.max(usualNs, reachedNs);
-    timeoutNs = Math.max(timeoutNs, usualNs);
+    baseNs = Math.max(baseNs, reachedNs);
+    timeoutNs = Math.max(timeoutNs, baseNs);
     reachedNs = 0;
   }
 
   /** Decays the base timeout after a completed exchange. */
   public void ease() {
-    usualNs = Math.max(SHORTEST_NS, usualNs - usualNs / 8);
-    timeoutNs = usualNs;
+    baseNs = Math.max(SHORTEST_NS, baseNs - baseNs / 8);
+    timeoutNs = baseNs;
   }
 
   /** Returns the time of the next timeout check. */

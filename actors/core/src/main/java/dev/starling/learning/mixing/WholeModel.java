@@ -16,7 +16,7 @@ public final class WholeModel {
 
   private final MixedModel model;
   private final ParameterVector arriving;
-  private final SourceMetadata news = new SourceMetadata();
+  private final SourceMetadata metadata = new SourceMetadata();
   private final long[] versions;
   private int giver = NOBODY;
   private boolean hasMetadata;
@@ -59,15 +59,15 @@ public final class WholeModel {
     }
     if (frame.carriesVersions()) {
       if (!hasMetadata) {
-        news.begin(frame, model.versions());
+        metadata.begin(frame, model.versions());
         hasMetadata = true;
       }
-      if (news.expects(frame)) {
-        news.take(frame);
+      if (metadata.expects(frame)) {
+        metadata.take(frame);
       }
       return false;
     }
-    if (!hasMetadata || !news.isComplete() || frame.offset() != taken) {
+    if (!hasMetadata || !metadata.isComplete() || frame.offset() != taken) {
       return false;
     }
     Kernels.clear(arriving, taken, frame.length());
@@ -78,7 +78,7 @@ public final class WholeModel {
     }
     forget();
     model.theta().copyFrom(arriving);
-    model.learn(news, 1, true, effects);
+    model.learn(metadata, 1, true, effects);
     return true;
   }
 

@@ -11,7 +11,7 @@ import dev.starling.version.VersionVector;
  * thread.
  */
 final class IncomingPush {
-  private final SourceMetadata news = new SourceMetadata();
+  private final SourceMetadata metadata = new SourceMetadata();
 
   private int parameters;
   private double weight;
@@ -23,7 +23,7 @@ final class IncomingPush {
    * @param length the length of θ
    */
   void begin(FrameView frame, VersionVector known, int length) {
-    news.begin(frame, known);
+    metadata.begin(frame, known);
     parameters = length;
     weight = 0;
     nextParameter = 0;
@@ -31,8 +31,8 @@ final class IncomingPush {
 
   boolean expects(FrameView frame) {
     return frame.kind() == FrameKind.PUSH_VERSIONS
-        ? news.expects(frame)
-        : frame.offset() == nextParameter && news.isComplete();
+        ? metadata.expects(frame)
+        : frame.offset() == nextParameter && metadata.isComplete();
   }
 
   /** Counts {@code count} parameters as mixed. */
@@ -41,12 +41,12 @@ final class IncomingPush {
   }
 
   boolean isComplete() {
-    return news.isComplete() && nextParameter == parameters;
+    return metadata.isComplete() && nextParameter == parameters;
   }
 
   /** Returns the sender's metadata. */
-  SourceMetadata news() {
-    return news;
+  SourceMetadata metadata() {
+    return metadata;
   }
 
   /** Returns the mixing weight w, which is fixed once the push's versions are known. */

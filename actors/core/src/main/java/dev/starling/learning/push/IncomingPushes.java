@@ -27,7 +27,7 @@ final class IncomingPushes {
 
   private final VersionVector known;
   private final int parameters;
-  private final FrameValidator judge;
+  private final FrameValidator validator;
   private final LearnerCounters counters;
 
   private final int slots;
@@ -56,7 +56,7 @@ final class IncomingPushes {
     this.blocks = blocks;
     this.known = known;
     this.parameters = parameters;
-    this.judge = new FrameValidator(known, parameters);
+    this.validator = new FrameValidator(known, parameters);
     this.counters = counters;
     slots = slotCount;
     table = new long[2 * slots];
@@ -71,7 +71,7 @@ final class IncomingPushes {
    * @return the push, valid until it ends, or null if the frame is rejected
    */
   IncomingPush accept(FrameView frame) {
-    if (!isOfPush(frame) || !judge.isWellFormed(frame)) {
+    if (!isOfPush(frame) || !validator.isWellFormed(frame)) {
       counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return null;
     }
@@ -82,17 +82,17 @@ final class IncomingPushes {
       return null;
     }
     if (frame.kind() == FrameKind.PUSH_VERSIONS) {
-      if (judge.claimsOurFuture(frame)) {
+      if (validator.claimsFutureVersion(frame)) {
         counters.increment(LearnerCounter.FRAMES_IMPOSSIBLE);
         abandon();
         return null;
       }
-      if (judge.isOutlived(frame)) {
+      if (validator.isSuperseded(frame)) {
         counters.increment(LearnerCounter.FRAMES_OUTLIVED);
         abandon();
         return null;
       }
-      push.news().take(frame);
+      push.metadata().take(frame);
     }
     return push;
   }

@@ -77,9 +77,9 @@ public final class PushProtocol implements GossipProtocol {
       return Mixed.NOTHING;
     }
     if (frame.kind() == FrameKind.PUSH_VERSIONS) {
-      if (push.news().isComplete()) {
+      if (push.metadata().isComplete()) {
         // A diverged model has nothing worth keeping: it is replaced.
-        push.fixWeight(replacing ? 1 : model.weightOf(push.news()));
+        push.fixWeight(replacing ? 1 : model.weightOf(push.metadata()));
         ParameterView lent = frame.lentParameters();
         // Invalid parameters are rejected and counted when their own frame arrives.
         if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
@@ -96,7 +96,7 @@ public final class PushProtocol implements GossipProtocol {
     if (!push.isComplete()) {
       return Mixed.NOTHING;
     }
-    model.learn(push.news(), push.weight(), replacing, effects);
+    model.learn(push.metadata(), push.weight(), replacing, effects);
     incoming.finish();
     return replacing ? Mixed.REPLACEMENT : Mixed.MODEL;
   }

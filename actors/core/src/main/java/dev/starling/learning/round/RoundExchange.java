@@ -17,7 +17,7 @@ final class RoundExchange {
   private final RoundReading reading;
   private final RoundOffer offer;
   private final RoundSum sum;
-  private final RoundSender post;
+  private final RoundSender sender;
   private boolean isOffered;
   private boolean isBroken;
 
@@ -29,7 +29,7 @@ final class RoundExchange {
       RoundReading reading,
       RoundOffer offer,
       RoundSum sum,
-      RoundSender post) {
+      RoundSender sender) {
     this.model = model;
     this.attack = attack;
     this.epoch = epoch;
@@ -37,7 +37,7 @@ final class RoundExchange {
     this.reading = reading;
     this.offer = offer;
     this.sum = sum;
-    this.post = post;
+    this.sender = sender;
   }
 
   /** Returns the label that identifies this exchange in frames. */
@@ -80,7 +80,7 @@ final class RoundExchange {
    *     not finite
    */
   boolean offerOwn() {
-    if (!offer.isFree() || post.isOfferLeaving()) {
+    if (!offer.isFree() || sender.isOfferLeaving()) {
       return false;
     }
     if (plan.isFirstStage()) {

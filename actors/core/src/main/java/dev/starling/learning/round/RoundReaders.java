@@ -11,7 +11,7 @@ final class RoundReaders {
   private final LearnerCounters rounds;
   private final MembershipEpoch epoch;
   private final RoundOffer offer;
-  private final RoundSender post;
+  private final RoundSender sender;
 
   /** Maps a reader to the label of the unpublished exchange that it is waiting for. */
   private final Int2ObjectHashMap<Long> waiting = new Int2ObjectHashMap<>();
@@ -19,11 +19,12 @@ final class RoundReaders {
   /** Label of the latest exchange that a peer needs from this learner. */
   private long wanted = RoundOffer.NONE;
 
-  RoundReaders(LearnerCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender post) {
+  RoundReaders(
+      LearnerCounters rounds, MembershipEpoch epoch, RoundOffer offer, RoundSender sender) {
     this.rounds = rounds;
     this.epoch = epoch;
     this.offer = offer;
-    this.post = post;
+    this.sender = sender;
   }
 
   /** Drops all pending requests. */
@@ -61,11 +62,11 @@ final class RoundReaders {
       if ((frame.value() & RoundReading.EARLY) == 0) {
         want(asked);
       } else if (isResting) {
-        post.addOnce(PeerMessage.Type.GONE, reader, asked, epoch.value(0));
+        sender.addOnce(PeerMessage.Type.GONE, reader, asked, epoch.value(0));
       }
     } else if (asked < offer.label()) {
       // The reader already received that vector, unless it restarted unnoticed.
-      post.addOnce(PeerMessage.Type.GONE, reader, next, epoch.value(0));
+      sender.addOnce(PeerMessage.Type.GONE, reader, next, epoch.value(0));
     } else if (offer.isFor(reader)) {
       answer(reader, (int) (frame.value() & ~RoundReading.EARLY));
     }
@@ -87,12 +88,12 @@ final class RoundReaders {
     for (int reader : offer.readers()) {
       if (offer.isFor(reader)) {
         rounds.increment(LearnerCounter.EXCHANGE_QUERIES);
-        post.addOnce(PeerMessage.Type.QUERY, reader, offer.label(), epoch.value(0));
+        sender.addOnce(PeerMessage.Type.QUERY, reader, offer.label(), epoch.value(0));
       }
     }
   }
 
   private void answer(int reader, int from) {
-    post.addOnce(PeerMessage.Type.MODEL, reader, offer.label(), from);
+    sender.addOnce(PeerMessage.Type.MODEL, reader, offer.label(), from);
   }
 }

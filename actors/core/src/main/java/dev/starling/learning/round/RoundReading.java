@@ -17,7 +17,7 @@ final class RoundReading {
   private final MembershipEpoch epoch;
   private final RoundPlan plan;
   private final RoundSum sum;
-  private final RoundSender post;
+  private final RoundSender sender;
   private boolean isAsked;
 
   /** True if an in-neighbour has finished training and serves models only on request. */
@@ -28,12 +28,12 @@ final class RoundReading {
       MembershipEpoch epoch,
       RoundPlan plan,
       RoundSum sum,
-      RoundSender post) {
+      RoundSender sender) {
     this.counters = counters;
     this.epoch = epoch;
     this.plan = plan;
     this.sum = sum;
-    this.post = post;
+    this.sender = sender;
   }
 
   private long label() {
@@ -65,7 +65,7 @@ final class RoundReading {
     isAsked = true;
     counters.increment(LearnerCounter.EXCHANGES_BEGUN);
     for (int source : sum.sources()) {
-      post.add(
+      sender.add(
           PeerMessage.Type.REQUEST, source, label(), epoch.value(0) | (plan.isDue() ? 0 : EARLY));
     }
   }
@@ -89,7 +89,7 @@ final class RoundReading {
     counters.increment(LearnerCounter.FRAMES_MIXED);
     if (sum.has(frame.source())) {
       counters.increment(LearnerCounter.PUSHES_MIXED);
-      post.add(PeerMessage.Type.RECEIPT, frame.source(), label(), 0);
+      sender.add(PeerMessage.Type.RECEIPT, frame.source(), label(), 0);
     }
     return true;
   }
@@ -131,7 +131,7 @@ final class RoundReading {
     long asked = frame.pushSequence();
     boolean isNext = isAsked && asked == label();
     if (asked < label() || (isNext && sum.has(source))) {
-      post.addOnce(PeerMessage.Type.RECEIPT, source, asked, 0);
+      sender.addOnce(PeerMessage.Type.RECEIPT, source, asked, 0);
     } else if (isNext && sum.taken(source) >= 0) {
       askAgain(source);
     }
@@ -139,7 +139,7 @@ final class RoundReading {
 
   private void askAgain(int source) {
     if (!sum.has(source)) {
-      post.addOnce(PeerMessage.Type.REQUEST, source, label(), epoch.value(sum.taken(source)));
+      sender.addOnce(PeerMessage.Type.REQUEST, source, label(), epoch.value(sum.taken(source)));
     }
   }
 }

@@ -18,9 +18,9 @@ final class RoundStateMachine {
   private final RoundAlgorithm algorithm;
   private final Topology topology;
   private final LivePeers peers;
-  private final RoundTimeout patience;
+  private final RoundTimeout timeout;
   private final RoundOffer offer;
-  private final RoundSender post;
+  private final RoundSender sender;
   private final RoundPlan plan;
   private final MembershipEpoch epoch = new MembershipEpoch();
   private final RoundReading reading;
@@ -40,21 +40,22 @@ final class RoundStateMachine {
       RoundAlgorithm algorithm,
       Topology topology,
       LivePeers peers,
-      RoundTimeout patience,
+      RoundTimeout timeout,
       RoundOffer offer,
       RoundSum sum,
-      RoundSender post) {
+      RoundSender sender) {
     this.model = model;
     this.algorithm = algorithm;
     this.topology = topology;
     this.peers = peers;
-    this.patience = patience;
+    this.timeout = timeout;
     this.offer = offer;
-    this.post = post;
+    this.sender = sender;
     plan = new RoundPlan(algorithm);
-    reading = new RoundReading(model.counters(), epoch, plan, sum, post);
-    exchange = new RoundExchange(model, algorithm.attack(), epoch, plan, reading, offer, sum, post);
-    readers = new RoundReaders(model.counters(), epoch, offer, post);
+    reading = new RoundReading(model.counters(), epoch, plan, sum, sender);
+    exchange =
+        new RoundExchange(model, algorithm.attack(), epoch, plan, reading, offer, sum, sender);
+    readers = new RoundReaders(model.counters(), epoch, offer, sender);
   }
 
   /** Returns the label of the next exchange; 0 before the first membership epoch. */
@@ -121,7 +122,7 @@ final class RoundStateMachine {
     epoch.begin(next, new RoundMembers(model.versions().owner(), topology, peers, algorithm));
     plan.begin(epoch.members(), isUpdateOpen);
     isUpdateOpen = isUpdateOpen && plan.isDue();
-    post.clear();
+    sender.clear();
     exchange.beginEpoch();
     readers.beginEpoch();
     if (!isResting || isUpdateOpen) {
@@ -132,7 +133,7 @@ final class RoundStateMachine {
   /** Completes as many exchanges as possible without waiting. */
   void advance() {
     while (isDue() && isOffering() && exchange.isComplete() && isUseful()) {
-      patience.ease();
+      timeout.ease();
       isBack = isBack && reading.isAlone();
       exchange.finish();
       if (plan.isFirstStage() && (!isResting || plan.isDue())) {
@@ -191,9 +192,9 @@ final class RoundStateMachine {
       case MODEL_VERSIONS, MODEL_PARAMETERS, PACKED_MODEL -> {
         boolean isKnown = reading.has(frame);
         if (reading.add(frame)) {
-          patience.hearNext(nowNs);
+          timeout.hearNext(nowNs);
         } else if (isKnown) {
-          patience.hearAgain();
+          timeout.hearAgain();
         }
       }
       case RECEIPT -> offer.onReceipt(frame.source(), frame.pushSequence());
@@ -226,7 +227,7 @@ final class RoundStateMachine {
     if (its > epoch.number()) {
       beginEpoch(its);
     } else if (its < epoch.number()) {
-      post.addOnce(PeerMessage.Type.QUERY, frame.source(), exchange.label(), epoch.value(0));
+      sender.addOnce(PeerMessage.Type.QUERY, frame.source(), exchange.label(), epoch.value(0));
     }
     if (isBack && its == epoch.number() && frame.pushSequence() > exchange.label()) {
       // The peers missed this learner's restart, and are in the middle of an epoch that it cannot

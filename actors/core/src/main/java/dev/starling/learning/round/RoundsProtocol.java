@@ -51,13 +51,13 @@ import dev.starling.version.VersionVector;
  */
 public final class RoundsProtocol implements UpdateDrivenProtocol {
   private final LearnerCounters counters;
-  private final FrameValidator judge;
+  private final FrameValidator validator;
   private final LivePeers peers;
-  private final RoundTimeout patience;
+  private final RoundTimeout timeout;
   private final RoundOffer offer;
   private final RoundSum sum;
   private final WholeModel whole;
-  private final RoundSender post;
+  private final RoundSender sender;
   private final RoundStateMachine lifecycle;
   private boolean takesPart;
 
@@ -69,8 +69,8 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       MixedModel model) {
     this.peers = peers;
     counters = model.counters();
-    judge = new FrameValidator(model.versions(), model.parameters());
-    patience = new RoundTimeout(settings.exchangeTimeoutNs());
+    validator = new FrameValidator(model.versions(), model.parameters());
+    timeout = new RoundTimeout(settings.exchangeTimeoutNs());
     offer = new RoundOffer(model.parameters(), model.versions().count());
     sum =
         new RoundSum(
@@ -78,9 +78,9 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     whole = new WholeModel(model, sum.vector());
     int capacity = Math.max(MessageOutbox.CAPACITY, 8 * topology.size());
     MessageOutbox outbox = new MessageOutbox(counters, capacity);
-    post = new RoundSender(outbox, offer, whole, counters);
+    sender = new RoundSender(outbox, offer, whole, counters);
     lifecycle =
-        new RoundStateMachine(model, algorithm, topology, peers, patience, offer, sum, post);
+        new RoundStateMachine(model, algorithm, topology, peers, timeout, offer, sum, sender);
   }
 
   /** Does nothing: in synchronous rounds the learner's own count is everyone's progress. */
@@ -121,38 +121,38 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       whole.forget();
       lifecycle.join();
     }
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     goOn(effects);
-    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
   }
 
   @Override
   public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
     lifecycle.rest(isLast);
     lifecycle.onUpdate();
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     goOn(effects);
   }
 
   @Override
   public void onModelLost(long nowNs, LearnerEffects effects) {
     abandonAll();
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     askForWhole(effects);
-    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
   }
 
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     if (!takesPart) {
-      if (patience.endsWait(nowNs)) {
+      if (timeout.endsWait(nowNs)) {
         askForWhole(effects);
       }
-    } else if (lifecycle.isUpdated() && patience.endsWait(nowNs)) {
+    } else if (lifecycle.isUpdated() && timeout.endsWait(nowNs)) {
       lifecycle.remind();
       goOn(effects);
     }
-    effects.wakeAt(Wake.GOSSIP, patience.nextNs(nowNs));
+    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
   }
 
   @Override
@@ -162,7 +162,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
-    if (!judge.isWellFormed(frame) || frame.pushSequence() < 0) {
+    if (!validator.isWellFormed(frame) || frame.pushSequence() < 0) {
       counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return Mixed.NOTHING;
     }
@@ -176,7 +176,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       return takeWhole(frame, nowNs, effects);
     }
     if (frame.kind() == FrameKind.REQUEST && frame.pushSequence() == RoundSender.WHOLE_MODEL) {
-      post.addOnce(PeerMessage.Type.MODEL, frame.source(), RoundSender.WHOLE_MODEL, 0);
+      sender.addOnce(PeerMessage.Type.MODEL, frame.source(), RoundSender.WHOLE_MODEL, 0);
     } else {
       lifecycle.onFrame(frame, nowNs);
     }
@@ -186,14 +186,14 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    post.onSent(outcome);
+    sender.onSent(outcome);
     goOn(effects);
   }
 
   @Override
   public void onPeersChanged(LivePeers changed, long nowNs, LearnerEffects effects) {
     if (takesPart && lifecycle.regroup()) {
-      patience.hear(nowNs);
+      timeout.hear(nowNs);
       goOn(effects);
     }
   }
@@ -202,7 +202,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   public void abandonAll() {
     takesPart = false;
     lifecycle.abandon();
-    post.clear();
+    sender.clear();
   }
 
   /** Saves no epoch number: a restarted learner starts its own epoch and then learns its peers'. */
@@ -228,15 +228,15 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     if (takesPart) {
       lifecycle.advance();
     }
-    post.sendNext(effects);
+    sender.sendNext(effects);
   }
 
   private void askForWhole(LearnerEffects effects) {
     int giver = peers.draw();
     if (giver >= 0) {
       whole.expectFrom(giver);
-      post.addOnce(PeerMessage.Type.REQUEST, giver, RoundSender.WHOLE_MODEL, 0);
-      post.sendNext(effects);
+      sender.addOnce(PeerMessage.Type.REQUEST, giver, RoundSender.WHOLE_MODEL, 0);
+      sender.sendNext(effects);
     }
   }
 
@@ -249,7 +249,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
         || !whole.isFrom(frame.source())) {
       return Mixed.NOTHING;
     }
-    patience.hear(nowNs);
+    timeout.hear(nowNs);
     return whole.take(frame, effects) ? Mixed.REPLACEMENT : Mixed.NOTHING;
   }
 }

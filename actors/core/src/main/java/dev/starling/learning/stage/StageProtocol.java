@@ -31,7 +31,7 @@ public final class StageProtocol implements GossipProtocol {
   private final MicroBatchScheduler passes;
   private final MixedModel model;
   private final FrameValidator check;
-  private final StageSender post;
+  private final StageSender sender;
   private boolean hasModel;
   private boolean isIdle;
 
@@ -44,7 +44,7 @@ public final class StageProtocol implements GossipProtocol {
     this.passes = passes;
     this.model = model;
     check = new FrameValidator(model.versions(), passes.longestMessage());
-    post = new StageSender(passes);
+    sender = new StageSender(passes);
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class StageProtocol implements GossipProtocol {
     } else {
       isIdle = true;
     }
-    post.to(effects).sendNext(model.versions().own());
+    sender.to(effects).sendNext(model.versions().own());
     effects.wakeAt(Wake.STEP, isIdle ? passes.nextExpiryNs(nowNs) : nowNs);
     return false;
   }
@@ -70,7 +70,7 @@ public final class StageProtocol implements GossipProtocol {
   @Override
   public void onStepped(long nowNs, LearnerEffects effects) {
     passes.onUpdated();
-    post.to(effects).sendNext(model.versions().own());
+    sender.to(effects).sendNext(model.versions().own());
     // Forward passes continue during a round. In other modes the learner schedules the next step,
     // since it may be too far ahead.
     if (between.isByUpdates()) {
@@ -87,7 +87,7 @@ public final class StageProtocol implements GossipProtocol {
   public Mixed onFrame(FrameView frame, boolean replacing, long nowNs, LearnerEffects effects) {
     if (frame.kind() != FrameKind.PASS && frame.kind() != FrameKind.PASS_GRADIENT) {
       passes.beforeChange(model.theta());
-      return between.onFrame(frame, replacing, nowNs, post.to(effects));
+      return between.onFrame(frame, replacing, nowNs, sender.to(effects));
     }
     if (!check.isWellFormed(frame)) {
       model.counters().increment(LearnerCounter.FRAMES_MALFORMED);
@@ -100,14 +100,14 @@ public final class StageProtocol implements GossipProtocol {
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
-    post.to(effects);
-    if (post.end()) {
+    sender.to(effects);
+    if (sender.end()) {
       passes.onSent(outcome != Offer.SENT);
     } else {
       passes.beforeChange(model.theta());
-      between.onSent(outcome, nowNs, post);
+      between.onSent(outcome, nowNs, sender);
     }
-    post.sendNext(model.versions().own());
+    sender.sendNext(model.versions().own());
   }
 
   @Override
@@ -143,7 +143,7 @@ public final class StageProtocol implements GossipProtocol {
   /** A push is sent at once or skipped; it would go stale if it queued behind micro-batches. */
   @Override
   public boolean isBusy() {
-    return between.isBusy() || post.isSending();
+    return between.isBusy() || sender.isSending();
   }
 
   @Override
@@ -159,18 +159,18 @@ public final class StageProtocol implements GossipProtocol {
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     passes.beforeChange(model.theta());
-    between.onTick(nowNs, post.to(effects));
+    between.onTick(nowNs, sender.to(effects));
   }
 
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
-    between.begin(peer, nowNs, post.to(effects));
+    between.begin(peer, nowNs, sender.to(effects));
   }
 
   @Override
   public void onStart(boolean isFinished, long nowNs, LearnerEffects effects) {
     hasModel = true;
-    between.onStart(isFinished, nowNs, post.to(effects));
+    between.onStart(isFinished, nowNs, sender.to(effects));
     if (isFinished) {
       effects.wakeAt(Wake.STEP, nowNs);
     }
@@ -179,19 +179,19 @@ public final class StageProtocol implements GossipProtocol {
   @Override
   public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
     passes.beforeChange(model.theta());
-    between.onUpdate(isLast, nowNs, post.to(effects));
+    between.onUpdate(isLast, nowNs, sender.to(effects));
   }
 
   @Override
   public void onModelLost(long nowNs, LearnerEffects effects) {
     hasModel = false;
-    between.onModelLost(nowNs, post.to(effects));
+    between.onModelLost(nowNs, sender.to(effects));
   }
 
   @Override
   public void onPeersChanged(LivePeers peers, long nowNs, LearnerEffects effects) {
     passes.beforeChange(model.theta());
-    between.onPeersChanged(peers, nowNs, post.to(effects));
+    between.onPeersChanged(peers, nowNs, sender.to(effects));
   }
 
   @Override

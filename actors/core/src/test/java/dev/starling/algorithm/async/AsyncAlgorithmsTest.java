@@ -24,8 +24,8 @@ class AsyncAlgorithmsTest {
   @MethodSource("names")
   void shouldGoOnFromWhatWasSavedAsIfItHadNeverStopped(String name) {
     long before = ParameterVector.liveBytes();
-    try (ClockLab one = ClockLab.ofRing(name, 0.1, SEED).rough(0.2, 20);
-        ClockLab other = ClockLab.ofRing(name, 0.1, SEED).rough(0.2, 20)) {
+    try (AsyncLab one = AsyncLab.ofRing(name, 0.1, SEED).rough(0.2, 20);
+        AsyncLab other = AsyncLab.ofRing(name, 0.1, SEED).rough(0.2, 20)) {
       one.run(300, 2);
       other.run(300, 2);
       other.saveAndRestore();
@@ -39,12 +39,13 @@ class AsyncAlgorithmsTest {
   @Test
   void shouldRefuseGraphsOnWhichAnAlgorithmWouldNotDoWhatItIsFor() {
     AlgorithmSpec fresh = AlgorithmRegistry.get("fresh-gradient");
-    AlgorithmSettings usual = fresh.defaults();
-    assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("directed-ring", 9, SEED), usual))
+    AlgorithmSettings defaults = fresh.defaults();
+    assertThatThrownBy(
+            () -> fresh.requireFits(Topologies.parse("directed-ring", 9, SEED), defaults))
         .hasMessageContaining("has a direction; ring");
-    assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("complete", 100, SEED), usual))
+    assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("complete", 100, SEED), defaults))
         .hasMessageContaining("learner 0 has 99; exponential");
-    assertThat(fresh.requireFits(Topologies.parse("complete", 1, SEED), usual)).isSameAs(fresh);
+    assertThat(fresh.requireFits(Topologies.parse("complete", 1, SEED), defaults)).isSameAs(fresh);
   }
 
   @Test
@@ -74,7 +75,7 @@ class AsyncAlgorithmsTest {
   void shouldTellOnlyOfModelsThatARobustRuleUsed() {
     AlgorithmSettings krum = TestSettings.of("swift", 1, 1, 0, 1).mixedBy("krum");
     Topology complete = Topologies.parse("complete", 5, SEED);
-    try (ClockLab lab = new ClockLab(krum, complete, new double[5], 0, SEED)) {
+    try (AsyncLab lab = new AsyncLab(krum, complete, new double[5], 0, SEED)) {
       lab.hand(1, 0, 0.1f, 0);
       lab.hand(2, 0, 0.25f, 0);
       lab.hand(3, 0, 0.3f, 0);

@@ -17,7 +17,7 @@ class FreshGradientTest {
   @CsvSource({"0, 0, 1", "0.5, 0, 1", "0, 200, 1", "0, 0, 5", "0.5, 200, 5"})
   void shouldSettleWhereItDoesWhateverBecomesOfMessages(double loss, int delay, int speed) {
     long seed = 11;
-    try (ClockLab lab = ClockLab.ofRing("fresh-gradient", 0.1, seed)) {
+    try (AsyncLab lab = AsyncLab.ofRing("fresh-gradient", 0.1, seed)) {
       lab.rough(loss, delay).run(30_000, speed);
       assertThat(lab.values()).as("seed " + seed).containsExactly(LIMIT, within(1e-4));
     }
@@ -27,7 +27,7 @@ class FreshGradientTest {
   @ParameterizedTest
   @CsvSource({"0.66, true", "0.67, false"})
   void shouldStayStableUpToTwiceTheOwnWeight(double size, boolean isStable) {
-    try (ClockLab lab = ClockLab.ofRing("fresh-gradient", size, 0)) {
+    try (AsyncLab lab = AsyncLab.ofRing("fresh-gradient", size, 0)) {
       for (int round = 0; round < 10_000; round++) {
         lab.updateAll(1);
       }

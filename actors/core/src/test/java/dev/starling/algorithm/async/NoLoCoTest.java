@@ -19,7 +19,7 @@ class NoLoCoTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void shouldTakeTheMeanOnTheWayOfAHeavyBallWhoeverMeets(long seed) {
-    try (ClockLab lab = lab(TestSettings.of("noloco", 4, 0.7, 0.5), 0.1, seed)) {
+    try (AsyncLab lab = lab(TestSettings.of("noloco", 4, 0.7, 0.5), 0.1, seed)) {
       for (double mean : MEANS) {
         for (int update = 0; update < 4; update++) {
           lab.updateAll(0);
@@ -31,7 +31,7 @@ class NoLoCoTest {
 
   @Test
   void shouldAverageInPairsWithoutMomentum() {
-    try (ClockLab lab = lab(TestSettings.of("noloco", 1, 1, 0), 1, 3)) {
+    try (AsyncLab lab = lab(TestSettings.of("noloco", 1, 1, 0), 1, 3)) {
       lab.updateAll(0);
       // A whole step takes each to its own optimum; then i and s − i, modulo 5, take their mean.
       List<double[]> pairings = new ArrayList<>();
@@ -48,9 +48,9 @@ class NoLoCoTest {
 
   @Test
   void shouldSendNothingBeforeItHasSteppedItself() {
-    try (ClockLab lab = lab(TestSettings.of("noloco", 1, 0.7, 0.5), 0, 0)) {
+    try (AsyncLab lab = lab(TestSettings.of("noloco", 1, 0.7, 0.5), 0, 0)) {
       List<Integer> targets = new ArrayList<>();
-      Outbox out = ClockLab.noting(targets);
+      Outbox out = AsyncLab.noting(targets);
       for (int update = 1; update < 9; update++) {
         lab.algorithms.get(0).onUpdate(lab.models[0], update, out);
       }
@@ -63,8 +63,8 @@ class NoLoCoTest {
     }
   }
 
-  private static ClockLab lab(AlgorithmSettings settings, double size, long seed) {
-    return new ClockLab(
+  private static AsyncLab lab(AlgorithmSettings settings, double size, long seed) {
+    return new AsyncLab(
         settings, Topologies.parse("complete", 5, seed), new double[] {0, 1, 2, 3, 4}, size, seed);
   }
 }

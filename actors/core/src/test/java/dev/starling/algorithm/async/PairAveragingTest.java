@@ -15,7 +15,7 @@ class PairAveragingTest {
   void shouldKeepTheSumWhateverBecomesOfMessages() {
     for (int seed = 0; seed < 1_000; seed++) {
       int learners = 3 + seed % 6;
-      try (ClockLab lab = still(learners, seed)) {
+      try (AsyncLab lab = still(learners, seed)) {
         double mean = lab.mean();
         lab.rough(0.1 * (seed % 8), seed % 30).run(200, 1 + seed % 4);
         // Whatever is owed is told with the next answer: all ask all again, and nothing is lost.
@@ -30,7 +30,7 @@ class PairAveragingTest {
   @Test
   void shouldKeepTheSumWhereAllComeBackFromTheirCheckpoints() {
     for (int seed = 0; seed < 100; seed++) {
-      try (ClockLab lab = still(5, seed)) {
+      try (AsyncLab lab = still(5, seed)) {
         lab.run(400, 1);
         lab.settle();
         double mean = lab.mean();
@@ -52,7 +52,7 @@ class PairAveragingTest {
     double left = 0;
     double before = 0;
     for (int seed = 0; seed < 4_000; seed++) {
-      try (ClockLab lab = still(learners, seed)) {
+      try (AsyncLab lab = still(learners, seed)) {
         before += spread(lab);
         lab.run(1, 1);
         lab.settle();
@@ -63,9 +63,9 @@ class PairAveragingTest {
   }
 
   /** Nobody trains, and models begin at 0, 1, 2 and so on. */
-  private static ClockLab still(int learners, int seed) {
-    ClockLab lab =
-        new ClockLab(
+  private static AsyncLab still(int learners, int seed) {
+    AsyncLab lab =
+        new AsyncLab(
             PAIRS, Topologies.parse("complete", learners, seed), new double[learners], 0, seed);
     for (int i = 0; i < learners; i++) {
       lab.models[i].fill(i);
@@ -73,7 +73,7 @@ class PairAveragingTest {
     return lab;
   }
 
-  private static double spread(ClockLab lab) {
+  private static double spread(AsyncLab lab) {
     double sum = 0;
     for (double value : lab.values()) {
       sum += (value - lab.mean()) * (value - lab.mean());

@@ -18,8 +18,8 @@ class PushSumTest {
   /** Plain averaging along the same edges would end at (3.33, 2.5, 1.67, 3.33, 2.5, 1.67). */
   @Test
   void shouldMeetAtTheMeanOnAGraphOfOneWayEdges() {
-    Topology graph = ClockLab.arrows(6, "0 1\n1 2\n1 3\n2 0\n3 4\n4 5\n4 0\n5 3\n");
-    try (ClockLab lab = new ClockLab(TO_ALL, graph, new double[6], 0, 0)) {
+    Topology graph = AsyncLab.arrows(6, "0 1\n1 2\n1 3\n2 0\n3 4\n4 5\n4 0\n5 3\n");
+    try (AsyncLab lab = new AsyncLab(TO_ALL, graph, new double[6], 0, 0)) {
       for (int i = 0; i < 6; i++) {
         lab.models[i].fill(i);
       }
@@ -34,7 +34,7 @@ class PushSumTest {
   /** A weight of 1 is kept where all give as much as they get: then it is dsgd. */
   @Test
   void shouldBeDsgdOnARegularGraph() {
-    try (ClockLab lab = ClockLab.ofRing("push-sum", 0.1, 0)) {
+    try (AsyncLab lab = AsyncLab.ofRing("push-sum", 0.1, 0)) {
       for (int round = 0; round < 400; round++) {
         lab.updateAll(0);
       }
@@ -49,7 +49,7 @@ class PushSumTest {
     for (int seed = 0; seed < 1_000; seed++) {
       int learners = 3 + seed % 6;
       Topology graph = Topologies.parse("exponential", learners, seed);
-      try (ClockLab lab = new ClockLab(TO_ALL, graph, new double[learners], 0, seed, 2)) {
+      try (AsyncLab lab = new AsyncLab(TO_ALL, graph, new double[learners], 0, seed, 2)) {
         double start = 0;
         for (int i = 0; i < learners; i++) {
           lab.models[i].fill(i - 2);
@@ -69,7 +69,7 @@ class PushSumTest {
   void shouldGoOnWithOneThatComesBack() {
     for (int seed = 0; seed < 200; seed++) {
       Topology graph = Topologies.parse("ring", 5, seed);
-      try (ClockLab lab = new ClockLab(TO_ALL, graph, new double[5], 0, seed)) {
+      try (AsyncLab lab = new AsyncLab(TO_ALL, graph, new double[5], 0, seed)) {
         for (ParameterVector model : lab.models) {
           model.fill(7);
         }
@@ -91,8 +91,8 @@ class PushSumTest {
   @Test
   void shouldGoOnWhereAllComeBackFromTheirCheckpoints() {
     for (int seed = 0; seed < 30; seed++) {
-      try (ClockLab lab =
-          new ClockLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
+      try (AsyncLab lab =
+          new AsyncLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
         for (ParameterVector model : lab.models) {
           model.fill(7);
         }
@@ -113,8 +113,8 @@ class PushSumTest {
   @Test
   void shouldTakeNothingTwiceWhenItComesBackFromAnOldCheckpoint() {
     for (int seed = 0; seed < 30; seed++) {
-      try (ClockLab lab =
-          new ClockLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
+      try (AsyncLab lab =
+          new AsyncLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
         for (ParameterVector model : lab.models) {
           model.fill(7);
         }
@@ -136,8 +136,8 @@ class PushSumTest {
   @Test
   void shouldNotTakeWhatWasGivenToItsFormerLife() {
     for (int seed = 0; seed < 30; seed++) {
-      try (ClockLab lab =
-          new ClockLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
+      try (AsyncLab lab =
+          new AsyncLab(TO_ALL, Topologies.parse("ring", 5, seed), new double[5], 0, seed)) {
         lab.rough(0.1, 3).run(100, 1);
         StateBuffer old = lab.save(2);
         lab.bringBack(1, 0, lab.save(1));
@@ -152,7 +152,7 @@ class PushSumTest {
   /** float32 has seven digits: a sum of 100,000 models would leave two of each. */
   @Test
   void shouldStayExactHoweverMuchWasGiven() {
-    try (ClockLab lab = ClockLab.ofRing("push-sum", 0, 0)) {
+    try (AsyncLab lab = AsyncLab.ofRing("push-sum", 0, 0)) {
       for (ParameterVector model : lab.models) {
         model.fill(7);
       }
@@ -173,7 +173,7 @@ class PushSumTest {
   }
 
   /** Σ w·z of all learners, with what is on its way: given by one, and not taken by the other. */
-  private static double mass(ClockLab lab) {
+  private static double mass(AsyncLab lab) {
     double sum = 0;
     for (int i = 0; i < lab.models.length; i++) {
       PushSum giver = (PushSum) lab.algorithms.get(i);
@@ -187,7 +187,7 @@ class PushSumTest {
   }
 
   /** The same of w alone. */
-  private static double weights(ClockLab lab) {
+  private static double weights(AsyncLab lab) {
     double sum = 0;
     for (int i = 0; i < lab.models.length; i++) {
       PushSum giver = (PushSum) lab.algorithms.get(i);
@@ -200,7 +200,7 @@ class PushSumTest {
     return sum;
   }
 
-  private static double weight(ClockLab lab, int learner) {
+  private static double weight(AsyncLab lab, int learner) {
     return ((PushSum) lab.algorithms.get(learner)).weight();
   }
 }

@@ -25,8 +25,8 @@ class RunningMeanTest {
     int runs = 2_000;
     double left = 0;
     for (int seed = 0; seed < runs; seed++) {
-      try (ClockLab lab =
-          new ClockLab(epidemic, Topologies.parse("complete", 16, seed), optima, 1, seed)) {
+      try (AsyncLab lab =
+          new AsyncLab(epidemic, Topologies.parse("complete", 16, seed), optima, 1, seed)) {
         lab.updateAll(0);
         for (double model : lab.values()) {
           left += (model - 7.5) * (model - 7.5);
@@ -54,8 +54,8 @@ class RunningMeanTest {
   @Test
   void shouldNotWaitForeverForABufferToFill() {
     AlgorithmSettings three = TestSettings.of("buffered", 3, 1, 0, 1);
-    try (ClockLab lab =
-        new ClockLab(three, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
+    try (AsyncLab lab =
+        new AsyncLab(three, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
       for (int update = 0; update < BufferedGossip.LONGEST_WAIT; update++) {
         assertThat(lab.values()[0]).isZero();
         lab.hand(1, 0, 1, 0);
@@ -69,8 +69,8 @@ class RunningMeanTest {
   @Test
   void shouldPushWithAWeightOfOneHalfWhereNothingIsBuffered() {
     AlgorithmSettings one = TestSettings.of("buffered", 1, 1, 0, 1);
-    try (ClockLab lab =
-        new ClockLab(one, Topologies.parse("complete", 2, 0), new double[2], 0, 0)) {
+    try (AsyncLab lab =
+        new AsyncLab(one, Topologies.parse("complete", 2, 0), new double[2], 0, 0)) {
       lab.models[0].fill(1);
       lab.hand(0, 1, 1, 0);
       assertThat(lab.values()).containsExactly(1, 0.5);
@@ -85,8 +85,8 @@ class RunningMeanTest {
     double left = 0;
     int runs = 2_000;
     for (int seed = 0; seed < runs; seed++) {
-      try (ClockLab lab =
-          new ClockLab(
+      try (AsyncLab lab =
+          new AsyncLab(
               one, Topologies.parse("complete", learners, seed), new double[learners], 0, seed)) {
         for (int i = 0; i < learners; i++) {
           lab.models[i].fill(i);
@@ -105,8 +105,8 @@ class RunningMeanTest {
 
   private static double meanOf(String name, int every) {
     AlgorithmSettings settings = TestSettings.of(name, every, 1, 0, 1);
-    try (ClockLab lab =
-        new ClockLab(settings, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
+    try (AsyncLab lab =
+        new AsyncLab(settings, Topologies.parse("complete", 4, 0), new double[4], 0, 0)) {
       for (int source = 1; source < 4; source++) {
         lab.hand(source, 0, source, source - 1);
       }

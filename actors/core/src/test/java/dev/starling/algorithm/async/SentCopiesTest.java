@@ -18,8 +18,8 @@ class SentCopiesTest {
   void shouldSettleWhereWholeModelsDo(String compression) {
     AlgorithmSettings packed = TestSettings.of("fresh-gradient", 1, 1, 0, 1).packedBy(compression);
     double[] optima = {0, 1, 2, 3, 4};
-    try (ClockLab lab =
-        new ClockLab(packed, Topologies.parse("ring", 5, 0), optima, 0.1, 4, PARAMETERS)) {
+    try (AsyncLab lab =
+        new AsyncLab(packed, Topologies.parse("ring", 5, 0), optima, 0.1, 4, PARAMETERS)) {
       lab.rough(0.3, 5);
       lab.run(6_000, 1);
       lab.saveAndRestore();

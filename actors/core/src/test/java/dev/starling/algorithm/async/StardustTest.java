@@ -17,8 +17,8 @@ class StardustTest {
   void shouldSettleWherePlainStepsDo(int every, double momentum) {
     AlgorithmSettings settings = TestSettings.of("stardust", every, 1e-9, momentum, 1);
     double[] optima = {0, 1, 2, 3, 4};
-    try (ClockLab lab =
-        new ClockLab(settings, Topologies.parse("ring", 5, 1), optima, 0.1, 1).rough(0.2, 20)) {
+    try (AsyncLab lab =
+        new AsyncLab(settings, Topologies.parse("ring", 5, 1), optima, 0.1, 1).rough(0.2, 20)) {
       lab.run(60_000, 1);
       assertThat(lab.values())
           .containsExactly(new double[] {1.745068, 1.758725, 2, 2.241275, 2.254932}, within(2e-3));
@@ -38,8 +38,8 @@ class StardustTest {
   @Test
   void shouldShortenStepsThatComeTooLate() {
     AlgorithmSettings settings = TestSettings.of("stardust", 5, 0.5, 0, 1);
-    try (ClockLab lab =
-        new ClockLab(settings, Topologies.parse("complete", 1, 1), new double[] {3}, 1.5, 1)) {
+    try (AsyncLab lab =
+        new AsyncLab(settings, Topologies.parse("complete", 1, 1), new double[] {3}, 1.5, 1)) {
       for (int update = 0; update < 300; update++) {
         lab.updateAll(0);
       }

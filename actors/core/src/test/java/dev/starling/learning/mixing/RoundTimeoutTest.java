@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RoundTimeoutTest {
   private static final long SHORTEST_MS = 50;
 
-  private final RoundTimeout patience = new RoundTimeout(TimeUnit.SECONDS.toNanos(2));
+  private final RoundTimeout timeout = new RoundTimeout(TimeUnit.SECONDS.toNanos(2));
   private long nowNs;
 
   @Test
@@ -24,7 +24,7 @@ class RoundTimeoutTest {
   void shouldBeAsQuickAsEverAfterALoss() {
     for (int exchange = 0; exchange < 20; exchange++) {
       waitInVain(2);
-      patience.ease();
+      timeout.ease();
       assertThat(timeoutMs()).isEqualTo(SHORTEST_MS);
     }
   }
@@ -32,25 +32,25 @@ class RoundTimeoutTest {
   @Test
   void shouldLearnThatALinkIsSlowFromWhatComesTwice() {
     waitInVain(3);
-    patience.ease();
-    patience.hearAgain();
+    timeout.ease();
+    timeout.hearAgain();
     assertThat(timeoutMs()).isEqualTo(8 * SHORTEST_MS);
-    patience.ease();
+    timeout.ease();
     // A copy that the network made says nothing of the link.
-    patience.hearAgain();
+    timeout.hearAgain();
     assertThat(timeoutMs()).isEqualTo(7 * SHORTEST_MS);
   }
 
   private void waitInVain(int times) {
     for (int time = 0; time < times; time++) {
-      assertThat(patience.endsWait(nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs()) - 1))
+      assertThat(timeout.endsWait(nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs()) - 1))
           .isFalse();
-      nowNs = patience.nextNs(nowNs);
-      assertThat(patience.endsWait(nowNs)).isTrue();
+      nowNs = timeout.nextNs(nowNs);
+      assertThat(timeout.endsWait(nowNs)).isTrue();
     }
   }
 
   private long timeoutMs() {
-    return TimeUnit.NANOSECONDS.toMillis(patience.nextNs(0));
+    return TimeUnit.NANOSECONDS.toMillis(timeout.nextNs(0));
   }
 }

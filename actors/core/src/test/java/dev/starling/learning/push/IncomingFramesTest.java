@@ -245,10 +245,10 @@ class IncomingFramesTest {
     assertThat(counters.get(LearnerCounter.PUSHES_MIXED)).isEqualTo(2);
   }
 
-  private void sendIntegral(double trim) {
-    frame.trim(trim);
+  private void sendIntegral(double integral) {
+    frame.integral(integral);
     sendVersions(0, LEARNERS);
-    frame.trim(0);
+    frame.integral(0);
   }
 
   private void sendWhole() {

@@ -51,9 +51,9 @@ class IncomingPushesTest {
       IncomingPush push = table.accept(new OneVersion(source, sequences[source], next[source]++));
       assertThat(push)
           .as("seed %d", seed)
-          .extracting(taken -> taken.news().source())
+          .extracting(taken -> taken.metadata().source())
           .isEqualTo(source);
-      if (push.news().isComplete() || random.nextInt(3) == 0) {
+      if (push.metadata().isComplete() || random.nextInt(3) == 0) {
         table.finish();
         next[source] = 0;
         finished++;

@@ -13,14 +13,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What SWIFT, DivShare and gossip learning do with models that come. */
-class MixingOnOwnClocksTest {
+class AsyncMixingTest {
   /** One event takes row i of W: over all i that is I + (W − I)/n, whose columns sum to 1. */
   @Test
   void shouldKeepTheMeanOnAverageWhereAllAreEquallyFast() {
     double mean = 0;
     int runs = 3_000;
     for (int seed = 0; seed < runs; seed++) {
-      try (ClockLab lab = still("swift", 1, 1, 5, seed)) {
+      try (AsyncLab lab = still("swift", 1, 1, 5, seed)) {
         lab.run(40, 1);
         mean += lab.mean() / runs;
       }
@@ -30,7 +30,7 @@ class MixingOnOwnClocksTest {
 
   @Test
   void shouldLeaveAModelAloneThatNobodySendsTo() {
-    try (ClockLab lab = still("swift", 1, 1, 5, 0)) {
+    try (AsyncLab lab = still("swift", 1, 1, 5, 0)) {
       lab.update(3);
       assertThat(lab.values()).containsExactly(0, 1, 2, 3, 4);
     }
@@ -65,7 +65,7 @@ class MixingOnOwnClocksTest {
   /** In one part it is epidemic learning; in three, what does not come stays. */
   @Test
   void shouldAverageEachPartByItself() {
-    try (ClockLab lab = still("divshare", 3, 1, 3, 0)) {
+    try (AsyncLab lab = still("divshare", 3, 1, 3, 0)) {
       lab.hand(1, 0, 6, 0);
       lab.hand(2, 0, 6, 0);
       assertThat(lab.models[0].toArray()).containsExactly(4, 0, 0);
@@ -78,12 +78,12 @@ class MixingOnOwnClocksTest {
     int learners = 9;
     AlgorithmSettings all = TestSettings.of("divshare", 3, 1, 0, 1);
     int[] first = new int[learners];
-    try (ClockLab lab =
-        new ClockLab(
+    try (AsyncLab lab =
+        new AsyncLab(
             all, Topologies.parse("complete", learners, 0), new double[learners], 0, 0, 3)) {
       for (int update = 0; update < 800; update++) {
         List<Integer> targets = new ArrayList<>();
-        lab.algorithms.get(4).onUpdate(lab.models[4], update, ClockLab.noting(targets));
+        lab.algorithms.get(4).onUpdate(lab.models[4], update, AsyncLab.noting(targets));
         assertThat(targets).hasSize(3 * (learners - 1));
         first[targets.get(0)]++;
       }
@@ -97,8 +97,8 @@ class MixingOnOwnClocksTest {
   @Test
   void shouldAddStepsOfOthersUpToALimit() {
     AlgorithmSettings half = TestSettings.of("draco", 100, 1, 0, 0.5);
-    try (ClockLab lab =
-        new ClockLab(
+    try (AsyncLab lab =
+        new AsyncLab(
             half, Topologies.parse("complete", 5, 0), new double[] {8, 0, 0, 0, 0}, 0.5, 0)) {
       lab.hand(1, 0, 1, 0);
       lab.hand(2, 0, 2, 0);
@@ -114,8 +114,8 @@ class MixingOnOwnClocksTest {
   @Test
   void shouldWeighModelsByTheUpdatesThatMadeThem() {
     AlgorithmSettings settings = TestSettings.of("gossip-learning", 1, 1, 0, 1);
-    try (ClockLab lab =
-        new ClockLab(settings, Topologies.parse("complete", 2, 0), new double[] {0, 8}, 1, 0)) {
+    try (AsyncLab lab =
+        new AsyncLab(settings, Topologies.parse("complete", 2, 0), new double[] {0, 8}, 1, 0)) {
       lab.rough(1, 0).update(1);
       lab.update(1);
       lab.rough(0, 0).update(1);
@@ -126,9 +126,9 @@ class MixingOnOwnClocksTest {
   }
 
   /** Nobody trains, and models begin at 0, 1, 2 and so on, in all parameters. */
-  private static ClockLab still(String name, int every, double share, int learners, int seed) {
-    ClockLab lab =
-        new ClockLab(
+  private static AsyncLab still(String name, int every, double share, int learners, int seed) {
+    AsyncLab lab =
+        new AsyncLab(
             TestSettings.of(name, every, 1, 0, share),
             Topologies.parse("ring", learners, seed),
             new double[learners],

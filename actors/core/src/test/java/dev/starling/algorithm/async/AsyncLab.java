@@ -23,7 +23,7 @@ import java.util.Map;
  * Algorithms on own clocks without learners around them, on f_i(x) = (x − c_i)²/2: one event after
  * the other, or all in step. What they send may be lost, late and doubled.
  */
-final class ClockLab implements AutoCloseable {
+final class AsyncLab implements AutoCloseable {
   /** What counts begin at, so that a model can be older than that. */
   private static final long FIRST = 1_000;
 
@@ -54,11 +54,11 @@ final class ClockLab implements AutoCloseable {
    * @param optima c_i
    * @param size γ
    */
-  ClockLab(AlgorithmSettings settings, Topology topology, double[] optima, double size, long seed) {
+  AsyncLab(AlgorithmSettings settings, Topology topology, double[] optima, double size, long seed) {
     this(settings, topology, optima, size, seed, 1);
   }
 
-  ClockLab(
+  AsyncLab(
       AlgorithmSettings settings,
       Topology topology,
       double[] optima,
@@ -84,8 +84,8 @@ final class ClockLab implements AutoCloseable {
   }
 
   /** Five learners with optima 0 to 4 on a ring. */
-  static ClockLab ofRing(String name, double size, long seed) {
-    return new ClockLab(
+  static AsyncLab ofRing(String name, double size, long seed) {
+    return new AsyncLab(
         TestSettings.of(name, 1, 1, 0, 1),
         Topologies.parse("ring", 5, seed),
         new double[] {0, 1, 2, 3, 4},
@@ -115,7 +115,7 @@ final class ClockLab implements AutoCloseable {
   }
 
   /** From now on messages are lost with this probability, and late by up to so many events. */
-  ClockLab rough(double newLoss, int newLongestDelay) {
+  AsyncLab rough(double newLoss, int newLongestDelay) {
     loss = newLoss;
     longestDelay = newLongestDelay;
     return this;

@@ -2,9 +2,9 @@ package dev.starling.learning.async;
 
 import org.junit.jupiter.api.Tag;
 
-/** Runs the tests of {@link ClockChaosTest} over all seeds. */
+/** Runs the tests of {@link AsyncChaosTest} over all seeds. */
 @Tag("system")
-class LongClockChaosTest extends ClockChaosTest {
+class LongAsyncChaosTest extends AsyncChaosTest {
   @Override
   int schedules() {
     return SCHEDULES;

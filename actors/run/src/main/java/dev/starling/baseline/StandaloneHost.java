@@ -15,14 +15,14 @@ import dev.starling.learning.message.Wake;
  * requested. A learner that diverges stops, as it would in a run where no push arrives to restore
  * it. Used by one thread, for one learner.
  */
-final class SolitaryHost implements LearnerEffects {
+final class StandaloneHost implements LearnerEffects {
   private static final double NANOS = 1e9;
 
   private final boolean paced;
   private final long durationNs;
   private long stepDueNs;
 
-  SolitaryHost(boolean paced, double seconds) {
+  StandaloneHost(boolean paced, double seconds) {
     this.paced = paced;
     this.durationNs = (long) (seconds * NANOS);
   }

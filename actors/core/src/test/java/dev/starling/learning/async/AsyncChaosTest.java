@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Algorithms on own clocks while frames are lost, doubled and delayed at random and learners come
  * and go: nobody waits for anybody, and all learn from each other.
  */
-class ClockChaosTest {
+class AsyncChaosTest {
   /** For each algorithm: six are every graph with three learners and with four. */
   static final int SCHEDULES = 200;
 
@@ -39,7 +39,7 @@ class ClockChaosTest {
   private static final long SECOND = LossyNetwork.SECOND;
   private static final List<String> GRAPHS = List.of("ring", "exponential", "complete");
 
-  /** Returns how many seeds to try: a tenth here, and all in {@link LongClockChaosTest}. */
+  /** Returns how many seeds to try: a tenth here, and all in {@link LongAsyncChaosTest}. */
   int schedules() {
     return SCHEDULES / 10;
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An update clock while a push of its learner is held back. */
-class HeldClockTest {
+class StalenessBoundTest {
   private static final long SEED = 5;
   private static final long SECOND = 1_000_000_000L;
   private static final LearnerSettings SETTINGS =
@@ -80,7 +80,7 @@ class HeldClockTest {
   }
 
   @Test
-  void shouldWaitForNewsWhenFarAheadOfAThirdOfTheOthers() {
+  void shouldWaitForNewerVersionsWhenFarAheadOfAThirdOfTheOthers() {
     started(SETTINGS.withUpdates(new UpdateSettings(1, 0, false, UpdatePace.NATURAL, 2)), 5);
     hear(1, 5, 5, 1, 1);
     step(3, SECOND, SECOND);
