@@ -8,7 +8,7 @@ import java.util.List;
  * data. Stateless.
  */
 public final class DataFingerprint {
-  private static final int CLASSES_TOLD = 10;
+  private static final int MAX_LISTED_CLASSES = 10;
   private static final long PRIME = 0x100000001B3L;
   private static final long START = 0xCBF29CE484222325L;
 
@@ -30,15 +30,15 @@ public final class DataFingerprint {
       hash = (hash ^ name.hashCode()) * PRIME;
     }
     return "%d samples of %d features, %s, hash %016x"
-        .formatted(samples, data.test().features(), told(classes), hash);
+        .formatted(samples, data.test().features(), describeTarget(classes), hash);
   }
 
-  private static String told(List<String> classes) {
+  private static String describeTarget(List<String> classes) {
     return classes.isEmpty()
         ? "numbers to predict"
         : "classes "
-            + String.join(", ", classes.subList(0, Math.min(classes.size(), CLASSES_TOLD)))
-            + (classes.size() > CLASSES_TOLD ? " and so on" : "");
+            + String.join(", ", classes.subList(0, Math.min(classes.size(), MAX_LISTED_CLASSES)))
+            + (classes.size() > MAX_LISTED_CLASSES ? " and so on" : "");
   }
 
   /** Mixes {@code part} into the hash with FNV-1a, one value at a time. */

@@ -58,7 +58,10 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
       int end = first + column.features();
       scaled.add(
           new FeatureColumn(
-              column.name(), column.words(), column.filling(), scales.subList(first, end)));
+              column.name(),
+              column.categories(),
+              column.imputedValue(),
+              scales.subList(first, end)));
       first = end;
     }
     return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
@@ -68,15 +71,16 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
    * Returns a copy with the given imputation values, indexed by feature. Those of categorical
    * columns are ignored.
    */
-  public DataSchema filled(double[] fillings) {
-    List<FeatureColumn> filled = new ArrayList<>();
+  public DataSchema imputed(double[] imputedValues) {
+    List<FeatureColumn> imputed = new ArrayList<>();
     int at = 0;
     for (FeatureColumn column : columns) {
-      double filling = column.holdsWords() ? 0 : fillings[at];
-      filled.add(new FeatureColumn(column.name(), column.words(), filling, column.scales()));
+      double imputedValue = column.isCategorical() ? 0 : imputedValues[at];
+      imputed.add(
+          new FeatureColumn(column.name(), column.categories(), imputedValue, column.scales()));
       at += column.features();
     }
-    return new DataSchema(filled, target);
+    return new DataSchema(imputed, target);
   }
 
   /** Returns the number of model inputs, after one-hot encoding. */

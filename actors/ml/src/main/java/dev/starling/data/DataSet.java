@@ -13,7 +13,7 @@ public final class DataSet {
   /**
    * Maximum number of features to prefetch; the hardware prefetcher takes over on sequential reads.
    */
-  private static final int MOST_PEEKED = 4 * PER_CACHE_LINE;
+  private static final int MAX_PREFETCHED = 4 * PER_CACHE_LINE;
 
   private final String name;
   private final int features;
@@ -78,7 +78,7 @@ public final class DataSet {
   /** Prefetches the start of a sample into the CPU cache. The return value is meaningless. */
   public long prefetch(int row) {
     int first = row * features;
-    int last = first + Math.min(features, MOST_PEEKED) - 1;
+    int last = first + Math.min(features, MAX_PREFETCHED) - 1;
     float sum = targets[row] + featureArray[last];
     for (int i = first; i < last; i += PER_CACHE_LINE) {
       sum += featureArray[i];

@@ -8,21 +8,23 @@ import java.util.Objects;
  * vector for a categorical column. Every feature has a scale.
  *
  * @param name the name in the table's header, or a generated one such as "column 3"
- * @param words the categories in feature order; empty for a numeric column. {@link #GAP} is the
- *     category of missing values, if training saw any. An unknown category is encoded as all zeros.
- * @param filling the value imputed for a missing number, in the column's unit; unused for a
+ * @param categories the categories in feature order; empty for a numeric column. {@link #MISSING}
+ *     is the category of missing values, if training saw any. An unknown category is encoded as all
+ *     zeros.
+ * @param imputedValue the value imputed for a missing number, in the column's unit; unused for a
  *     categorical column
  * @param scales one per feature, in order
  */
-public record FeatureColumn(String name, List<String> words, double filling, List<Scale> scales) {
+public record FeatureColumn(
+    String name, List<String> categories, double imputedValue, List<Scale> scales) {
   /** The category of missing values. */
-  public static final String GAP = "";
+  public static final String MISSING = "";
 
   public FeatureColumn {
     Objects.requireNonNull(name, "name");
-    words = List.copyOf(words);
+    categories = List.copyOf(categories);
     scales = List.copyOf(scales);
-    int wanted = words.isEmpty() ? 1 : words.size();
+    int wanted = categories.isEmpty() ? 1 : categories.size();
     if (scales.size() != wanted) {
       throw new IllegalArgumentException(
           "column '" + name + "' has " + wanted + " features and " + scales.size() + " scales");
@@ -30,8 +32,8 @@ public record FeatureColumn(String name, List<String> words, double filling, Lis
   }
 
   /** Creates a numeric column. */
-  public static FeatureColumn ofNumbers(String name, double filling, Scale scale) {
-    return new FeatureColumn(name, List.of(), filling, List.of(scale));
+  public static FeatureColumn ofNumbers(String name, double imputedValue, Scale scale) {
+    return new FeatureColumn(name, List.of(), imputedValue, List.of(scale));
   }
 
   /** Returns the number of features that encode this column. */
@@ -39,7 +41,7 @@ public record FeatureColumn(String name, List<String> words, double filling, Lis
     return scales.size();
   }
 
-  public boolean holdsWords() {
-    return !words.isEmpty();
+  public boolean isCategorical() {
+    return !categories.isEmpty();
   }
 }

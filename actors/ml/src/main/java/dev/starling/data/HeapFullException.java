@@ -58,16 +58,16 @@ public final class HeapFullException extends DataException {
   }
 
   /** Returns whether the Java heap ran out, as opposed to threads or mapped files. */
-  public static boolean isHeapFull(Throwable fault) {
-    return fault instanceof OutOfMemoryError
-        && fault.getMessage() != null
-        && (fault.getMessage().contains("heap") || fault.getMessage().contains("GC overhead"));
+  public static boolean isHeapFull(Throwable error) {
+    return error instanceof OutOfMemoryError
+        && error.getMessage() != null
+        && (error.getMessage().contains("heap") || error.getMessage().contains("GC overhead"));
   }
 
   /**
    * Returns whether {@code line}, which may come from another node, is an out-of-memory message.
    */
-  public static boolean isToldBy(String line) {
+  public static boolean isOutOfMemoryMessage(String line) {
     return line.contains(REMEDY);
   }
 

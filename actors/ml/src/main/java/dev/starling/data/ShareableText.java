@@ -25,10 +25,10 @@ public final class ShareableText {
    * @param numbers positions and counts; must not be values of cells
    * @return {@code fault}
    */
-  public static <T extends Throwable> T attach(T fault, String format, long... numbers) {
+  public static <T extends Throwable> T attach(T error, String format, long... numbers) {
     Object[] arguments = Arrays.stream(numbers).boxed().toArray();
-    fault.addSuppressed(new Attachment(String.format(Locale.ROOT, format, arguments)));
-    return fault;
+    error.addSuppressed(new Attachment(String.format(Locale.ROOT, format, arguments)));
+    return error;
   }
 
   /**
@@ -38,14 +38,14 @@ public final class ShareableText {
    * @param advice a constant, used if {@code fault} has no shareable text yet
    * @return {@code fault}
    */
-  public static <T extends Throwable> T attachInput(T fault, String input, String advice) {
-    fault.addSuppressed(new Attachment(input + ": " + of(fault).orElse(advice)));
-    return fault;
+  public static <T extends Throwable> T attachInput(T error, String input, String advice) {
+    error.addSuppressed(new Attachment(input + ": " + of(error).orElse(advice)));
+    return error;
   }
 
   /** Returns the shareable text of {@code fault}, or else that of its nearest cause with one. */
-  public static Optional<String> of(Throwable fault) {
-    for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+  public static Optional<String> of(Throwable error) {
+    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
       Throwable[] suppressed = cause.getSuppressed();
       for (int i = suppressed.length - 1; i >= 0; i--) {
         if (suppressed[i] instanceof Attachment attachment) {

@@ -43,7 +43,7 @@ public record ConfusionCounts(int samples, int right, int answers) {
       model.predict(theta, batch, outputs);
       for (int row = 0; row < batch.rows(); row++) {
         int label = batch.label(row);
-        int answer = Evaluator.answer(outputs, row, model.outputs());
+        int answer = Evaluator.predictedClass(outputs, row, model.outputs());
         samples[label]++;
         right[label] += answer == label ? 1 : 0;
         if (answer >= 0 && answer < classes) {

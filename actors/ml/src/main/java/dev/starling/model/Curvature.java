@@ -16,18 +16,18 @@ import java.util.stream.IntStream;
  * @param largest the largest |λ| over all directions
  */
 public record Curvature(double largest) {
-  private static final int MOST_SAMPLES = 512;
+  private static final int MAX_SAMPLES = 512;
   private static final int ITERATIONS = 30;
 
   /** Finite-difference step, large enough for two gradients to differ in float32. */
-  private static final float WAY = 0.02f;
+  private static final float DIFFERENCE_STEP = 0.02f;
 
   /**
    * Estimates the curvature at {@code theta} by power iteration on finite differences of gradients,
-   * over up to {@value #MOST_SAMPLES} evenly spaced rows of {@code samples}.
+   * over up to {@value #MAX_SAMPLES} evenly spaced rows of {@code samples}.
    */
   public static Curvature of(ModelSpec kind, float[] theta, DataSet samples) {
-    int rows = Math.min(MOST_SAMPLES, samples.size());
+    int rows = Math.min(MAX_SAMPLES, samples.size());
     int[] chosen =
         IntStream.range(0, rows).map(row -> (int) ((long) row * samples.size() / rows)).toArray();
     try (Model model = kind.create(samples.features(), samples.classes(), rows);
@@ -37,19 +37,19 @@ public record Curvature(double largest) {
         ParameterVector direction = ParameterVector.allocate(theta.length)) {
       batch.add(samples, chosen, 0, rows);
       moved.copyFrom(theta);
-      slope(model, moved, batch, here);
+      gradient(model, moved, batch, here);
       RandomStream random = RandomStream.named(1, "direction", 0);
       IntStream.range(0, theta.length)
           .forEach(i -> direction.set(i, (float) random.nextGaussian()));
       double length = Kernels.norm(direction);
       for (int i = 0; i < ITERATIONS && length > 0; i++) {
         moved.copyFrom(theta);
-        Kernels.axpy((float) (WAY / length), direction, moved);
-        slope(model, moved, batch, direction);
+        Kernels.axpy((float) (DIFFERENCE_STEP / length), direction, moved);
+        gradient(model, moved, batch, direction);
         Kernels.axpy(-1, here, direction);
         length = Kernels.norm(direction);
       }
-      return new Curvature(length / WAY);
+      return new Curvature(length / DIFFERENCE_STEP);
     }
   }
 
@@ -57,18 +57,19 @@ public record Curvature(double largest) {
    * Returns 1/(e·γ·λ), the number of learners above which training oscillates and converges no
    * faster.
    */
-  public double learnersWorthIt(double stepSize) {
+  public double maxUsefulLearners(double stepSize) {
     return 1 / (Math.E * stepSize * largest);
   }
 
   /** Returns π/(2·γ·λ), the number of learners above which training diverges. */
-  public double mostLearners(double stepSize) {
+  public double maxStableLearners(double stepSize) {
     return Math.PI / (2 * stepSize * largest);
   }
 
-  private static void slope(Model model, ParameterVector at, Batch batch, ParameterVector slope) {
+  private static void gradient(
+      Model model, ParameterVector at, Batch batch, ParameterVector gradient) {
     // Use the same dropout mask for every gradient.
     model.beforeBatch(RandomStream.named(1, "batch", 0));
-    model.lossAndGradient(at, batch, slope);
+    model.lossAndGradient(at, batch, gradient);
   }
 }

@@ -20,22 +20,22 @@ public final class Evaluator {
   public static Evaluation evaluate(Model model, ParameterVector theta, DataSet data, Batch batch) {
     float[] outputs = new float[Math.multiplyExact(batch.capacity(), model.outputs())];
     double loss = 0;
-    int right = 0;
+    int correct = 0;
     for (int first = 0; first < data.size(); first += batch.rows()) {
       batch.clear();
       batch.addRange(data, first, Math.min(batch.capacity(), data.size() - first));
       model.predict(theta, batch, outputs);
       loss += lossOf(model, batch, outputs);
-      right += model.classifies() ? rightAnswers(batch, outputs, model.outputs()) : 0;
+      correct += model.classifies() ? countCorrect(batch, outputs, model.outputs()) : 0;
     }
-    double accuracy = model.classifies() ? (double) right / data.size() : Double.NaN;
+    double accuracy = model.classifies() ? (double) correct / data.size() : Double.NaN;
     return new Evaluation(loss / data.size(), accuracy, data.size());
   }
 
   /** Returns the predicted class for a row of outputs, or -1 if the row contains a NaN. */
-  public static int answer(float[] outputs, int row, int width) {
+  public static int predictedClass(float[] outputs, int row, int width) {
     for (int label = 0; label < Math.max(2, width); label++) {
-      if (tells(outputs, row, width, label)) {
+      if (predicts(outputs, row, width, label)) {
         return label;
       }
     }
@@ -47,13 +47,13 @@ public final class Evaluator {
     for (int row = 0; row < batch.rows(); row++) {
       sum +=
           model.classifies()
-              ? surprise(outputs, row, model.outputs(), batch.label(row))
+              ? crossEntropy(outputs, row, model.outputs(), batch.label(row))
               : halfSquare(outputs[row] - batch.target(row));
     }
     return sum;
   }
 
-  private static double surprise(float[] outputs, int row, int width, int label) {
+  private static double crossEntropy(float[] outputs, int row, int width, int label) {
     float probability;
     if (width == 1) {
       probability = label == 1 ? outputs[row] : 1 - outputs[row];
@@ -67,19 +67,21 @@ public final class Evaluator {
     return 0.5 * error * error;
   }
 
-  private static int rightAnswers(Batch batch, float[] outputs, int width) {
-    int right = 0;
+  private static int countCorrect(Batch batch, float[] outputs, int width) {
+    int correct = 0;
     for (int row = 0; row < batch.rows(); row++) {
-      right += tells(outputs, row, width, batch.label(row)) ? 1 : 0;
+      correct += predicts(outputs, row, width, batch.label(row)) ? 1 : 0;
     }
-    return right;
+    return correct;
   }
 
-  private static boolean tells(float[] outputs, int row, int width, int label) {
-    return width == 1 ? isTold(outputs[row], label) : isHighest(outputs, row * width, width, label);
+  private static boolean predicts(float[] outputs, int row, int width, int label) {
+    return width == 1
+        ? predictsBinary(outputs[row], label)
+        : isHighest(outputs, row * width, width, label);
   }
 
-  private static boolean isTold(float probabilityOfOne, int label) {
+  private static boolean predictsBinary(float probabilityOfOne, int label) {
     return label == 1 ? probabilityOfOne >= 0.5f : probabilityOfOne < 0.5f;
   }
 

@@ -31,7 +31,7 @@ public interface ModelSpec {
    * Returns a fingerprint with which two nodes verify that their copies of a file define the same
    * model. The default is empty, for models that their name fully defines.
    */
-  default String print() {
+  default String fingerprint() {
     return "";
   }
 

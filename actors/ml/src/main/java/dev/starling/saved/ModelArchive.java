@@ -50,8 +50,8 @@ final class ModelArchive {
       }
       SavedModel found = SavedModel.open(models[0]);
       return new SavedModel(zip, found.description(), found.theta());
-    } catch (IOException fault) {
-      throw new DataException(zip + " cannot be read: " + FileFault.words(fault), fault);
+    } catch (IOException error) {
+      throw new DataException(zip + " cannot be read: " + IoErrors.reason(error), error);
     } catch (ProviderNotFoundException | UncheckedIOException damaged) {
       throw new DataException(zip + " cannot be read: it is a damaged zip", damaged);
     }

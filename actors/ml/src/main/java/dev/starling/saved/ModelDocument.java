@@ -86,8 +86,8 @@ record ModelDocument(
     static ColumnEntry of(FeatureColumn column) {
       return new ColumnEntry(
           column.name(),
-          column.holdsWords() ? column.words() : null,
-          column.holdsWords() ? null : column.filling(),
+          column.isCategorical() ? column.categories() : null,
+          column.isCategorical() ? null : column.imputedValue(),
           column.scales().stream().map(ScaleEntry::of).toList());
     }
 

@@ -63,7 +63,7 @@ public final class NpyFile {
         writeFully(channel, chunk);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -98,7 +98,7 @@ public final class NpyFile {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -115,7 +115,7 @@ public final class NpyFile {
     } catch (EOFException e) {
       throw new IllegalArgumentException(file + ": truncated, ends within its header", e);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -129,8 +129,8 @@ public final class NpyFile {
       long left = Math.max(0, lengthOf(file, channel) - from);
       channel.position(channel.position() + from * Float.BYTES);
       return readFloats(channel, (int) Math.min(count, left));
-    } catch (IOException fault) {
-      throw new UncheckedIOException("cannot read " + file + ": " + FileFault.words(fault), fault);
+    } catch (IOException error) {
+      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(error), error);
     }
   }
 
@@ -178,11 +178,12 @@ public final class NpyFile {
     }
   }
 
-  private static void require(Path file, Pattern key, String header, String value, String words) {
+  private static void require(
+      Path file, Pattern key, String header, String value, String expected) {
     Matcher found = key.matcher(header);
     if (!found.find() || !found.group(1).equals(value)) {
       throw new IllegalArgumentException(
-          file + ": must be " + words + ", its header is " + header.strip());
+          file + ": must be " + expected + ", its header is " + header.strip());
     }
   }
 

@@ -12,34 +12,34 @@ class ConfusionCountsTest {
   @Test
   void shouldCountWhatWasAnsweredToEachClass() {
     float[] answers = {1, 0, 0, 0, 1, 0, 1, 0, 0, 0, 1, 0};
-    List<ConfusionCounts> tallies =
-        tally(new FakeModel(3, true), answers, new float[] {0, 0, 1, 1}, 3);
+    List<ConfusionCounts> counts =
+        count(new FakeModel(3, true), answers, new float[] {0, 0, 1, 1}, 3);
 
-    assertThat(tallies)
+    assertThat(counts)
         .containsExactly(
             new ConfusionCounts(2, 1, 2),
             new ConfusionCounts(2, 1, 2),
             new ConfusionCounts(0, 0, 0));
-    assertThat(tallies.get(0).recall()).isEqualTo(0.5);
-    assertThat(tallies.get(2).recall()).as("no sample").isNaN();
-    assertThat(tallies.get(2).precision()).as("no answer").isNaN();
+    assertThat(counts.get(0).recall()).isEqualTo(0.5);
+    assertThat(counts.get(2).recall()).as("no sample").isNaN();
+    assertThat(counts.get(2).precision()).as("no answer").isNaN();
   }
 
   @Test
   void shouldReadASingleOutputAsTheProbabilityOfClassOne() {
     float[] answers = {0.5f, 0.4f, 0.9f};
 
-    assertThat(tally(new FakeModel(1, true), answers, new float[] {1, 1, 0}, 2))
+    assertThat(count(new FakeModel(1, true), answers, new float[] {1, 1, 0}, 2))
         .containsExactly(new ConfusionCounts(1, 0, 1), new ConfusionCounts(2, 1, 2));
   }
 
   @Test
   void shouldTakeNaNForNoAnswer() {
-    assertThat(tally(new NanModel(), new float[4], new float[] {0, 1}, 2))
+    assertThat(count(new NanModel(), new float[4], new float[] {0, 1}, 2))
         .containsExactly(new ConfusionCounts(1, 0, 0), new ConfusionCounts(1, 0, 0));
   }
 
-  private static List<ConfusionCounts> tally(
+  private static List<ConfusionCounts> count(
       Model model, float[] features, float[] labels, int classes) {
     int width = features.length / labels.length;
     DataSet data = new DataSet("fixed", width, classes, features, labels);

@@ -17,7 +17,7 @@ class CurvatureTest {
     Curvature curvature = Curvature.of(Models.parse("linear"), new float[] {1, 2, 3}, samples);
 
     assertThat(curvature.largest()).isCloseTo(9, within(1e-3));
-    assertThat(curvature.learnersWorthIt(0.001)).isCloseTo(40.875, within(0.01));
-    assertThat(curvature.mostLearners(0.001)).isCloseTo(174.53, within(0.03));
+    assertThat(curvature.maxUsefulLearners(0.001)).isCloseTo(40.875, within(0.01));
+    assertThat(curvature.maxStableLearners(0.001)).isCloseTo(174.53, within(0.03));
   }
 }

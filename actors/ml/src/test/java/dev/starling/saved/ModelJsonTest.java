@@ -83,7 +83,7 @@ class ModelJsonTest {
       assertThatIllegalArgumentException()
           .as(damaged)
           .isThrownBy(() -> ModelJson.read(damaged))
-          .satisfies(fault -> assertThat(fault.getMessage()).isNotBlank().doesNotContain("\n"));
+          .satisfies(error -> assertThat(error.getMessage()).isNotBlank().doesNotContain("\n"));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.metrics;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -50,7 +50,7 @@ public final class MetricsCsv implements AutoCloseable {
       csv.endLine();
       return csv;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot start " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot start " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -72,7 +72,7 @@ public final class MetricsCsv implements AutoCloseable {
       Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
       return new MetricsCsv(file, out);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot go on with " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot go on with " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -86,7 +86,7 @@ public final class MetricsCsv implements AutoCloseable {
     try {
       endLine();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot append to " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot append to " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -95,7 +95,7 @@ public final class MetricsCsv implements AutoCloseable {
     try {
       out.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot close " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot close " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -119,7 +119,7 @@ public final class MetricsCsv implements AutoCloseable {
     try {
       text = Files.readString(file, StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot read " + file + ": " + IoErrors.reason(e), e);
     }
     List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     if (lines.isEmpty()) {

@@ -144,7 +144,7 @@ public final class RunAssembly {
   }
 
   private static String modelFingerprint(String name) {
-    String print = Models.parse(name).print();
+    String print = Models.parse(name).fingerprint();
     return print.isEmpty() ? "" : ", network " + print;
   }
 

@@ -2,7 +2,7 @@ package dev.starling.rundir;
 
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
@@ -70,7 +70,7 @@ public final class RunDirectory {
       return new RunDirectory(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "cannot make the run directory " + directory + ": " + FileFault.words(e), e);
+          "cannot make the run directory " + directory + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -261,7 +261,7 @@ public final class RunDirectory {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(summary() + ": " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + summary() + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot read " + summary() + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -333,7 +333,7 @@ public final class RunDirectory {
       writer.accept(unfinished);
       move(unfinished, file);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -351,7 +351,7 @@ public final class RunDirectory {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -368,7 +368,7 @@ public final class RunDirectory {
       }
       channel.force(true);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(e), e);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
     }
   }
 

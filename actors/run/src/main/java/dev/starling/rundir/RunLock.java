@@ -1,6 +1,6 @@
 package dev.starling.rundir;
 
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -38,7 +38,7 @@ public final class RunLock implements AutoCloseable {
       lock(channel, true);
       return new RunLock(file, channel);
     } catch (IOException fault) {
-      throw new UncheckedIOException("cannot write " + file + ": " + FileFault.words(fault), fault);
+      throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(fault), fault);
     }
   }
 

@@ -38,7 +38,7 @@ class ErrorReportsTest {
     assertThat(redacting.ofNode("run", ofData))
         .contains("STARLING_JAVA_OPTS=-Xmx1600m")
         .doesNotContain("secret");
-    assertThat(redacting.ofNode("run", full)).matches(HeapFullException::isToldBy);
+    assertThat(redacting.ofNode("run", full)).matches(HeapFullException::isOutOfMemoryMessage);
   }
 
   @Test

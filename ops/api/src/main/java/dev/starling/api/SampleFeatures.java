@@ -30,10 +30,10 @@ final class SampleFeatures {
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       Object cell = cells.get(column.name());
-      if (column.holdsWords()) {
-        String word = cell == null ? FeatureColumn.GAP : cell.toString();
+      if (column.isCategorical()) {
+        String word = cell == null ? FeatureColumn.MISSING : cell.toString();
         for (int each = 0; each < column.features(); each++) {
-          int held = column.words().get(each).equals(word) ? 1 : 0;
+          int held = column.categories().get(each).equals(word) ? 1 : 0;
           features[at++] = column.scales().get(each).apply(held);
         }
       } else {
@@ -45,7 +45,7 @@ final class SampleFeatures {
 
   private static double number(FeatureColumn column, Object cell) {
     if (cell == null || (cell instanceof Number gap && Double.isNaN(gap.doubleValue()))) {
-      return column.filling();
+      return column.imputedValue();
     }
     if (cell instanceof Number number) {
       return number.doubleValue();

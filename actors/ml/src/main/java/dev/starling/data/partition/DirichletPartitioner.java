@@ -14,7 +14,7 @@ import java.util.Arrays;
  * <p>Our extension: regression targets are first binned into {@value #TARGET_GROUPS} quantiles,
  * which act as classes.
  */
-final class DirichletPartitioner implements Partitioner.Dealing {
+final class DirichletPartitioner implements Partitioner.Strategy {
   private static final int TARGET_GROUPS = 10;
 
   private final double alpha;
@@ -24,9 +24,9 @@ final class DirichletPartitioner implements Partitioner.Dealing {
   }
 
   @Override
-  public int[][] deal(DataSet train, int learners, RandomStream random) {
+  public int[][] assign(DataSet train, int learners, RandomStream random) {
     int[] rows = RowOrder.byTarget(train, random);
-    int[][] dealt = new int[learners][0];
+    int[][] assigned = new int[learners][0];
     int groups = train.classes() == 0 ? Math.min(TARGET_GROUPS, rows.length) : train.classes();
     int from = 0;
     for (int group = 0; group < groups; group++) {
@@ -34,11 +34,11 @@ final class DirichletPartitioner implements Partitioner.Dealing {
       int[] members = Arrays.copyOfRange(rows, from, to);
       int[][] cut = DirichletShares.cut(members, learners, alpha, random);
       for (int learner = 0; learner < learners; learner++) {
-        dealt[learner] = RowOrder.joined(dealt[learner], cut[learner]);
+        assigned[learner] = RowOrder.joined(assigned[learner], cut[learner]);
       }
       from = to;
     }
-    return dealt;
+    return assigned;
   }
 
   private static int groupEnd(DataSet train, int[] rows, int group, int groups, int from) {

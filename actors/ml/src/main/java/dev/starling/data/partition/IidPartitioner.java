@@ -4,15 +4,15 @@ import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
 /** IID partitioning: equal random shares, so every partition follows the overall distribution. */
-final class IidPartitioner implements Partitioner.Dealing {
+final class IidPartitioner implements Partitioner.Strategy {
 
   @Override
-  public int[][] deal(DataSet train, int learners, RandomStream random) {
+  public int[][] assign(DataSet train, int learners, RandomStream random) {
     int[] rows = RowOrder.shuffled(train.size(), random);
-    int[][] dealt = new int[learners][];
+    int[][] assigned = new int[learners][];
     for (int learner = 0; learner < learners; learner++) {
-      dealt[learner] = RowOrder.piece(rows, learner, learners);
+      assigned[learner] = RowOrder.piece(rows, learner, learners);
     }
-    return dealt;
+    return assigned;
   }
 }

@@ -17,16 +17,16 @@ import java.util.stream.IntStream;
  */
 public final class Partitioner {
   private final String spec;
-  private final Dealing dealing;
+  private final Strategy strategy;
   private final int copies;
 
-  Partitioner(String spec, Dealing dealing) {
-    this(spec, dealing, 1);
+  Partitioner(String spec, Strategy strategy) {
+    this(spec, strategy, 1);
   }
 
-  private Partitioner(String spec, Dealing dealing, int copies) {
+  private Partitioner(String spec, Strategy strategy, int copies) {
     this.spec = spec;
-    this.dealing = dealing;
+    this.strategy = strategy;
     this.copies = copies;
   }
 
@@ -36,7 +36,7 @@ public final class Partitioner {
    * learner loses no samples.
    */
   Partitioner copied(String itsSpec, int times) {
-    return new Partitioner(itsSpec, dealing, copies * times);
+    return new Partitioner(itsSpec, strategy, copies * times);
   }
 
   /**
@@ -71,7 +71,7 @@ public final class Partitioner {
               + "; each learner needs at least one");
     }
     RandomStream random = RandomStream.named(seed, "partition", first);
-    int[][] rows = dealing.deal(train, learners, random);
+    int[][] rows = strategy.assign(train, learners, random);
     giveEachOne(rows);
     if (copies > learners) {
       throw new DataException(
@@ -125,17 +125,17 @@ public final class Partitioner {
       }
     }
     for (int learner : empty) {
-      int giver = largestFirst.remove();
-      int left = rows[giver].length - 1;
-      rows[learner] = new int[] {rows[giver][left]};
-      rows[giver] = Arrays.copyOf(rows[giver], left);
-      largestFirst.add(giver);
+      int donor = largestFirst.remove();
+      int left = rows[donor].length - 1;
+      rows[learner] = new int[] {rows[donor][left]};
+      rows[donor] = Arrays.copyOf(rows[donor], left);
+      largestFirst.add(donor);
     }
   }
 
   /** A partitioning strategy. It may leave a learner's partition empty. */
-  interface Dealing {
+  interface Strategy {
     /** Returns the row indices per learner; each row of {@code train} appears exactly once. */
-    int[][] deal(DataSet train, int learners, RandomStream random);
+    int[][] assign(DataSet train, int learners, RandomStream random);
   }
 }

@@ -48,7 +48,10 @@ public final class Partitions {
     int index = learner - first;
     if (index < 0 || index >= rows.length) {
       throw new IllegalArgumentException(
-          "the data of learner " + learner + " lie elsewhere: here are those of " + whose());
+          "the data of learner "
+              + learner
+              + " lie elsewhere: here are those of "
+              + localLearners());
     }
     return rows[index];
   }
@@ -58,7 +61,7 @@ public final class Partitions {
     return rows(learner).length;
   }
 
-  private String whose() {
+  private String localLearners() {
     return rows.length == 0 ? "nobody" : first + " to " + (first + rows.length - 1);
   }
 

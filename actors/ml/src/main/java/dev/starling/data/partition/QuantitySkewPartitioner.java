@@ -4,7 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.random.RandomStream;
 
 /** Quantity skew: partition sizes follow a Dirichlet(α), and samples are assigned at random. */
-final class QuantitySkewPartitioner implements Partitioner.Dealing {
+final class QuantitySkewPartitioner implements Partitioner.Strategy {
   private final double alpha;
 
   QuantitySkewPartitioner(double alpha) {
@@ -12,7 +12,7 @@ final class QuantitySkewPartitioner implements Partitioner.Dealing {
   }
 
   @Override
-  public int[][] deal(DataSet train, int learners, RandomStream random) {
+  public int[][] assign(DataSet train, int learners, RandomStream random) {
     return DirichletShares.cut(RowOrder.shuffled(train.size(), random), learners, alpha, random);
   }
 }

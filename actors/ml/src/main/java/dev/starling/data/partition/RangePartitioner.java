@@ -8,18 +8,18 @@ import dev.starling.random.RandomStream;
  * Range partitioning: sorts the samples stably by their first feature and splits them into n equal
  * parts. With a single feature, each learner sees one interval of its range.
  */
-final class RangePartitioner implements Partitioner.Dealing {
+final class RangePartitioner implements Partitioner.Strategy {
   @Override
-  public int[][] deal(DataSet train, int learners, RandomStream random) {
+  public int[][] assign(DataSet train, int learners, RandomStream random) {
     if (learners > train.size()) {
       throw new DataException(
           learners + " learners need a sample each; " + train.name() + " has " + train.size());
     }
     int[] rows = RowOrder.byFirstFeature(train);
-    int[][] dealt = new int[learners][];
+    int[][] assigned = new int[learners][];
     for (int i = 0; i < learners; i++) {
-      dealt[i] = RowOrder.piece(rows, i, learners);
+      assigned[i] = RowOrder.piece(rows, i, learners);
     }
-    return dealt;
+    return assigned;
   }
 }

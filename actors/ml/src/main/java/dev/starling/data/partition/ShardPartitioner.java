@@ -10,7 +10,7 @@ import java.util.Arrays;
  * decentralized data", 2017, §3): the samples are sorted by target and split into n·K shards of
  * equal size, and each learner gets K shards, at random or in order.
  */
-final class ShardPartitioner implements Partitioner.Dealing {
+final class ShardPartitioner implements Partitioner.Strategy {
   private final int shards;
   private final boolean shuffled;
 
@@ -30,7 +30,7 @@ final class ShardPartitioner implements Partitioner.Dealing {
   }
 
   @Override
-  public int[][] deal(DataSet train, int learners, RandomStream random) {
+  public int[][] assign(DataSet train, int learners, RandomStream random) {
     if ((long) learners * shards > train.size()) {
       throw new DataException(
           learners
@@ -50,11 +50,12 @@ final class ShardPartitioner implements Partitioner.Dealing {
     if (shuffled) {
       random.shuffle(order);
     }
-    int[][] dealt = new int[learners][0];
+    int[][] assigned = new int[learners][0];
     for (int i = 0; i < pieces; i++) {
       int learner = i / shards;
-      dealt[learner] = RowOrder.joined(dealt[learner], RowOrder.piece(rows, order[i], pieces));
+      assigned[learner] =
+          RowOrder.joined(assigned[learner], RowOrder.piece(rows, order[i], pieces));
     }
-    return dealt;
+    return assigned;
   }
 }

@@ -12,24 +12,24 @@ import java.util.List;
 public final class CategoryIndex {
   private static final int NOWHERE = -1;
 
-  private final int most;
-  private final List<String> words = new ArrayList<>();
+  private final int maxSize;
+  private final List<String> categories = new ArrayList<>();
   private int[] slots = new int[64];
   private long[] counts = new long[16];
   private long[] lines = new long[16];
-  private boolean overflown;
+  private boolean overflowed;
 
   /**
-   * @param most maximum number of categories; further ones only set the overflow flag
+   * @param maxSize maximum number of categories; further ones only set the overflow flag
    */
-  public CategoryIndex(int most) {
-    this.most = most;
+  public CategoryIndex(int maxSize) {
+    this.maxSize = maxSize;
     Arrays.fill(slots, NOWHERE);
   }
 
-  public static CategoryIndex of(List<String> words) {
-    CategoryIndex table = new CategoryIndex(words.size());
-    words.forEach(word -> table.add(word.toCharArray(), 0, word.length(), 0));
+  public static CategoryIndex of(List<String> categories) {
+    CategoryIndex table = new CategoryIndex(categories.size());
+    categories.forEach(category -> table.add(category.toCharArray(), 0, category.length(), 0));
     return table;
   }
 
@@ -38,13 +38,13 @@ public final class CategoryIndex {
     int slot = slotOf(text, from, to);
     int index = slots[slot];
     if (index == NOWHERE) {
-      if (words.size() == most) {
-        overflown = true;
+      if (categories.size() == maxSize) {
+        overflowed = true;
         return;
       }
-      index = words.size();
+      index = categories.size();
       slots[slot] = index;
-      words.add(new String(text, from, to - from));
+      categories.add(new String(text, from, to - from));
       makeRoom(index);
       lines[index] = line;
     }
@@ -57,20 +57,20 @@ public final class CategoryIndex {
   }
 
   /** Returns whether there were more distinct categories than the maximum. */
-  public boolean isOverflown() {
-    return overflown;
+  public boolean hasOverflowed() {
+    return overflowed;
   }
 
   public int size() {
-    return words.size();
+    return categories.size();
   }
 
-  public String word(int index) {
-    return words.get(index);
+  public String category(int index) {
+    return categories.get(index);
   }
 
-  public List<String> words() {
-    return words;
+  public List<String> categories() {
+    return categories;
   }
 
   /** Returns the number of occurrences of a category. */
@@ -88,12 +88,12 @@ public final class CategoryIndex {
       counts = Arrays.copyOf(counts, 2 * index);
       lines = Arrays.copyOf(lines, 2 * index);
     }
-    if (2 * words.size() > slots.length) {
+    if (2 * categories.size() > slots.length) {
       slots = new int[2 * slots.length];
       Arrays.fill(slots, NOWHERE);
-      for (int i = 0; i < words.size(); i++) {
-        char[] word = words.get(i).toCharArray();
-        slots[slotOf(word, 0, word.length)] = i;
+      for (int i = 0; i < categories.size(); i++) {
+        char[] category = categories.get(i).toCharArray();
+        slots[slotOf(category, 0, category.length)] = i;
       }
     }
   }
@@ -104,18 +104,18 @@ public final class CategoryIndex {
       hash = 31 * hash + text[i];
     }
     int slot = (hash ^ (hash >>> 15)) & (slots.length - 1);
-    while (slots[slot] != NOWHERE && !matches(words.get(slots[slot]), text, from, to)) {
+    while (slots[slot] != NOWHERE && !matches(categories.get(slots[slot]), text, from, to)) {
       slot = (slot + 1) & (slots.length - 1);
     }
     return slot;
   }
 
-  private static boolean matches(String word, char[] text, int from, int to) {
-    if (word.length() != to - from) {
+  private static boolean matches(String category, char[] text, int from, int to) {
+    if (category.length() != to - from) {
       return false;
     }
-    for (int i = 0; i < word.length(); i++) {
-      if (word.charAt(i) != text[from + i]) {
+    for (int i = 0; i < category.length(); i++) {
+      if (category.charAt(i) != text[from + i]) {
         return false;
       }
     }

@@ -19,22 +19,22 @@ public final class MedianImputer {
 
   private final float[][] parts;
   private final int[] sizes;
-  private final IntPredicate decides;
+  private final IntPredicate isFitted;
 
   /**
    * @param parts scaled, row-major features of each split; NaN for a missing value
    * @param sizes number of rows in each split
-   * @param decides selects the splits on which the medians are fitted
+   * @param isFitted selects the splits on which the medians are fitted
    */
-  public MedianImputer(float[][] parts, int[] sizes, IntPredicate decides) {
+  public MedianImputer(float[][] parts, int[] sizes, IntPredicate isFitted) {
     this.parts = parts;
     this.sizes = sizes;
-    this.decides = decides;
+    this.isFitted = isFitted;
   }
 
   /** Returns {@code schema} with the medians as imputation values. */
-  public DataSchema measure(DataSchema schema) {
-    return schema.filled(medians(schema));
+  public DataSchema fit(DataSchema schema) {
+    return schema.imputed(medians(schema));
   }
 
   /** Returns each feature's median over the selected splits, in the column's original unit. */
@@ -42,8 +42,8 @@ public final class MedianImputer {
     double[] medians = new double[schema.features()];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
-      if (!column.holdsWords()) {
-        medians[at] = plain(column.scales().get(0), median(at, medians.length));
+      if (!column.isCategorical()) {
+        medians[at] = unscaleAndRound(column.scales().get(0), median(at, medians.length));
       }
       at += column.features();
     }
@@ -51,12 +51,12 @@ public final class MedianImputer {
   }
 
   private float median(int feature, int width) {
-    int rows = IntStream.range(0, sizes.length).filter(decides).map(i -> sizes[i]).sum();
+    int rows = IntStream.range(0, sizes.length).filter(isFitted).map(i -> sizes[i]).sum();
     int stride = 1 + rows / MEDIAN_ROWS;
     float[] values = new float[rows / stride + sizes.length];
     int count = 0;
     for (int part = 0; part < sizes.length; part++) {
-      for (int row = 0; decides.test(part) && row < sizes[part]; row += stride) {
+      for (int row = 0; isFitted.test(part) && row < sizes[part]; row += stride) {
         float value = parts[part][row * width + feature];
         if (!Float.isNaN(value)) {
           values[count++] = value;
@@ -71,7 +71,7 @@ public final class MedianImputer {
    * Unscales a median and rounds it to the fewest decimals within the tolerance, to remove float32
    * noise.
    */
-  private static double plain(Scale scale, float scaled) {
+  private static double unscaleAndRound(Scale scale, float scaled) {
     BigDecimal exact = BigDecimal.valueOf(scale.undo(scaled));
     double tolerance = MEDIAN_TOLERANCE * scale.deviation();
     for (int decimals = 0; decimals < exact.scale(); decimals++) {
@@ -88,19 +88,19 @@ public final class MedianImputer {
    *
    * @param parts scaled, row-major features of each split; NaN for a missing value
    */
-  public static void fill(float[][] parts, DataSchema schema) {
+  public static void impute(float[][] parts, DataSchema schema) {
     int width = schema.features();
-    float[] fillings = new float[width];
+    float[] imputedValues = new float[width];
     int at = 0;
     for (FeatureColumn column : schema.columns()) {
       for (Scale scale : column.scales()) {
-        fillings[at++] = scale.apply(column.filling());
+        imputedValues[at++] = scale.apply(column.imputedValue());
       }
     }
     for (float[] part : parts) {
       for (int i = 0; i < part.length; i++) {
         if (Float.isNaN(part[i])) {
-          part[i] = fillings[i % width];
+          part[i] = imputedValues[i % width];
         }
       }
     }

@@ -32,7 +32,7 @@ public final class RowScaler {
     int at = 0;
     for (FeatureColumn column : columns) {
       for (Scale scale : column.scales()) {
-        double value = Double.isNaN(features[at]) ? column.filling() : features[at];
+        double value = Double.isNaN(features[at]) ? column.imputedValue() : features[at];
         scaled[at] = scale.apply(value);
         if (!Float.isFinite(scaled[at])) {
           throw new DataException(

@@ -60,14 +60,14 @@ public final class Scaling {
    * regression.
    */
   public static DataSplit apply(SourceSpec spec, DataSplit data) {
-    return by(spec, data.train()).map(scaling -> scaling.scaled(data)).orElse(data);
+    return fit(spec, data.train()).map(scaling -> scaling.scaled(data)).orElse(data);
   }
 
   /**
    * Like {@link #apply}, for evaluation-only data: fits on the validation and test sets together.
    */
-  public static DataSplit applyToJudging(SourceSpec spec, DataSplit data) {
-    return by(spec, together(data.validation(), data.test()))
+  public static DataSplit applyToEvaluationSets(SourceSpec spec, DataSplit data) {
+    return fit(spec, together(data.validation(), data.test()))
         .map(scaling -> scaling.scaled(data))
         .orElse(data);
   }
@@ -97,9 +97,9 @@ public final class Scaling {
   }
 
   /** Fits a scaling on {@code ruler}; returns empty if {@code spec} disables scaling. */
-  static Optional<Scaling> by(SourceSpec spec, DataSet ruler) {
-    String wanted = wanted(spec, ruler.classes() == 0 ? STANDARD : NONE);
-    return wanted.equals(NONE) ? Optional.empty() : Optional.of(new Scaling(ruler));
+  static Optional<Scaling> fit(SourceSpec spec, DataSet reference) {
+    String wanted = wanted(spec, reference.classes() == 0 ? STANDARD : NONE);
+    return wanted.equals(NONE) ? Optional.empty() : Optional.of(new Scaling(reference));
   }
 
   private static String wanted(SourceSpec spec, String absent) {

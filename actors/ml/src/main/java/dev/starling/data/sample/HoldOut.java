@@ -15,7 +15,7 @@ import java.util.Arrays;
 public final class HoldOut {
   private static final double VALIDATION_SHARE = 0.1;
   private static final double TEST_SHARE = 0.2;
-  private static final double JUDGING_VALIDATION_SHARE = 1.0 / 3;
+  private static final double EVALUATION_VALIDATION_SHARE = 1.0 / 3;
 
   private HoldOut() {}
 
@@ -57,11 +57,11 @@ public final class HoldOut {
   /**
    * Assigns each of {@code size} evaluation-only samples to a set: 0 for validation, 1 for test.
    */
-  static byte[] judgingParts(String name, int size, long seed) {
+  static byte[] evaluationParts(String name, int size, long seed) {
     if (size < 2) {
       throw new DataException(name + " has 1 sample; at least 2 are needed to validate and test");
     }
-    return marked(size, seed, new int[] {share(size, JUDGING_VALIDATION_SHARE)}, 0, 1);
+    return marked(size, seed, new int[] {share(size, EVALUATION_VALIDATION_SHARE)}, 0, 1);
   }
 
   /**
@@ -93,7 +93,7 @@ public final class HoldOut {
           all.name() + " has 1 sample; at least 2 are needed to validate and test");
     }
     int[] order = shuffled(all.size(), seed);
-    int validationEnd = share(all.size(), JUDGING_VALIDATION_SHARE);
+    int validationEnd = share(all.size(), EVALUATION_VALIDATION_SHARE);
     return new DataSet[] {
       all.subset(all.name() + " validation", ascending(order, 0, validationEnd)),
       all.subset(all.name() + " test", ascending(order, validationEnd, order.length))

@@ -34,15 +34,16 @@ public final class SampleReader {
   private final float[][] targets;
 
   /** Index of the split on which scales and medians are fitted, or {@link #ALL}. */
-  private final int ruler;
+  private final int fittedPart;
 
   /** Selects all splits for fitting. */
   private static final int ALL = -1;
 
-  private SampleReader(SampleFile file, byte[] partOf, int parts, int ruler, boolean isScaled) {
+  private SampleReader(
+      SampleFile file, byte[] partOf, int parts, int fittedPart, boolean isScaled) {
     this.file = file;
     this.partOf = partOf;
-    this.ruler = ruler;
+    this.fittedPart = fittedPart;
     this.isScaled = isScaled;
     sizes = new int[parts];
     for (byte part : partOf) {
@@ -98,9 +99,9 @@ public final class SampleReader {
    * Splits evaluation-only samples into validation and test sets, fitting the scales on all of
    * them.
    */
-  public static DataSplit judging(
+  public static DataSplit evaluationSets(
       SampleFile file, long seed, boolean isScaled, List<String> notes) {
-    byte[] partOf = HoldOut.judgingParts(file.name(), file.size(), seed);
+    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
     SampleReader reader = new SampleReader(file, partOf, 2, ALL, isScaled);
     DataSchema schema = reader.read(reader.measured());
     DataSet validation = reader.part(0, " validation", schema);
@@ -119,15 +120,16 @@ public final class SampleReader {
   private static SampleReader like(SampleFile file, byte[] partOf, int parts, DataSchema schema) {
     SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
     reader.fill(schema);
-    MedianImputer.fill(reader.features, schema);
+    MedianImputer.impute(reader.features, schema);
     return reader;
   }
 
   /**
-   * Splits the samples as {@link #judging} does, but encodes them with the existing {@code schema}.
+   * Splits the samples as {@link #evaluationSets} does, but encodes them with the existing {@code
+   * schema}.
    */
-  public static DataSplit judgingLike(SampleFile file, long seed, DataSchema schema) {
-    byte[] partOf = HoldOut.judgingParts(file.name(), file.size(), seed);
+  public static DataSplit evaluationSetsLike(SampleFile file, long seed, DataSchema schema) {
+    byte[] partOf = HoldOut.evaluationParts(file.name(), file.size(), seed);
     SampleReader reader = like(file, partOf, 2, schema);
     DataSet validation = reader.part(0, " validation", schema);
     return new DataSplit(validation, validation, reader.part(1, " test", schema), schema);
@@ -152,8 +154,8 @@ public final class SampleReader {
         targets[part]);
   }
 
-  private boolean decides(int part) {
-    return ruler == ALL || ruler == part;
+  private boolean isFitted(int part) {
+    return fittedPart == ALL || fittedPart == part;
   }
 
   /** Returns the schema with fitted scales. */
@@ -168,7 +170,7 @@ public final class SampleReader {
     int[] row = {0};
     file.forEach(
         (values, target) -> {
-          if (decides(partOf[row[0]++])) {
+          if (isFitted(partOf[row[0]++])) {
             for (int i = 0; i < moments.length; i++) {
               moments[i].add(values[i]);
             }
@@ -186,7 +188,7 @@ public final class SampleReader {
   private static List<Scale> scales(DataSchema schema, Moments[] moments) {
     List<Scale> scales = new ArrayList<>();
     for (FeatureColumn column : schema.columns()) {
-      if (column.holdsWords()) {
+      if (column.isCategorical()) {
         scales.addAll(column.scales());
       } else {
         scales.add(moments[scales.size()].scale());
@@ -197,9 +199,9 @@ public final class SampleReader {
 
   private DataSchema read(DataSchema measured) {
     fill(measured);
-    DataSchema filled = new MedianImputer(features, sizes, this::decides).measure(measured);
-    MedianImputer.fill(features, filled);
-    return filled;
+    DataSchema imputed = new MedianImputer(features, sizes, this::isFitted).fit(measured);
+    MedianImputer.impute(features, imputed);
+    return imputed;
   }
 
   private void fill(DataSchema schema) {

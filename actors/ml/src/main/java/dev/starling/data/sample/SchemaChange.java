@@ -37,11 +37,11 @@ public final class SchemaChange {
     if (data.classes() > classes || (data.classes() == 0) != (classes == 0)) {
       throw new DataException(
           "%s has %s, and the model tells %s"
-              .formatted(data.name(), told(data.classes()), told(classes)));
+              .formatted(data.name(), describeTarget(data.classes()), describeTarget(classes)));
     }
   }
 
-  private static String told(int classes) {
+  private static String describeTarget(int classes) {
     return classes == 0 ? "a number as its target" : classes + " classes";
   }
 

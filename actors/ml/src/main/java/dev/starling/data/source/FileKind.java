@@ -22,7 +22,7 @@ enum FileKind {
   /** A directory of MNIST-style IDX files. */
   IMAGES("idx");
 
-  private static final int LOOKED_AT_LINES = 20;
+  private static final int SAMPLED_LINES = 20;
 
   /** Magic numbers of unsupported formats that users mistake for tables, each with advice. */
   private static final List<String[]> OTHERS =
@@ -63,12 +63,12 @@ enum FileKind {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
       String line = reader.readLine();
-      while (line != null && lines.size() < LOOKED_AT_LINES) {
+      while (line != null && lines.size() < SAMPLED_LINES) {
         lines.add(line);
         line = reader.readLine();
       }
-    } catch (IOException fault) {
-      throw text.unreadable(fault);
+    } catch (IOException error) {
+      throw text.unreadable(error);
     }
     return LibsvmSamples.isLikely(lines) ? LIBSVM : TABLE;
   }
@@ -78,8 +78,8 @@ enum FileKind {
     String start;
     try (InputStream in = DataFile.open(file)) {
       start = new String(in.readNBytes(16), StandardCharsets.ISO_8859_1);
-    } catch (IOException fault) {
-      throw DataFile.unreadable(file.toString(), fault);
+    } catch (IOException error) {
+      throw DataFile.unreadable(file.toString(), error);
     }
     for (String[] other : OTHERS) {
       if (start.startsWith(other[0])) {

@@ -57,12 +57,13 @@ final class FileSamples {
   }
 
   /** Reads an evaluation-only file. The result's training set is the same as its validation set. */
-  static DataSplit judging(SourceSpec source, boolean isTable, long seed) {
+  static DataSplit evaluationSets(SourceSpec source, boolean isTable, long seed) {
     List<String> notes = new ArrayList<>();
     SampleFile file = open(source, isTable, notes);
     return isFirstReading(source)
-        ? Scaling.applyToJudging(source, SampleReader.judging(file, seed, false, notes))
-        : SampleReader.judging(file, seed, isScaled(source), notes);
+        ? Scaling.applyToEvaluationSets(
+            source, SampleReader.evaluationSets(file, seed, false, notes))
+        : SampleReader.evaluationSets(file, seed, isScaled(source), notes);
   }
 
   /** Reads all samples of a file with an existing {@code schema}. */
@@ -80,9 +81,10 @@ final class FileSamples {
         other(source, isTable, "test"));
   }
 
-  /** Reads a file with an existing {@code schema} and splits it as {@link #judging} does. */
-  static DataSplit judgingLike(SourceSpec source, boolean isTable, DataSchema schema, long seed) {
-    return SampleReader.judgingLike(file(source, isTable, schema), seed, schema);
+  /** Reads a file with an existing {@code schema} and splits it as {@link #evaluationSets} does. */
+  static DataSplit evaluationSetsLike(
+      SourceSpec source, boolean isTable, DataSchema schema, long seed) {
+    return SampleReader.evaluationSetsLike(file(source, isTable, schema), seed, schema);
   }
 
   private static SampleFile file(SourceSpec source, boolean isTable, DataSchema schema) {
@@ -98,7 +100,7 @@ final class FileSamples {
     if (isTable) {
       return TableFile.open(text, source, notes);
     }
-    text.doubt().ifPresent(notes::add);
+    text.warning().ifPresent(notes::add);
     return LibsvmSamples.of(text, source);
   }
 

@@ -48,8 +48,8 @@ public final class HeldOutData {
   public static HeldOutData open(String spec, long seed, Path folder) {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
     return switch (source.kind()) {
-      case "csv" -> new HeldOutData(source, FileSamples.judging(source, true, seed));
-      case "libsvm" -> new HeldOutData(source, FileSamples.judging(source, false, seed));
+      case "csv" -> new HeldOutData(source, FileSamples.evaluationSets(source, true, seed));
+      case "libsvm" -> new HeldOutData(source, FileSamples.evaluationSets(source, false, seed));
       case "synthetic" ->
           throw new DataException(
               "data '"
@@ -69,7 +69,7 @@ public final class HeldOutData {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
     boolean isTable = source.kind().equals("csv");
     return isTable || source.kind().equals("libsvm")
-        ? new HeldOutData(source, FileSamples.judgingLike(source, isTable, schema, seed))
+        ? new HeldOutData(source, FileSamples.evaluationSetsLike(source, isTable, schema, seed))
         : open(spec, seed, folder).rescaled(schema);
   }
 

@@ -66,8 +66,8 @@ public final class OwnData {
           .filter(file -> !kindOf(file).isEmpty() && !isHeldOut(file, run))
           .sorted()
           .forEach(sets::add);
-    } catch (IOException fault) {
-      throw new DataException(folder + " cannot be read: " + fault, fault);
+    } catch (IOException error) {
+      throw new DataException(folder + " cannot be read: " + error, error);
     }
     if (sets.isEmpty()) {
       throw ShareableText.attach(
@@ -97,8 +97,8 @@ public final class OwnData {
     boolean isFile = run.source().kind().equals("csv") || run.source().kind().equals("libsvm");
     try {
       return isFile && Files.isSameFile(file, run.source().path());
-    } catch (IOException fault) {
-      throw new DataException(file + " cannot be read: " + fault, fault);
+    } catch (IOException error) {
+      throw new DataException(file + " cannot be read: " + error, error);
     }
   }
 

@@ -62,8 +62,8 @@ public final class PredictionInputs {
       TextFile head = TextFile.of(STANDARD_INPUT, start::head, encoding(source));
       boolean isLibsvm = FileKind.of(head) == FileKind.LIBSVM;
       return of(head, head.from(start::all), source, isLibsvm, schema);
-    } catch (IOException fault) {
-      throw DataFile.unreadable(STANDARD_INPUT, fault);
+    } catch (IOException error) {
+      throw DataFile.unreadable(STANDARD_INPUT, error);
     }
   }
 

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 /**
  * Maps the columns of a model's schema to their positions in another table.
  *
- * @param coders one per column of the schema, in schema order
+ * @param encoders one per column of the schema, in schema order
  * @param target zero-based position of the target column; −1 if the table lacks it
  */
-record ColumnMatch(List<ColumnCoder> coders, int target) {
-  private static final int TOLD_MAX = 20;
+record ColumnMatch(List<ColumnEncoder> encoders, int target) {
+  private static final int MAX_LISTED = 20;
 
   /**
    * Matches columns by name, in any order. If either side has no names, the columns must be at the
@@ -45,7 +45,7 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
       requireAsMany(file, places.size(), wanted.size());
     }
     requireAll(file, format, wanted, places);
-    return new ColumnMatch(coders(schema, places, format), target);
+    return new ColumnMatch(encoders(schema, places, format), target);
   }
 
   private static boolean isPlain(String name) {
@@ -97,29 +97,30 @@ record ColumnMatch(List<ColumnCoder> coders, int target) {
                   .formatted(
                       file,
                       format.hasHeader()
-                          ? "the columns " + told(format.names())
+                          ? "the columns " + listed(format.names())
                           : (format.lastColumn() + 1) + " columns without names",
-                      lacking.isEmpty() ? wanted.size() + " beside the target" : told(lacking))),
+                      lacking.isEmpty() ? wanted.size() + " beside the target" : listed(lacking))),
           "the table lacks %d of the run's %d feature columns; names must match exactly",
           lacking.size(),
           wanted.size());
     }
   }
 
-  private static String told(List<String> names) {
-    return names.stream().limit(TOLD_MAX).collect(Collectors.joining(", "))
-        + (names.size() > TOLD_MAX ? " and so on" : "");
+  private static String listed(List<String> names) {
+    return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
+        + (names.size() > MAX_LISTED ? " and so on" : "");
   }
 
-  private static List<ColumnCoder> coders(
+  private static List<ColumnEncoder> encoders(
       DataSchema schema, List<Integer> places, TableFormat format) {
     NumberText numbers = new NumberText(format.decimalComma());
-    List<ColumnCoder> coders = new ArrayList<>();
+    List<ColumnEncoder> encoders = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
       FeatureColumn column = schema.columns().get(i);
-      CategoryIndex words = column.holdsWords() ? CategoryIndex.of(column.words()) : null;
-      coders.add(new ColumnCoder(places.get(i), column.name(), words, numbers));
+      CategoryIndex categories =
+          column.isCategorical() ? CategoryIndex.of(column.categories()) : null;
+      encoders.add(new ColumnEncoder(places.get(i), column.name(), categories, numbers));
     }
-    return coders;
+    return encoders;
   }
 }

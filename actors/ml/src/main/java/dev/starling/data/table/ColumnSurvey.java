@@ -8,37 +8,37 @@ final class ColumnSurvey {
   private final NumberText numbers;
   private final CategoryIndex texts;
   private long rows;
-  private long gaps;
+  private long missingValues;
   private long missingNumbers;
   private long numeric;
-  private long truths;
-  private long firstWordLine;
-  private String firstWord = "";
+  private long booleans;
+  private long firstTextLine;
+  private String firstText = "";
   private boolean whole = true;
   private boolean counting = true;
   private double previous;
 
   /**
-   * @param mostTexts maximum number of distinct cell values to count
+   * @param maxDistinct maximum number of distinct cell values to count
    */
-  ColumnSurvey(NumberText numbers, int mostTexts) {
+  ColumnSurvey(NumberText numbers, int maxDistinct) {
     this.numbers = numbers;
-    this.texts = new CategoryIndex(mostTexts);
+    this.texts = new CategoryIndex(maxDistinct);
   }
 
   void add(char[] text, int from, int to, long line) {
     rows++;
     if (NumberText.isMissing(text, from, to)) {
-      gaps++;
+      missingValues++;
       counting = false;
       return;
     }
-    if (!texts.isOverflown()) {
+    if (!texts.hasOverflowed()) {
       texts.add(text, from, to, line);
     }
     double value = numbers.of(text, from, to);
     if (Double.isNaN(value)) {
-      addWord(text, from, to, line);
+      addText(text, from, to, line);
       return;
     }
     numeric++;
@@ -47,15 +47,15 @@ final class ColumnSurvey {
     previous = value;
   }
 
-  private void addWord(char[] text, int from, int to, long line) {
+  private void addText(char[] text, int from, int to, long line) {
     counting = false;
-    if (!Double.isNaN(NumberText.truth(text, from, to))) {
-      truths++;
+    if (!Double.isNaN(NumberText.parseBoolean(text, from, to))) {
+      booleans++;
     } else if (NumberText.isMissingNumber(text, from, to)) {
       missingNumbers++;
-    } else if (firstWord.isEmpty()) {
-      firstWord = new String(text, from, to - from);
-      firstWordLine = line;
+    } else if (firstText.isEmpty()) {
+      firstText = new String(text, from, to - from);
+      firstTextLine = line;
     }
   }
 
@@ -64,16 +64,16 @@ final class ColumnSurvey {
   }
 
   boolean isEmpty() {
-    return gaps == rows;
+    return missingValues == rows;
   }
 
-  boolean hasGaps() {
-    return gaps > 0 || (holdsNumbers() && missingNumbers > 0);
+  boolean hasMissingValues() {
+    return missingValues > 0 || (holdsNumbers() && missingNumbers > 0);
   }
 
   /** Returns the number of cells that are missing whatever the column's type. */
   long emptyCells() {
-    return gaps;
+    return missingValues;
   }
 
   /** Returns the number of cells that count as missing only in a numeric column. */
@@ -82,27 +82,27 @@ final class ColumnSurvey {
   }
 
   /** Returns the total number of missing values. */
-  long gaps() {
-    return holdsNumbers() ? gaps + missingNumbers : gaps;
+  long missingValues() {
+    return holdsNumbers() ? missingValues + missingNumbers : missingValues;
   }
 
   /** Returns whether all non-missing cells are numbers or booleans. */
   boolean holdsNumbers() {
-    return firstWord.isEmpty() && numeric + truths > 0;
+    return firstText.isEmpty() && numeric + booleans > 0;
   }
 
   /**
    * Returns whether the column is mostly numeric, so that its few text cells are probably typos.
    */
-  boolean holdsStrayWords() {
-    long words = rows - gaps - missingNumbers - truths - numeric;
+  boolean hasStrayText() {
+    long textCells = rows - missingValues - missingNumbers - booleans - numeric;
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
-    boolean differ = texts.isOverflown() || 2L * texts.size() > rows - gaps;
-    return words > 0 && differ && (texts.isOverflown() ? 10 : 5) * words <= numeric;
+    boolean differ = texts.hasOverflowed() || 2L * texts.size() > rows - missingValues;
+    return textCells > 0 && differ && (texts.hasOverflowed() ? 10 : 5) * textCells <= numeric;
   }
 
   /** Returns whether the column is a row index: 0, 1, 2 … or 1, 2, 3 … */
-  boolean countsRows() {
+  boolean isRowIndex() {
     return counting && rows > 2;
   }
 
@@ -114,7 +114,7 @@ final class ColumnSurvey {
    * Returns whether the column looks like a text identifier, with more distinct values than half
    * its rows.
    */
-  boolean namesRows() {
+  boolean isIdentifier() {
     return !holdsNumbers() && 2L * texts.size() > rows;
   }
 
@@ -123,11 +123,11 @@ final class ColumnSurvey {
     return texts;
   }
 
-  String firstWord() {
-    return firstWord;
+  String firstText() {
+    return firstText;
   }
 
-  long firstWordLine() {
-    return firstWordLine;
+  long firstTextLine() {
+    return firstTextLine;
   }
 }

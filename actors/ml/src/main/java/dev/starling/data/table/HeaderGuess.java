@@ -35,7 +35,7 @@ final class HeaderGuess {
 
   boolean isHeader() {
     if (rows.size() == 1) {
-      return rows.get(0).cells().stream().allMatch(this::isWord);
+      return rows.get(0).cells().stream().allMatch(this::isText);
     }
     return countsColumns()
         || (namesAboveNumbers > 0
@@ -59,7 +59,7 @@ final class HeaderGuess {
       String cell = row.cells().get(column);
       if (!isMissing(cell)) {
         filled++;
-        numeric += isWord(cell) ? 0 : 1;
+        numeric += isText(cell) ? 0 : 1;
         words.add(cell);
       }
     }
@@ -68,8 +68,8 @@ final class HeaderGuess {
     }
     boolean holdsNumbers = 2 * numeric > filled;
     if (holdsNumbers) {
-      namesAboveNumbers += isWord(first) ? 1 : 0;
-      cellsLikeOthers += isWord(first) ? 0 : 1;
+      namesAboveNumbers += isText(first) ? 1 : 0;
+      cellsLikeOthers += isText(first) ? 0 : 1;
     } else if (words.contains(first)) {
       cellsLikeOthers++;
     } else if (2 * words.size() <= filled) {
@@ -96,10 +96,10 @@ final class HeaderGuess {
     return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
   }
 
-  private boolean isWord(String cell) {
+  private boolean isText(String cell) {
     char[] text = cell.toCharArray();
     return !isMissing(cell)
         && Double.isNaN(numbers.of(text, 0, text.length))
-        && Double.isNaN(NumberText.truth(text, 0, text.length));
+        && Double.isNaN(NumberText.parseBoolean(text, 0, text.length));
   }
 }

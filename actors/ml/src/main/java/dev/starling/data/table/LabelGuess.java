@@ -86,16 +86,16 @@ final class LabelGuess {
       return Labels.ofNumbers(file, column, numbers);
     }
     double[] values = new double[texts.size()];
-    Arrays.setAll(values, i -> numbers.of(texts.word(i)));
+    Arrays.setAll(values, i -> numbers.of(texts.category(i)));
     if (declaredClasses > 0) {
       return declared(texts, values);
     }
-    boolean verbal = isVerbal(texts, values);
-    if (!classification && !verbal && !looksLikeClasses(texts, values)) {
+    boolean textual = hasTextLabels(texts, values);
+    if (!classification && !textual && !looksLikeClasses(texts, values)) {
       return Labels.ofNumbers(file, column, numbers);
     }
     requireFew(texts);
-    Labels labels = verbal ? words(texts) : wholeNumbers(texts, values);
+    Labels labels = textual ? words(texts) : wholeNumbers(texts, values);
     if (labels.classes().size() < 2) {
       throw new DataException(
           "%s: %s says '%s' in every row, which leaves nothing to learn; name another with --target"
@@ -108,25 +108,25 @@ final class LabelGuess {
    * Returns whether the labels are text. Rejects a few text cells among many numbers as probable
    * typos.
    */
-  private boolean isVerbal(CategoryIndex texts, double[] values) {
+  private boolean hasTextLabels(CategoryIndex texts, double[] values) {
     long words = 0;
     long all = 0;
-    int firstWord = -1;
+    int firstText = -1;
     boolean repeat = 2L * values.length <= total(texts);
     for (int i = 0; i < values.length; i++) {
-      boolean isWord =
-          isCode(texts.word(i), values[i])
-              || (repeat && NumberText.hasUnit(texts.word(i)))
-              || (Double.isNaN(values[i]) && !isMissing(texts.word(i)));
-      firstWord = isWord && firstWord < 0 ? i : firstWord;
-      words += isWord ? texts.count(i) : 0;
+      boolean isText =
+          isCode(texts.category(i), values[i])
+              || (repeat && NumberText.hasUnit(texts.category(i)))
+              || (Double.isNaN(values[i]) && !isMissing(texts.category(i)));
+      firstText = isText && firstText < 0 ? i : firstText;
+      words += isText ? texts.count(i) : 0;
       all += texts.count(i);
     }
     if (words > 0 && !classification && isStray(words, all) && values.length > 2) {
       throw new DataException(
           ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, or say"
                   + " --task classification if it is a class")
-              .formatted(file, texts.line(firstWord), texts.word(firstWord)));
+              .formatted(file, texts.line(firstText), texts.category(firstText)));
     }
     return words > 0;
   }
@@ -155,7 +155,7 @@ final class LabelGuess {
   }
 
   private boolean looksLikeClasses(CategoryIndex texts, double[] values) {
-    if (texts.isOverflown()) {
+    if (texts.hasOverflowed()) {
       return false;
     }
     Set<Double> whole = new TreeSet<>();
@@ -166,7 +166,7 @@ final class LabelGuess {
       all += texts.count(i);
       if (values[i] == Math.rint(values[i])) {
         whole.add(values[i]);
-      } else if (!isMissing(texts.word(i))) {
+      } else if (!isMissing(texts.category(i))) {
         stray += texts.count(i);
         firstStray = firstStray < 0 ? i : firstStray;
       }
@@ -179,13 +179,13 @@ final class LabelGuess {
       throw new DataException(
           ("%s: row %d has the target %s where nearly all others are one of %d whole numbers;"
                   + " correct it, or say --task regression if targets are numbers")
-              .formatted(file, texts.line(firstStray), texts.word(firstStray), count));
+              .formatted(file, texts.line(firstStray), texts.category(firstStray), count));
     }
     return stray == 0;
   }
 
   private void requireFew(CategoryIndex texts) {
-    if (texts.isOverflown()) {
+    if (texts.hasOverflowed()) {
       throw new DataException(
           ("%s: %s has more than %,d different labels, the most that can be classes; name another"
                   + " for the target with --target")
@@ -198,10 +198,10 @@ final class LabelGuess {
     for (int i = 0; i < values.length; i++) {
       boolean isClass =
           values[i] == Math.rint(values[i]) && values[i] >= 0 && values[i] < declaredClasses;
-      if (!isClass && !isMissing(texts.word(i))) {
+      if (!isClass && !isMissing(texts.category(i))) {
         throw new DataException(
             "%s: row %d has the label %s; labels go from 0 to %d"
-                .formatted(file, texts.line(i), texts.word(i), declaredClasses - 1));
+                .formatted(file, texts.line(i), texts.category(i), declaredClasses - 1));
       }
       classOf[i] = isClass ? (int) values[i] : Labels.NONE;
     }
@@ -213,9 +213,9 @@ final class LabelGuess {
     for (int i = 0; i < texts.size(); i++) {
       requireRepeated(texts, i, texts.count(i), "");
     }
-    List<String> classes = texts.words().stream().sorted().toList();
+    List<String> classes = texts.categories().stream().sorted().toList();
     int[] classOf = new int[texts.size()];
-    Arrays.setAll(classOf, i -> Collections.binarySearch(classes, texts.word(i)));
+    Arrays.setAll(classOf, i -> Collections.binarySearch(classes, texts.category(i)));
     return new Labels(file, column, classes, texts, classOf, numbers);
   }
 
@@ -248,7 +248,7 @@ final class LabelGuess {
       throw new DataException(
           ("%s: row %d has the label '%s', which no other row has; correct it, or say --task"
                   + " classification if it is a class%s")
-              .formatted(file, texts.line(index), texts.word(index), otherwise));
+              .formatted(file, texts.line(index), texts.category(index), otherwise));
     }
   }
 }

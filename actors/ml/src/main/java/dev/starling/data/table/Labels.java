@@ -16,7 +16,7 @@ final class Labels {
   /** Class index of a missing label. */
   static final int NONE = -1;
 
-  private static final int TOLD_MAX = 20;
+  private static final int MAX_LISTED = 20;
 
   private final String file;
   private final String column;
@@ -80,7 +80,7 @@ final class Labels {
     if (NumberText.isMissing(text, from, to)) {
       return Double.NaN;
     }
-    return otherwiseWritten(text, from, to, line);
+    return classOfOtherSpelling(text, from, to, line);
   }
 
   /** Returns how many of the surveyed cells have a missing target. */
@@ -97,7 +97,7 @@ final class Labels {
 
   private double number(char[] text, int from, int to, long line) {
     double value = numbers.of(text, from, to);
-    value = Double.isNaN(value) ? NumberText.truth(text, from, to) : value;
+    value = Double.isNaN(value) ? NumberText.parseBoolean(text, from, to) : value;
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
@@ -110,14 +110,14 @@ final class Labels {
   }
 
   /** Returns the class of a numeric label in another spelling, such as 1.0 for 1. */
-  private double otherwiseWritten(char[] text, int from, int to, long line) {
+  private double classOfOtherSpelling(char[] text, int from, int to, long line) {
     double value = numbers.of(text, from, to);
     int index = Double.isNaN(value) ? -1 : classes.indexOf(nameOf(value));
     if (index < 0) {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d has the label '%s'; the classes are %s"
-                  .formatted(file, line, new String(text, from, to - from), told())),
+                  .formatted(file, line, new String(text, from, to - from), listedClasses())),
           "the label in row %d is not one of the %d classes of the run",
           line,
           classes.size());
@@ -125,9 +125,9 @@ final class Labels {
     return index;
   }
 
-  private String told() {
-    return String.join(", ", classes.subList(0, Math.min(classes.size(), TOLD_MAX)))
-        + (classes.size() > TOLD_MAX ? " and so on" : "");
+  private String listedClasses() {
+    return String.join(", ", classes.subList(0, Math.min(classes.size(), MAX_LISTED)))
+        + (classes.size() > MAX_LISTED ? " and so on" : "");
   }
 
   /** Returns the canonical spelling of a numeric label. */

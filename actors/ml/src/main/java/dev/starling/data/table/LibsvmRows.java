@@ -32,7 +32,7 @@ public final class LibsvmRows implements PredictionInput {
 
   @Override
   public List<String> notes() {
-    return file.doubt().stream().toList();
+    return file.warning().stream().toList();
   }
 
   @Override
@@ -46,8 +46,8 @@ public final class LibsvmRows implements PredictionInput {
           sink.accept(List.of(label(line)), scaler.scaled(features(line), number));
         }
       }
-    } catch (IOException fault) {
-      throw file.unreadable(fault);
+    } catch (IOException error) {
+      throw file.unreadable(error);
     }
   }
 

@@ -169,8 +169,8 @@ public final class LibsvmSamples implements SampleFile {
           sink.accept(line, number);
         }
       }
-    } catch (IOException fault) {
-      throw file.unreadable(fault);
+    } catch (IOException error) {
+      throw file.unreadable(error);
     }
   }
 }

@@ -66,18 +66,18 @@ public enum Separator {
           return;
         }
       }
-    } catch (UncheckedIOException fault) {
-      throw fault.getCause();
-    } catch (CsvParseException fault) {
-      throw refused(name, fault);
+    } catch (UncheckedIOException error) {
+      throw error.getCause();
+    } catch (CsvParseException error) {
+      throw refused(name, error);
     }
   }
 
-  private static DataException refused(String name, CsvParseException fault) {
-    Throwable reason = fault.getCause() == null ? fault : fault.getCause();
+  private static DataException refused(String name, CsvParseException error) {
+    Throwable reason = error.getCause() == null ? error : error.getCause();
     return new DataException(
         "%s is no table that can be read: %s (%s); a quote may be missing there"
-            .formatted(name, fault.getMessage(), reason.getMessage()),
-        fault);
+            .formatted(name, error.getMessage(), reason.getMessage()),
+        error);
   }
 }

@@ -70,19 +70,19 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
           rows.add(SampleRow.of(row));
           return rows.size() < SCORED_ROWS;
         });
-    int columns = usualSize(rows);
+    int columns = modalSize(rows);
     return new SeparatorGuess(separator, rows, columns, score(separator, rows, columns));
   }
 
-  private static int usualSize(List<SampleRow> rows) {
+  private static int modalSize(List<SampleRow> rows) {
     Map<Integer, Integer> counts = new HashMap<>();
     rows.forEach(row -> counts.merge(row.size(), 1, Integer::sum));
-    int usual = 0;
+    int mode = 0;
     for (int size : counts.keySet()) {
-      int more = counts.get(size) - counts.getOrDefault(usual, 0);
-      usual = more > 0 || (more == 0 && size > usual) ? size : usual;
+      int more = counts.get(size) - counts.getOrDefault(mode, 0);
+      mode = more > 0 || (more == 0 && size > mode) ? size : mode;
     }
-    return usual;
+    return mode;
   }
 
   private static double score(Separator separator, List<SampleRow> rows, int columns) {

@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 final class TableColumns {
   /** Maximum number of categories in a one-hot encoded column. */
-  static final int WORDS_MAX = 100;
+  static final int MAX_CATEGORIES = 100;
 
   /** Maximum number of columns listed in a message. */
-  private static final int TOLD_MAX = 10;
+  private static final int MAX_LISTED = 10;
 
   /** Common names of a row index column. */
   private static final Pattern ROW_NUMBERS =
@@ -39,9 +39,9 @@ final class TableColumns {
   private final int target;
   private final Set<Integer> without = new HashSet<>();
   private final Set<Integer> kept = new HashSet<>();
-  private final List<ColumnCoder> coders = new ArrayList<>();
+  private final List<ColumnEncoder> encoders = new ArrayList<>();
   private final List<Integer> rowNumbers = new ArrayList<>();
-  private final List<String> tooManyWords = new ArrayList<>();
+  private final List<String> highCardinality = new ArrayList<>();
   private final List<String> notes;
 
   private TableColumns(TableSurvey survey, TableOptions options, int target, List<String> notes) {
@@ -76,7 +76,7 @@ final class TableColumns {
    * @param notes receives notes on the preprocessing
    * @throws DataException if no feature remains, or a categorical column has too many categories
    */
-  static List<ColumnCoder> features(
+  static List<ColumnEncoder> features(
       TableSurvey survey, TableOptions options, int target, List<String> notes) {
     TableColumns columns = new TableColumns(survey, options, target, notes);
     for (int column = 0; column < survey.columns(); column++) {
@@ -86,8 +86,8 @@ final class TableColumns {
     }
     columns.leaveOutRowNumbers();
     columns.requireSome();
-    columns.noteWords();
-    return columns.coders;
+    columns.noteOneHotEncoding();
+    return columns.encoders;
   }
 
   private int columnOf(String name) {
@@ -104,24 +104,24 @@ final class TableColumns {
     } else if (!kept.contains(column) && numbersRows(column, cells)) {
       rowNumbers.add(column);
     } else if (cells.holdsNumbers()) {
-      coders.add(new ColumnCoder(column, name, null, numbers()));
-    } else if (cells.holdsStrayWords()) {
-      throw stray(name, survey.format().told(column), cells);
+      encoders.add(new ColumnEncoder(column, name, null, numbers()));
+    } else if (cells.hasStrayText()) {
+      throw stray(name, survey.format().describe(column), cells);
     } else {
-      addWords(column, name, cells);
+      addCategorical(column, name, cells);
     }
   }
 
   /** Drops row indices, which carry no information, unless there is no other feature. */
   private void leaveOutRowNumbers() {
     for (int column : rowNumbers) {
-      if (coders.isEmpty() && tooManyWords.isEmpty()) {
+      if (encoders.isEmpty() && highCardinality.isEmpty()) {
         kept.add(column);
         add(column);
       } else {
         notes.add(
             "%s numbers the rows: left out (keep=%s in the source says otherwise)"
-                .formatted(survey.format().told(column), column + 1));
+                .formatted(survey.format().describe(column), column + 1));
       }
     }
   }
@@ -133,78 +133,82 @@ final class TableColumns {
             : "";
     boolean isNameless = survey.format().hasHeader() && NAMELESS.matcher(name).matches();
     boolean isLong = survey.format().hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
-    return (isLong && cells.countsRows() && ROW_NUMBERS.matcher(name).matches())
-        || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.namesRows()));
+    return (isLong && cells.isRowIndex() && ROW_NUMBERS.matcher(name).matches())
+        || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
   }
 
   private NumberText numbers() {
     return new NumberText(survey.format().decimalComma());
   }
 
-  private DataException stray(String name, String told, ColumnSurvey cells) {
+  private DataException stray(String name, String description, ColumnSurvey cells) {
     return new DataException(
         ("%s: row %d, %s holds '%s' where nearly all others are numbers; correct it, or"
                 + " leave the column out with --without '%s'")
-            .formatted(survey.file().name(), cells.firstWordLine(), told, cells.firstWord(), name));
+            .formatted(
+                survey.file().name(), cells.firstTextLine(), description, cells.firstText(), name));
   }
 
-  private void addWords(int column, String name, ColumnSurvey cells) {
-    if (cells.texts().isOverflown() || cells.texts().size() > WORDS_MAX) {
-      tooManyWords.add(survey.format().hasHeader() ? name : Integer.toString(column + 1));
+  private void addCategorical(int column, String name, ColumnSurvey cells) {
+    if (cells.texts().hasOverflowed() || cells.texts().size() > MAX_CATEGORIES) {
+      highCardinality.add(survey.format().hasHeader() ? name : Integer.toString(column + 1));
       return;
     }
-    if (cells.namesRows() && cells.texts().size() > WORDS_MAX / 5) {
+    if (cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
       notes.add(
           ("%s has a word of its own in most rows, which tells a model little: --without '%s'"
                   + " leaves it out")
-              .formatted(survey.format().told(column), name));
+              .formatted(survey.format().describe(column), name));
     }
-    List<String> words = new ArrayList<>(cells.texts().words().stream().sorted().toList());
-    if (cells.hasGaps()) {
-      words.add(FeatureColumn.GAP);
+    List<String> categories =
+        new ArrayList<>(cells.texts().categories().stream().sorted().toList());
+    if (cells.hasMissingValues()) {
+      categories.add(FeatureColumn.MISSING);
     }
-    coders.add(new ColumnCoder(column, name, CategoryIndex.of(words), numbers()));
+    encoders.add(new ColumnEncoder(column, name, CategoryIndex.of(categories), numbers()));
   }
 
-  private void noteWords() {
-    List<ColumnCoder> verbal = coders.stream().filter(coder -> coder.words() != null).toList();
-    if (!verbal.isEmpty()) {
+  private void noteOneHotEncoding() {
+    List<ColumnEncoder> categorical =
+        encoders.stream().filter(encoder -> encoder.categories() != null).toList();
+    if (!categorical.isEmpty()) {
       notes.add(
           "each word is a feature of its own, 0 or 1: "
-              + counted(survey, verbal, ColumnCoder::wordsInFile));
+              + counted(survey, categorical, ColumnEncoder::categoriesInFile));
     }
   }
 
   /** Formats a count for each of {@code columns}: {@code 3 in column 'sex', 2 in …}. */
   static String counted(
-      TableSurvey survey, List<ColumnCoder> columns, ToLongFunction<ColumnCoder> count) {
+      TableSurvey survey, List<ColumnEncoder> columns, ToLongFunction<ColumnEncoder> count) {
     String first =
         columns.stream()
-            .limit(TOLD_MAX)
+            .limit(MAX_LISTED)
             .map(
-                coder ->
+                encoder ->
                     "%,d in %s"
-                        .formatted(count.applyAsLong(coder), survey.format().told(coder.column())))
+                        .formatted(
+                            count.applyAsLong(encoder), survey.format().describe(encoder.column())))
             .collect(Collectors.joining(", "));
-    int more = columns.size() - TOLD_MAX;
+    int more = columns.size() - MAX_LISTED;
     return more > 0 ? "%s, and some in %,d more".formatted(first, more) : first;
   }
 
   private void requireSome() {
     String file = survey.file().name();
-    if (!tooManyWords.isEmpty()) {
+    if (!highCardinality.isEmpty()) {
       throw new DataException(
           ("%s: more than %d different words in %s; leave out what is no category with --without"
                   + " '%s'")
               .formatted(
                   file,
-                  WORDS_MAX,
-                  tooManyWords.stream()
+                  MAX_CATEGORIES,
+                  highCardinality.stream()
                       .map(name -> "'" + name + "'")
                       .collect(Collectors.joining(", ")),
-                  tellWithout()));
+                  suggestedWithout()));
     }
-    if (coders.isEmpty()) {
+    if (encoders.isEmpty()) {
       throw new DataException(
           "%s has no column to learn from beside %s; at least a feature and a target are needed"
               .formatted(file, survey.format().nameOf(target)));
@@ -215,9 +219,9 @@ final class TableColumns {
    * Returns the {@code --without} value to suggest, including the columns that the user already
    * excluded.
    */
-  private String tellWithout() {
+  private String suggestedWithout() {
     List<String> all = new ArrayList<>(options.without());
-    all.addAll(tooManyWords);
+    all.addAll(highCardinality);
     return String.join(",", all);
   }
 }

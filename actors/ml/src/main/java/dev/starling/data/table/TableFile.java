@@ -34,11 +34,11 @@ public final class TableFile {
   public static SampleFile open(TextFile file, SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
     TableFormat format = TableFormatGuess.of(file, options);
-    notes.addAll(format.doubts());
+    notes.addAll(format.warnings());
     requireColumns(file, format);
     int target = TableColumns.target(format, options, file.name());
     if (options.target().isEmpty()) {
-      notes.add("%s is learnt (--target names another)".formatted(format.told(target)));
+      notes.add("%s is learnt (--target names another)".formatted(format.describe(target)));
     }
     TableSurvey survey = TableSurvey.of(file, format, target);
     if (survey.column(target).rows() == 0) {
@@ -47,24 +47,24 @@ public final class TableFile {
     }
     NumberText numbers = new NumberText(format.decimalComma());
     Labels labels =
-        new LabelGuess(file.name(), format.told(target), spec, numbers)
+        new LabelGuess(file.name(), format.describe(target), spec, numbers)
             .of(survey.column(target).texts());
-    List<ColumnCoder> coders = TableColumns.features(survey, options, target, notes);
+    List<ColumnEncoder> encoders = TableColumns.features(survey, options, target, notes);
     TableSamples samples =
         new TableSamples(
             file,
             format,
             options.missing(),
-            coders,
+            encoders,
             target,
             labels,
             TableSamples.unscaled(
-                coders, new Target(format.nameOf(target), labels.classes(), Scale.NONE)),
+                encoders, new Target(format.nameOf(target), labels.classes(), Scale.NONE)),
             options.missing() == TableOptions.Missing.DROP
                 ? TableSamples.UNCOUNTED
                 : survey.column(target).rows() - labels.missing(survey.column(target)));
     noteMissingValues(
-        survey, coders, options, survey.column(target).rows() - samples.size(), notes);
+        survey, encoders, options, survey.column(target).rows() - samples.size(), notes);
     return samples;
   }
 
@@ -79,7 +79,7 @@ public final class TableFile {
 
   private static void noteMissingValues(
       TableSurvey survey,
-      List<ColumnCoder> coders,
+      List<ColumnEncoder> encoders,
       TableOptions options,
       long leftOut,
       List<String> notes) {
@@ -94,14 +94,18 @@ public final class TableFile {
                           + " the target or another value"
                       : (leftOut == 1 ? " that lacks" : " that lack") + " the target"));
     }
-    List<ColumnCoder> withGaps =
-        coders.stream().filter(coder -> survey.column(coder.column()).gaps() > 0).toList();
-    if (!withGaps.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
+    List<ColumnEncoder> withMissingValues =
+        encoders.stream()
+            .filter(encoder -> survey.column(encoder.column()).missingValues() > 0)
+            .toList();
+    if (!withMissingValues.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
       notes.add(
           "gaps are filled, numbers by the median of their column, words by one of their own: %s"
                   .formatted(
                       TableColumns.counted(
-                          survey, withGaps, coder -> survey.column(coder.column()).gaps()))
+                          survey,
+                          withMissingValues,
+                          encoder -> survey.column(encoder.column()).missingValues()))
               + " (--missing drop or refuse says otherwise)");
     }
   }
@@ -126,7 +130,7 @@ public final class TableFile {
                   .formatted(file.name(), schema.target().name())),
           "the table lacks the run's target column; its name must match exactly");
     }
-    String name = format.told(target);
+    String name = format.describe(target);
     Labels labels =
         schema.target().isNumber()
             ? Labels.ofNumbers(file.name(), name, numbers)
@@ -135,7 +139,7 @@ public final class TableFile {
         file,
         format,
         options.missing(),
-        match.coders(),
+        match.encoders(),
         target,
         labels,
         schema,

@@ -12,7 +12,7 @@ import java.util.List;
  * @param columns number of columns, at least 1
  * @param lastColumn zero-based index of the last non-empty column
  * @param names column names from the header, "" for an unnamed column; empty without a header
- * @param doubts notes on uncertain inferences, each with the option that overrides it
+ * @param warnings notes on uncertain inferences, each with the option that overrides it
  */
 record TableFormat(
     Separator separator,
@@ -21,10 +21,10 @@ record TableFormat(
     int columns,
     int lastColumn,
     List<String> names,
-    List<String> doubts) {
+    List<String> warnings) {
   TableFormat {
     names = List.copyOf(names);
-    doubts = List.copyOf(doubts);
+    warnings = List.copyOf(warnings);
   }
 
   boolean hasHeader() {
@@ -57,7 +57,7 @@ record TableFormat(
   }
 
   /** Returns a phrase for messages: {@code column 'age'} or {@code column 3}. */
-  String told(int column) {
+  String describe(int column) {
     String name = nameOf(column);
     return hasHeader() && !names.get(column).isEmpty() ? "column '" + name + "'" : name;
   }

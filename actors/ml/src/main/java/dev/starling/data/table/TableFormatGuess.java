@@ -24,13 +24,13 @@ public final class TableFormatGuess {
   private final TextFile file;
   private final TableOptions options;
   private final List<String> known;
-  private final List<String> doubts = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
 
   private TableFormatGuess(TextFile file, TableOptions options, List<String> known) {
     this.file = file;
     this.options = options;
     this.known = known;
-    file.doubt().ifPresent(doubts::add);
+    file.warning().ifPresent(warnings::add);
   }
 
   /**
@@ -51,8 +51,8 @@ public final class TableFormatGuess {
   private static TableFormat of(TextFile file, TableOptions options, List<String> known) {
     try {
       return new TableFormatGuess(file, options, known).read();
-    } catch (IOException fault) {
-      throw file.unreadable(fault);
+    } catch (IOException error) {
+      throw file.unreadable(error);
     }
   }
 
@@ -77,7 +77,7 @@ public final class TableFormatGuess {
         guess.columns(),
         lastColumn(guess),
         names,
-        doubts);
+        warnings);
   }
 
   /**
@@ -152,7 +152,7 @@ public final class TableFormatGuess {
     boolean isComma = cell.indexOf(',') >= 0;
     boolean decimalComma = isComma && guess.separator() != Separator.COMMA;
     boolean isDecimal = isComma == decimalComma;
-    doubts.add(
+    warnings.add(
         "'%s' is read as %s (decimal=%s in the source, as in '%s?decimal=%s', says otherwise)"
             .formatted(
                 cell,
@@ -202,7 +202,7 @@ public final class TableFormatGuess {
     rows.stream().skip(1).filter(row -> row.size() == first.size()).forEach(alike::add);
     HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers);
     if (guessed.isDoubtful()) {
-      doubts.add(
+      warnings.add(
           guessed.isHeader()
               ? "the first row is taken for names of columns (--header no says otherwise)"
               : "the first row is taken for a sample (--header yes says otherwise)");

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 public final class TableRows implements PredictionInput {
   private final TextFile file;
   private final TableFormat format;
-  private final List<ColumnCoder> coders;
+  private final List<ColumnEncoder> encoders;
 
-  /** One for each of the {@link #coders}. */
+  /** One for each of the {@link #encoders}. */
   private final List<UnknownCategories> unknown;
 
   private final NumberText numbers;
@@ -30,12 +30,12 @@ public final class TableRows implements PredictionInput {
   public TableRows(TextFile file, TableFormat format, TableOptions options, DataSchema schema) {
     this.file = file;
     this.format = format;
-    coders = ColumnMatch.of(file.name(), format, options, schema).coders();
+    encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
     unknown = schema.columns().stream().map(UnknownCategories::new).toList();
     numbers = new NumberText(format.decimalComma());
     scaler = new RowScaler(file.name(), schema);
     features = new double[schema.features()];
-    needed = 1 + coders.stream().mapToInt(ColumnCoder::column).max().orElse(0);
+    needed = 1 + encoders.stream().mapToInt(ColumnEncoder::column).max().orElse(0);
   }
 
   @Override
@@ -45,12 +45,12 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public List<String> notes() {
-    return format.doubts();
+    return format.warnings();
   }
 
   @Override
   public List<String> warnings() {
-    return unknown.stream().flatMap(words -> words.told().stream()).toList();
+    return unknown.stream().flatMap(column -> column.warnings().stream()).toList();
   }
 
   @Override
@@ -61,13 +61,13 @@ public final class TableRows implements PredictionInput {
         row -> {
           requireColumns(row);
           int at = 0;
-          for (int index = 0; index < coders.size(); index++) {
-            ColumnCoder coder = coders.get(index);
-            coder.code(file.name(), row, features, at);
-            if (coder.isUnknown(row, features, at)) {
-              unknown.get(index).add(row.cell(coder.column()));
+          for (int index = 0; index < encoders.size(); index++) {
+            ColumnEncoder encoder = encoders.get(index);
+            encoder.encode(file.name(), row, features, at);
+            if (encoder.isUnknown(row, features, at)) {
+              unknown.get(index).add(row.cell(encoder.column()));
             }
-            at += coder.features();
+            at += encoder.features();
           }
           sink.accept(cells(row), scaler.scaled(features, row.line()));
         });

@@ -21,7 +21,7 @@ final class TableSamples implements SampleFile {
   private final TextFile file;
   private final TableFormat format;
   private final TableOptions.Missing missing;
-  private final List<ColumnCoder> coders;
+  private final List<ColumnEncoder> encoders;
   private final int targetColumn;
   private final Labels labels;
   private final DataSchema schema;
@@ -39,7 +39,7 @@ final class TableSamples implements SampleFile {
       TextFile file,
       TableFormat format,
       TableOptions.Missing missing,
-      List<ColumnCoder> coders,
+      List<ColumnEncoder> encoders,
       int targetColumn,
       Labels labels,
       DataSchema schema,
@@ -47,11 +47,11 @@ final class TableSamples implements SampleFile {
     this.file = file;
     this.format = format;
     this.missing = missing;
-    this.coders = coders;
+    this.encoders = encoders;
     this.targetColumn = targetColumn;
     this.labels = labels;
     this.schema = schema;
-    features = coders.stream().mapToInt(ColumnCoder::features).sum();
+    features = encoders.stream().mapToInt(ColumnEncoder::features).sum();
     size = Math.toIntExact(samples == UNCOUNTED ? counted() : samples);
   }
 
@@ -62,13 +62,14 @@ final class TableSamples implements SampleFile {
   }
 
   /** Returns the unfitted schema, without scales or imputation values. */
-  static DataSchema unscaled(List<ColumnCoder> coders, Target target) {
+  static DataSchema unscaled(List<ColumnEncoder> encoders, Target target) {
     List<FeatureColumn> columns = new ArrayList<>();
-    for (ColumnCoder coder : coders) {
-      List<String> words = coder.words() == null ? List.of() : coder.words().words();
+    for (ColumnEncoder encoder : encoders) {
+      List<String> categories =
+          encoder.categories() == null ? List.of() : encoder.categories().categories();
       columns.add(
           new FeatureColumn(
-              coder.name(), words, 0, Collections.nCopies(coder.features(), Scale.NONE)));
+              encoder.name(), categories, 0, Collections.nCopies(encoder.features(), Scale.NONE)));
     }
     return new DataSchema(columns, target);
   }
@@ -100,7 +101,8 @@ final class TableSamples implements SampleFile {
         format,
         row -> {
           double target = target(row);
-          if (Double.isNaN(target) || (missing != TableOptions.Missing.FILL && hasGap(row))) {
+          if (Double.isNaN(target)
+              || (missing != TableOptions.Missing.FILL && hasMissingValue(row))) {
             return;
           }
           if (isCoded) {
@@ -116,24 +118,25 @@ final class TableSamples implements SampleFile {
         : labels.of(row.chars(), row.start(targetColumn), row.end(targetColumn), row.line());
   }
 
-  private boolean hasGap(Row row) {
-    Optional<ColumnCoder> gap = coders.stream().filter(coder -> coder.isMissing(row)).findFirst();
-    if (gap.isPresent() && missing == TableOptions.Missing.REFUSE) {
+  private boolean hasMissingValue(Row row) {
+    Optional<ColumnEncoder> firstMissing =
+        encoders.stream().filter(encoder -> encoder.isMissing(row)).findFirst();
+    if (firstMissing.isPresent() && missing == TableOptions.Missing.REFUSE) {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d, %s holds no value (--missing fill or drop goes on without it)"
-                  .formatted(file.name(), row.line(), gap.get().name())),
+                  .formatted(file.name(), row.line(), firstMissing.get().name())),
           "row %d has a missing value; use --missing fill or drop",
           row.line());
     }
-    return gap.isPresent();
+    return firstMissing.isPresent();
   }
 
   private void code(Row row, double[] coded) {
     int at = 0;
-    for (ColumnCoder coder : coders) {
-      coder.code(file.name(), row, coded, at);
-      at += coder.features();
+    for (ColumnEncoder encoder : encoders) {
+      encoder.encode(file.name(), row, coded, at);
+      at += encoder.features();
     }
   }
 }

@@ -32,8 +32,8 @@ final class TableSurvey {
     TableSurvey survey = new TableSurvey(file, format);
     NumberText numbers = new NumberText(format.decimalComma());
     for (int column = 0; column < format.columns(); column++) {
-      int mostTexts = column == target ? LabelGuess.CLASSES_MAX : TableColumns.WORDS_MAX;
-      survey.columns.add(new ColumnSurvey(numbers, mostTexts));
+      int maxDistinct = column == target ? LabelGuess.CLASSES_MAX : TableColumns.MAX_CATEGORIES;
+      survey.columns.add(new ColumnSurvey(numbers, maxDistinct));
     }
     forEachRow(file, format, survey::add);
     survey.requireWholeRows();
@@ -57,8 +57,8 @@ final class TableSurvey {
                 }
                 return true;
               });
-    } catch (IOException fault) {
-      throw file.unreadable(fault);
+    } catch (IOException error) {
+      throw file.unreadable(error);
     }
   }
 

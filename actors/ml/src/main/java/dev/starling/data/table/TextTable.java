@@ -44,8 +44,8 @@ public final class TextTable {
         text.append(line.strip().startsWith("#") ? "" : line).append('\n');
       }
       return text.toString().isBlank() ? List.of() : lines(file.name(), text.toString());
-    } catch (IOException fault) {
-      throw file.unreadable(fault);
+    } catch (IOException error) {
+      throw file.unreadable(error);
     }
   }
 

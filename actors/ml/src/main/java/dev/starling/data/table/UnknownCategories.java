@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 final class UnknownCategories {
   /** Maximum number of categories listed in the warning. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_LISTED = 3;
 
   private final FeatureColumn column;
   private final Set<String> named = new LinkedHashSet<>();
@@ -24,17 +24,17 @@ final class UnknownCategories {
     this.column = column;
   }
 
-  void add(String word) {
+  void add(String category) {
     rows++;
-    if (named.size() < MOST_NAMED) {
-      named.add(word);
+    if (named.size() < MAX_LISTED) {
+      named.add(category);
     } else {
-      hasMore |= !named.contains(word);
+      hasMore |= !named.contains(category);
     }
   }
 
   /** Returns one warning line, or none if all categories were known. */
-  List<String> told() {
+  List<String> warnings() {
     List<String> lines = new ArrayList<>();
     if (rows > 0) {
       lines.add(
@@ -50,13 +50,17 @@ final class UnknownCategories {
   }
 
   private String known() {
-    List<String> words =
-        column.words().stream().filter(word -> !word.equals(FeatureColumn.GAP)).toList();
-    return quoted(words.subList(0, Math.min(MOST_NAMED, words.size())))
-        + (words.size() > MOST_NAMED ? " and others" : "");
+    List<String> categories =
+        column.categories().stream()
+            .filter(category -> !category.equals(FeatureColumn.MISSING))
+            .toList();
+    return quoted(categories.subList(0, Math.min(MAX_LISTED, categories.size())))
+        + (categories.size() > MAX_LISTED ? " and others" : "");
   }
 
-  private static String quoted(List<String> words) {
-    return words.stream().map(word -> "'" + word + "'").collect(Collectors.joining(", "));
+  private static String quoted(List<String> categories) {
+    return categories.stream()
+        .map(category -> "'" + category + "'")
+        .collect(Collectors.joining(", "));
   }
 }

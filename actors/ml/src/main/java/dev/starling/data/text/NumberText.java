@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  */
 public final class NumberText {
   /** Missing-value markers in any column. */
-  private static final Set<String> GAPS =
+  private static final Set<String> MISSING_MARKERS =
       Set.of("?", "na", "n/a", "#n/a", "#na", "<na>", "nan", "-nan", "null", "#n/a n/a", "#null!");
 
   /** Missing-value markers in numeric columns only; elsewhere they may be categories. */
-  private static final Set<String> GAPS_AMONG_NUMBERS = Set.of("-", "--", ".", "none", "nil");
+  private static final Set<String> NUMERIC_MISSING_MARKERS = Set.of("-", "--", ".", "none", "nil");
 
-  private static final int LONGEST_GAP = 8;
+  private static final int MAX_MARKER_LENGTH = 8;
 
   /** Other thousands separators: ordinary, no-break, narrow and thin spaces, and apostrophes. */
   private static final String OTHER_GROUPS = "[ \\u00A0\\u202F\\u2009'\\u2019]";
@@ -42,22 +42,22 @@ public final class NumberText {
 
   /** Returns whether the already trimmed text is empty or a missing-value marker. */
   public static boolean isMissing(char[] text, int from, int to) {
-    return from == to || isAmong(GAPS, text, from, to);
+    return from == to || isAmong(MISSING_MARKERS, text, from, to);
   }
 
   /** Returns whether the text is a missing value in a numeric column. */
   public static boolean isMissingNumber(char[] text, int from, int to) {
-    return isMissing(text, from, to) || isAmong(GAPS_AMONG_NUMBERS, text, from, to);
+    return isMissing(text, from, to) || isAmong(NUMERIC_MISSING_MARKERS, text, from, to);
   }
 
   private static boolean isAmong(Set<String> words, char[] text, int from, int to) {
-    return to - from <= LONGEST_GAP
+    return to - from <= MAX_MARKER_LENGTH
         && !isDigit(text[from])
         && words.contains(new String(text, from, to - from).toLowerCase(Locale.ROOT));
   }
 
   /** Returns 1 for "true" and 0 for "false", ignoring case; otherwise NaN. */
-  public static double truth(char[] text, int from, int to) {
+  public static double parseBoolean(char[] text, int from, int to) {
     int length = to - from;
     if (length != 4 && length != 5) {
       return Double.NaN;

@@ -96,7 +96,7 @@ public final class TextFile {
    * Returns a note on the guessed encoding and the option that overrides it; empty if the encoding
    * is certain.
    */
-  public Optional<String> doubt() {
+  public Optional<String> warning() {
     return certain
         ? Optional.empty()
         : Optional.of(

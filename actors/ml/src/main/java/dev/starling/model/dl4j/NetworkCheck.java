@@ -42,18 +42,18 @@ record NetworkCheck(String name, Dl4jNetwork layered) {
    * @param classes 0 for regression
    */
   int outputs(InputShape shape, int features, int classes) {
-    long[] told;
+    long[] outputShape;
     try (INDArray one = Nd4j.zeros(DataType.FLOAT, 1, features)) {
-      told = layered.output(shape.shaped(one)).shape();
+      outputShape = layered.output(shape.shaped(one)).shape();
     } catch (RuntimeException misfit) {
       throw new IllegalArgumentException(
           "the network of %s does not take samples of %d features: %s"
               .formatted(name, features, NetworkSpec.firstLine(misfit)),
           misfit);
     }
-    int width = told.length == 2 ? (int) told[1] : 0;
+    int width = outputShape.length == 2 ? (int) outputShape[1] : 0;
     if (width == 0) {
-      throw refusal("it gives out " + Arrays.toString(told) + " for a sample, not a row");
+      throw refusal("it gives out " + Arrays.toString(outputShape) + " for a sample, not a row");
     }
     if (classes == 0) {
       require(width == 1, "the target is a number, and it gives out " + width);

@@ -51,9 +51,9 @@ record NetworkFile(
       return begin[0] == 'P' && begin[1] == 'K'
           ? fromZip(file)
           : fromJson(Files.readString(file, StandardCharsets.UTF_8));
-    } catch (IOException fault) {
+    } catch (IOException error) {
       throw new IllegalArgumentException(
-          file + " cannot be read as a network of DL4J: " + fault.getMessage(), fault);
+          file + " cannot be read as a network of DL4J: " + error.getMessage(), error);
     }
   }
 

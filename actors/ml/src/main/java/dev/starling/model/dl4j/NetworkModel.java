@@ -165,8 +165,8 @@ final class NetworkModel implements LibraryModel {
   public void predict(ParameterVector theta, Batch batch, float[] outputs) {
     parameters.assign(theta.array());
     int count = batch.rows() * outputs();
-    try (INDArray told = layered.output(shape.view(batch))) {
-      Rows.of(results, batch.rows(), outputs()).assign(told);
+    try (INDArray predictions = layered.output(shape.view(batch))) {
+      Rows.of(results, batch.rows(), outputs()).assign(predictions);
     }
     results.copyTo(0, outputs, 0, count);
   }

@@ -94,11 +94,11 @@ record NetworkSpec(
 
   /** Returns the first line of a DL4J error message, which often spans many lines. */
   static String firstLine(Throwable refusal) {
-    Throwable said = refusal;
-    while (said.getMessage() == null && said.getCause() != null) {
-      said = said.getCause();
+    Throwable root = refusal;
+    while (root.getMessage() == null && root.getCause() != null) {
+      root = root.getCause();
     }
-    return String.valueOf(said.getMessage()).lines().findFirst().orElse("");
+    return String.valueOf(root.getMessage()).lines().findFirst().orElse("");
   }
 
   /**
@@ -110,7 +110,7 @@ record NetworkSpec(
   }
 
   @Override
-  public String print() {
+  public String fingerprint() {
     return "%08x%08x".formatted(definition.hashCode(), start.map(Arrays::hashCode).orElse(0));
   }
 

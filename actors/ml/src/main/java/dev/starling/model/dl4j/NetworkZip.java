@@ -24,8 +24,8 @@ public final class NetworkZip {
     ByteArrayOutputStream zip = new ByteArrayOutputStream();
     try {
       ModelSerializer.writeModel(network, zip, false);
-    } catch (IOException fault) {
-      throw new UncheckedIOException("the network cannot be written", fault);
+    } catch (IOException error) {
+      throw new UncheckedIOException("the network cannot be written", error);
     }
     return zip.toByteArray();
   }
@@ -41,8 +41,8 @@ public final class NetworkZip {
       }
       out.putNextEntry(new ZipEntry(ModelSerializer.NORMALIZER_BIN));
       out.write(NormalizerExport.serialized(normalizer));
-    } catch (IOException fault) {
-      throw new UncheckedIOException("the network cannot be written", fault);
+    } catch (IOException error) {
+      throw new UncheckedIOException("the network cannot be written", error);
     }
     return bytes.toByteArray();
   }

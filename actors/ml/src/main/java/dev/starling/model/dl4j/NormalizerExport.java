@@ -46,8 +46,8 @@ final class NormalizerExport {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       NormalizerSerializer.getDefault().write(normalizer, bytes);
-    } catch (IOException fault) {
-      throw new UncheckedIOException("the normalizer cannot be written", fault);
+    } catch (IOException error) {
+      throw new UncheckedIOException("the normalizer cannot be written", error);
     }
     return bytes.toByteArray();
   }

@@ -108,7 +108,7 @@ class ScalingTest {
 
     FeatureColumn column = split.schema().columns().get(0);
 
-    assertThat(column.filling()).isEqualTo(2);
+    assertThat(column.imputedValue()).isEqualTo(2);
     assertThat(split.train().featureArray()).contains(column.scales().get(0).apply(2));
   }
 

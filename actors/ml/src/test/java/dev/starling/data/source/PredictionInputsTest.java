@@ -31,7 +31,7 @@ class PredictionInputsTest {
               FeatureColumn.ofNumbers("height", 2, new Scale(1, 0.5)),
               new FeatureColumn(
                   "colour",
-                  List.of("red", FeatureColumn.GAP),
+                  List.of("red", FeatureColumn.MISSING),
                   0,
                   List.of(new Scale(0.5, 0.5), Scale.NONE))),
           Target.ofClasses("kind", List.of("oak", "elm")));

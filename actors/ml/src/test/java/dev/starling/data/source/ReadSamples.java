@@ -63,7 +63,7 @@ public record ReadSamples(
   }
 
   /** What the target says in each row: a class by its name, or the number. */
-  public List<Object> told() {
+  public List<Object> decodedTargets() {
     return targets.stream()
         .map(target -> classes().isEmpty() ? (Object) target : classes().get(target.intValue()))
         .toList();

@@ -29,12 +29,12 @@ class LibsvmSamplesTest {
             new double[] {0, 0, 0},
             new double[] {0, 1, 0},
             new double[] {0, 0, 7});
-    assertThat(data.told()).containsExactly("1", "-1", "1", "-1");
+    assertThat(data.decodedTargets()).containsExactly("1", "-1", "1", "-1");
   }
 
   @Test
   void shouldReadRealTargets() {
-    assertThat(read("1.5 1:1\n2.5 1:2\n", "").told()).containsExactly(1.5, 2.5);
+    assertThat(read("1.5 1:1\n2.5 1:2\n", "").decodedTargets()).containsExactly(1.5, 2.5);
   }
 
   @Test

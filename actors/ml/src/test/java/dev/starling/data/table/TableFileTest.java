@@ -24,18 +24,18 @@ class TableFileTest {
     ReadSamples data = read("1,2,0.5\n3,4,-1e3\n", "");
 
     assertThat(data.features()).containsExactly(new double[] {1, 2}, new double[] {3, 4});
-    assertThat(data.told()).containsExactly(0.5, -1000.0);
+    assertThat(data.decodedTargets()).containsExactly(0.5, -1000.0);
   }
 
   @Test
   void shouldFindTheTargetByNameOrNumber() {
     String text = "\uFEFFprice,rooms,area\n1.5,2,3\n\n2.5,4,5\n";
 
-    assertThat(read(text, "?target=price").told()).containsExactly(1.5, 2.5);
+    assertThat(read(text, "?target=price").decodedTargets()).containsExactly(1.5, 2.5);
     assertThat(read(text, "?target=price").names()).containsExactly("rooms", "area");
-    assertThat(read(text, "?target=2&task=regression").told()).containsExactly(2.0, 4.0);
+    assertThat(read(text, "?target=2&task=regression").decodedTargets()).containsExactly(2.0, 4.0);
     // The first row holds a cell that reads 1, and is no header.
-    assertThat(read("0.5,1,2\n0.7,1,2\n", "?target=1").told()).containsExactly(0.5, 0.7);
+    assertThat(read("0.5,1,2\n0.7,1,2\n", "?target=1").decodedTargets()).containsExactly(0.5, 0.7);
   }
 
   @Test
@@ -109,7 +109,7 @@ class TableFileTest {
   void shouldTurnWordsIntoAFeatureEach() {
     ReadSamples data = read("colour,big,y\nred,True,1.5\nblue,false,2.5\nred,TRUE,3.5\n", "");
 
-    assertThat(data.schema().columns().get(0).words()).containsExactly("blue", "red");
+    assertThat(data.schema().columns().get(0).categories()).containsExactly("blue", "red");
     assertThat(data.features())
         .containsExactly(new double[] {0, 1, 1}, new double[] {1, 0, 0}, new double[] {0, 1, 1});
   }
@@ -118,7 +118,7 @@ class TableFileTest {
   void shouldGiveGapsAWordOfTheirOwnAndLeaveOutRowsWithoutATarget() {
     ReadSamples data = read("a,b,y\n?,x,1.5\n2,NA,2.5\n3,x,n/a\n4,x,\n5,,7.5\n", "");
 
-    assertThat(data.told()).containsExactly(1.5, 2.5, 7.5);
+    assertThat(data.decodedTargets()).containsExactly(1.5, 2.5, 7.5);
     assertThat(data.features())
         .containsExactly(
             new double[] {Double.NaN, 1, 0}, new double[] {2, 0, 1}, new double[] {5, 0, 1});
@@ -139,7 +139,7 @@ class TableFileTest {
   })
   void shouldTellAClassFromAGapByWhatTheOthersAre(String text, String told) {
     for (String options : List.of("", "?missing=drop", "?missing=refuse")) {
-      assertThat(read(text.replace(';', '\n'), options).told())
+      assertThat(read(text.replace(';', '\n'), options).decodedTargets())
           .as(options)
           .extracting(Object::toString)
           .containsExactly(told.split(" "));
@@ -150,7 +150,7 @@ class TableFileTest {
   void shouldDropOrRefuseRowsWithGapsWhereThatIsWanted() {
     String text = "a,b,y\n?,x,1.5\n2,x,2.5\n3,,3.5\n";
 
-    assertThat(read(text, "?missing=drop").told()).containsExactly(2.5);
+    assertThat(read(text, "?missing=drop").decodedTargets()).containsExactly(2.5);
     assertThatThrownBy(() -> read(text, "?missing=refuse"))
         .hasMessage("f: row 2, a holds no value (--missing fill or drop goes on without it)");
   }
@@ -247,7 +247,7 @@ class TableFileTest {
   void shouldTakeFewNumbersAndAWordForCategories() {
     String text = "children,y\n" + "0,1.5\n1,2\n2,4\n0,3\n1,2.5\n2,5\n".repeat(3) + "3+,9\n";
 
-    assertThat(read(text, "").schema().columns().get(0).words())
+    assertThat(read(text, "").schema().columns().get(0).categories())
         .containsExactly("0", "1", "2", "3+");
   }
 
@@ -256,7 +256,7 @@ class TableFileTest {
     ReadSamples data = read("rent;share;price\n$ 1,250.50;5%;€215000\n$975;12.5 %;€99500.5\n", "");
 
     assertThat(data.features()).containsExactly(new double[] {1250.5, 5}, new double[] {975, 12.5});
-    assertThat(data.told()).containsExactly(215000.0, 99500.5);
+    assertThat(data.decodedTargets()).containsExactly(215000.0, 99500.5);
     assertThat(read("a,y\n1,5%\n2,10%\n3,5%\n4,10%\n", "").classes()).containsExactly("10%", "5%");
   }
 

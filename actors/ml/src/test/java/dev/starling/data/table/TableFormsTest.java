@@ -42,7 +42,11 @@ class TableFormsTest {
     ReadSamples data = ReadSamples.ofTable(text.replace("\\n", "\n"), "?keep=2");
 
     assertThat(
-            data.features().get(0)[0] + " " + data.features().get(0)[1] + " " + data.told().get(0))
+            data.features().get(0)[0]
+                + " "
+                + data.features().get(0)[1]
+                + " "
+                + data.decodedTargets().get(0))
         .isEqualTo(first);
   }
 
@@ -69,7 +73,7 @@ class TableFormsTest {
 
       ReadSamples read = ReadSamples.ofTable(form.write(numbers, kinds), "");
 
-      assertThat(read.told()).as("labels, seed %d, %s", seed, form).isEqualTo(kinds);
+      assertThat(read.decodedTargets()).as("labels, seed %d, %s", seed, form).isEqualTo(kinds);
       for (int row = 0; row < numbers.size(); row++) {
         assertThat(read.features().get(row))
             .as("row %d, seed %d, %s", row, seed, form)

@@ -125,9 +125,9 @@ final class NetworkModelTest {
 
   @Test
   void shouldBeKnownByWhatItIsAndNotByItsFile() throws IOException {
-    String one = Models.parse("dl4j:" + write(normalised(3))).print();
-    assertThat(Models.parse("dl4j:" + write(normalised(3))).print()).isEqualTo(one);
-    assertThat(Models.parse("dl4j:" + write(normalised(4))).print()).isNotEqualTo(one);
+    String one = Models.parse("dl4j:" + write(normalised(3))).fingerprint();
+    assertThat(Models.parse("dl4j:" + write(normalised(3))).fingerprint()).isEqualTo(one);
+    assertThat(Models.parse("dl4j:" + write(normalised(4))).fingerprint()).isNotEqualTo(one);
   }
 
   @Test

@@ -156,8 +156,8 @@ public final class EvaluateCommand implements Callable<Integer> {
                         NumberFormats.compact(curvature.largest()),
                         NumberFormats.compact(stepSize),
                         NumberFormats.count(
-                            (long) Math.max(1, curvature.learnersWorthIt(stepSize))),
-                        NumberFormats.count((long) curvature.mostLearners(stepSize)))
+                            (long) Math.max(1, curvature.maxUsefulLearners(stepSize))),
+                        NumberFormats.count((long) curvature.maxStableLearners(stepSize)))
                 : "curvature   none can be measured at this model");
   }
 

@@ -42,17 +42,18 @@ final class FeatureNodes {
 
   private String values() {
     List<FeatureColumn> columns = data.columns();
-    if (!data.isNamed() && columns.stream().noneMatch(FeatureColumn::holdsWords)) {
+    if (!data.isNamed() && columns.stream().noneMatch(FeatureColumn::isCategorical)) {
       return graph.input(FEATURES, DataType.DOUBLE, columns.size());
     }
     List<String> inputs = new ArrayList<>();
     for (FeatureColumn column : columns) {
-      DataType type = column.holdsWords() ? DataType.STRING : DataType.DOUBLE;
+      DataType type = column.isCategorical() ? DataType.STRING : DataType.DOUBLE;
       inputs.add(graph.input(column.name(), type, 1));
     }
     List<String> values = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {
-      values.add(columns.get(i).holdsWords() ? ones(inputs.get(i), columns.get(i)) : inputs.get(i));
+      values.add(
+          columns.get(i).isCategorical() ? ones(inputs.get(i), columns.get(i)) : inputs.get(i));
     }
     return graph.node("values", "Concat", values, Tensors.attribute("axis", 1));
   }
@@ -64,7 +65,7 @@ final class FeatureNodes {
             input + " by word",
             "OneHotEncoder",
             input,
-            Tensors.attribute("cats_strings", column.words()),
+            Tensors.attribute("cats_strings", column.categories()),
             Tensors.attribute("zeros", 1));
     String axis = graph.constant(input + " axis", Tensors.list(1));
     String flat = graph.node(input + " in a row", "Squeeze", List.of(encoded, axis));
@@ -77,7 +78,8 @@ final class FeatureNodes {
 
   private double[] fillings() {
     return data.columns().stream()
-        .flatMapToDouble(column -> column.scales().stream().mapToDouble(each -> column.filling()))
+        .flatMapToDouble(
+            column -> column.scales().stream().mapToDouble(each -> column.imputedValue()))
         .toArray();
   }
 

@@ -1,6 +1,6 @@
 package dev.starling.ops.onnx;
 
-import dev.starling.saved.NewNames;
+import dev.starling.saved.UniqueNames;
 import java.util.Arrays;
 import java.util.List;
 import onnx.Onnx;
@@ -10,7 +10,7 @@ import onnx.Onnx.TensorShapeProto.Dimension;
 
 /**
  * Builder of an ONNX graph; nodes are added in topological order. Values are referred to by name,
- * and {@link NewNames} makes the names unique. Not thread-safe.
+ * and {@link UniqueNames} makes the names unique. Not thread-safe.
  */
 final class Graph {
   /** The operator domain of ONNX-ML, which is separate from the default domain. */
@@ -19,7 +19,7 @@ final class Graph {
   private static final String ROWS = "N";
 
   private final Onnx.GraphProto.Builder graph = Onnx.GraphProto.newBuilder();
-  private final NewNames names = new NewNames();
+  private final UniqueNames names = new UniqueNames();
 
   /** Declares an input of shape rows × {@code columns}. */
   String input(String name, DataType type, int columns) {

@@ -2,7 +2,7 @@ package dev.starling.ops.predict;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.sample.PredictionInput.Cell;
-import dev.starling.saved.NewNames;
+import dev.starling.saved.UniqueNames;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,7 +23,7 @@ final class CsvPredictions implements PredictionWriter {
 
   @Override
   public void begin(Predictor answers) throws IOException {
-    NewNames names = new NewNames();
+    UniqueNames names = new UniqueNames();
     for (String column : columns) {
       text(names.of(column)).append(decimal.separator());
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import dev.starling.data.sample.PredictionInput.Cell;
-import dev.starling.saved.NewNames;
+import dev.starling.saved.UniqueNames;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -35,7 +35,7 @@ final class JsonPredictions implements PredictionWriter {
 
   JsonPredictions(Writer out, List<String> columns) throws IOException {
     this.out = JSON.createGenerator(out).setPrettyPrinter(new MinimalPrettyPrinter(""));
-    NewNames names = new NewNames();
+    UniqueNames names = new UniqueNames();
     this.columns = columns.stream().map(names::of).toList();
     prediction = names.of(PREDICTION);
     probabilities = names.of("probabilities");

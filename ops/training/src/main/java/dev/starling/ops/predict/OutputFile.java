@@ -1,6 +1,6 @@
 package dev.starling.ops.predict;
 
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ public final class OutputFile {
         replace(Files.exists(file) ? file.toRealPath() : file.toAbsolutePath(), content);
       }
     } catch (IOException fault) {
-      throw new IOException("cannot write " + file + ": " + FileFault.words(fault), fault);
+      throw new IOException("cannot write " + file + ": " + IoErrors.reason(fault), fault);
     }
   }
 

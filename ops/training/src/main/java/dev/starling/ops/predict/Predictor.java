@@ -81,7 +81,7 @@ public final class Predictor implements AutoCloseable {
 
   /** Returns the predicted class of sample {@code row}; "" if the model has diverged. */
   public String label(int row) {
-    int answer = Evaluator.answer(outputs, row, model.outputs());
+    int answer = Evaluator.predictedClass(outputs, row, model.outputs());
     return answer < 0 ? "" : classes.get(answer);
   }
 

@@ -74,7 +74,7 @@ public record Failure(ExitCode code, String line) {
 
   /** Returns whether the message already recommends a heap size, possibly for another node. */
   private static boolean isTold(Throwable fault) {
-    return fault.getMessage() != null && HeapFullException.isToldBy(fault.getMessage());
+    return fault.getMessage() != null && HeapFullException.isOutOfMemoryMessage(fault.getMessage());
   }
 
   /** Returns the exit code of an exception with a user-facing message; null for any other. */

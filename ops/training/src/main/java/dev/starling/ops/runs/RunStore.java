@@ -1,6 +1,6 @@
 package dev.starling.ops.runs;
 
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -110,7 +110,7 @@ public final class RunStore {
       return entries.filter(StoredRun::isIn).sorted().toList();
     } catch (IOException fault) {
       throw new UncheckedIOException(
-          "cannot read " + folder + ": " + FileFault.words(fault), fault);
+          "cannot read " + folder + ": " + IoErrors.reason(fault), fault);
     }
   }
 }

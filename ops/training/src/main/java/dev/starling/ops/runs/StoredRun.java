@@ -2,7 +2,7 @@ package dev.starling.ops.runs;
 
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.RunLock;
-import dev.starling.saved.FileFault;
+import dev.starling.saved.IoErrors;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +40,7 @@ public record StoredRun(
           directory, begun == null ? age(directory) : begun, bytes(directory), summary);
     } catch (IOException fault) {
       throw new UncheckedIOException(
-          "cannot read " + directory + ": " + FileFault.words(fault), fault);
+          "cannot read " + directory + ": " + IoErrors.reason(fault), fault);
     }
   }
 
@@ -65,7 +65,7 @@ public record StoredRun(
       Files.walkFileTree(directory, new Removal());
     } catch (IOException fault) {
       throw new UncheckedIOException(
-          "cannot remove " + directory + ": " + FileFault.words(fault), fault);
+          "cannot remove " + directory + ": " + IoErrors.reason(fault), fault);
     }
   }
 

@@ -162,11 +162,11 @@ class OnnxFileTest {
   }
 
   private static double value(Plant plant, FeatureColumn column, int feature) {
-    if (column.holdsWords()) {
-      return column.words().get(feature).equals(plant.colour()) ? 1 : 0;
+    if (column.isCategorical()) {
+      return column.categories().get(feature).equals(plant.colour()) ? 1 : 0;
     }
     double number = column.name().equals("height") ? plant.height() : plant.planet();
-    return Double.isNaN(number) ? column.filling() : number;
+    return Double.isNaN(number) ? column.imputedValue() : number;
   }
 
   private static Map<String, Object> plants() {

@@ -14,7 +14,7 @@ public final class Schemas {
           FeatureColumn.ofNumbers("height", 2.5, new Scale(3, 0.5)),
           new FeatureColumn(
               "colour",
-              List.of("red", "blue", FeatureColumn.GAP),
+              List.of("red", "blue", FeatureColumn.MISSING),
               0,
               List.of(new Scale(0.5, 2), new Scale(0.25, 1), Scale.NONE)),
           FeatureColumn.ofNumbers("planet", 3, new Scale(3, 0)));

@@ -10,21 +10,21 @@ import java.nio.file.NoSuchFileException;
  * Describes the cause of an I/O failure, because the exception's message is often only the file
  * name, which the user already knows. Stateless.
  */
-public final class FileFault {
-  private FileFault() {}
+public final class IoErrors {
+  private IoErrors() {}
 
-  public static String words(IOException fault) {
-    if (fault instanceof AccessDeniedException) {
+  public static String reason(IOException error) {
+    if (error instanceof AccessDeniedException) {
       return "permission denied";
     }
-    if (fault instanceof NoSuchFileException) {
+    if (error instanceof NoSuchFileException) {
       return "no such file or directory";
     }
-    if (fault instanceof FileAlreadyExistsException exists) {
+    if (error instanceof FileAlreadyExistsException exists) {
       return exists.getFile() + " is in the way";
     }
-    return fault instanceof FileSystemException named && named.getReason() != null
+    return error instanceof FileSystemException named && named.getReason() != null
         ? named.getReason()
-        : String.valueOf(fault.getMessage());
+        : String.valueOf(error.getMessage());
   }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
  * Generates unique names alongside user-defined column names, by appending underscores to a name
  * that is taken. Used by one thread.
  */
-public final class NewNames {
+public final class UniqueNames {
   private final Set<String> taken = new HashSet<>();
 
   /** Reserves and returns {@code wanted}, with as many underscores as make it unique. */

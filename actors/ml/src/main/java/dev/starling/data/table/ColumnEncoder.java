@@ -11,20 +11,20 @@ import dev.starling.data.text.NumberText;
  * @param column zero-based position in the file; −1 if the file lacks the column, so that all
  *     values are missing
  * @param name the column's name in messages
- * @param words the categories for one-hot encoding; null for a numeric column
+ * @param categories the categories for one-hot encoding; null for a numeric column
  */
-record ColumnCoder(int column, String name, CategoryIndex words, NumberText numbers) {
+record ColumnEncoder(int column, String name, CategoryIndex categories, NumberText numbers) {
   int features() {
-    return words == null ? 1 : words.size();
+    return categories == null ? 1 : categories.size();
   }
 
   /**
    * Returns the number of distinct categories in the file, excluding the one added for missing
    * values.
    */
-  int wordsInFile() {
-    boolean hasGaps = words.find(new char[0], 0, 0) >= 0;
-    return words.size() - (hasGaps ? 1 : 0);
+  int categoriesInFile() {
+    boolean hasMissingValues = categories.find(new char[0], 0, 0) >= 0;
+    return categories.size() - (hasMissingValues ? 1 : 0);
   }
 
   boolean isMissing(Row row) {
@@ -32,15 +32,15 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
       return true;
     }
     char[] text = row.chars();
-    return words == null
+    return categories == null
         ? NumberText.isMissingNumber(text, row.start(column), row.end(column))
         : NumberText.isMissing(text, row.start(column), row.end(column));
   }
 
   /** Writes a cell's features, starting at index {@code at}. */
-  void code(String file, Row row, double[] features, int at) {
-    if (words != null) {
-      codeWord(row, features, at);
+  void encode(String file, Row row, double[] features, int at) {
+    if (categories != null) {
+      encodeOneHot(row, features, at);
     } else {
       features[at] = isMissing(row) ? Double.NaN : number(file, row);
     }
@@ -48,10 +48,10 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
 
   /** Returns whether an already encoded cell holds an unknown category. */
   boolean isUnknown(Row row, double[] features, int at) {
-    if (words == null || isMissing(row)) {
+    if (categories == null || isMissing(row)) {
       return false;
     }
-    for (int i = 0; i < words.size(); i++) {
+    for (int i = 0; i < categories.size(); i++) {
       if (features[at + i] != 0) {
         return false;
       }
@@ -59,13 +59,13 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
     return true;
   }
 
-  private void codeWord(Row row, double[] features, int at) {
-    for (int i = 0; i < words.size(); i++) {
+  private void encodeOneHot(Row row, double[] features, int at) {
+    for (int i = 0; i < categories.size(); i++) {
       features[at + i] = 0;
     }
     boolean isMissing = isMissing(row);
     int from = isMissing ? 0 : row.start(column);
-    int index = words.find(row.chars(), from, isMissing ? 0 : row.end(column));
+    int index = categories.find(row.chars(), from, isMissing ? 0 : row.end(column));
     if (index >= 0) {
       features[at + index] = 1;
     }
@@ -75,7 +75,7 @@ record ColumnCoder(int column, String name, CategoryIndex words, NumberText numb
     int from = row.start(column);
     int to = row.end(column);
     double value = numbers.of(row.chars(), from, to);
-    value = Double.isNaN(value) ? NumberText.truth(row.chars(), from, to) : value;
+    value = Double.isNaN(value) ? NumberText.parseBoolean(row.chars(), from, to) : value;
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
