@@ -11,6 +11,7 @@ import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.ModelCheck;
+import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.stage.MicroBatchScheduler;
@@ -50,6 +51,7 @@ public final class Learner implements AutoCloseable {
   private final UpdateProcess updates;
   private final GossipProcess gossip;
   private final LivePeers peers;
+  private final ReturnSilence silence;
   private final GossipProtocol protocol;
 
   private final Optional<MicroBatchScheduler> passes;
@@ -105,6 +107,7 @@ public final class Learner implements AutoCloseable {
     updates = parts.updates();
     gossip = parts.gossip();
     peers = parts.peers();
+    silence = parts.silence();
     protocol = parts.protocol();
   }
 
@@ -141,9 +144,13 @@ public final class Learner implements AutoCloseable {
   /**
    * Advances the learner's elapsed time to the run's age, {@code elapsedNs}; call after {@link
    * #onRestored}. Otherwise a time-based schedule would give this learner an outdated, larger
-   * learning rate, and it would pull every model toward its local data.
+   * learning rate, and it would pull every model toward its local data. Starts the {@link
+   * ReturnSilence} of a new incarnation.
    */
   public void catchUpWithRun(long elapsedNs, long nowNs) {
+    if (versions.isCatchingUp()) {
+      silence.begin(elapsedNs - updates.elapsedNs(nowNs), nowNs);
+    }
     updates.startBy(nowNs - elapsedNs);
   }
 
@@ -221,10 +228,12 @@ public final class Learner implements AutoCloseable {
       return;
     }
     protocol.onTick(nowNs, effects);
-    boolean busy = protocol.isBusy();
-    gossip.onTick(busy, nowNs);
-    if (!busy) {
-      turnToAPeer(nowNs, effects);
+    if (!silence.isActive(nowNs)) {
+      boolean busy = protocol.isBusy();
+      gossip.onTick(busy, nowNs);
+      if (!busy) {
+        turnToAPeer(nowNs, effects);
+      }
     }
     if (state.isActive()) {
       gossip.next(nowNs, effects);

@@ -20,6 +20,7 @@ import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
 import dev.starling.learning.mixing.ModelCheck;
+import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.push.PushProtocol;
 import dev.starling.learning.round.RoundsProtocol;
@@ -52,6 +53,7 @@ record LearnerParts(
     GossipProcess gossip,
     LivePeers peers,
     FirstModels firstModels,
+    ReturnSilence silence,
     GossipProtocol protocol) {
 
   /**
@@ -123,9 +125,19 @@ record LearnerParts(
             counters);
     ModelCheck check = new ModelCheck(theta, guard);
     FirstModels firstModels = new FirstModels(settings.gossip());
+    ReturnSilence silence = new ReturnSilence();
     MixedModel model =
         new MixedModel(
-            theta, versions, settings.mixing(), firstModels, guard, check, rates, gossip, counters);
+            theta,
+            versions,
+            settings.mixing(),
+            firstModels,
+            silence,
+            guard,
+            check,
+            rates,
+            gossip,
+            counters);
     GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
@@ -137,6 +149,7 @@ record LearnerParts(
         gossip,
         peers,
         firstModels,
+        silence,
         task.passes()
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
             .orElse(protocol));

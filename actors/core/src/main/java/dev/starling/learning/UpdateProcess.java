@@ -104,6 +104,11 @@ final class UpdateProcess implements AutoCloseable {
     startedNs = startedAtNs;
   }
 
+  /** Returns the time since this learner's run began, as far as the learner knows. */
+  long elapsedNs(long nowNs) {
+    return nowNs - startedNs;
+  }
+
   /** Moves the run's start time back to {@code startedAtNs}, if that is earlier. */
   void startBy(long startedAtNs) {
     startedNs = Math.min(startedNs, startedAtNs);

@@ -184,6 +184,28 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
   public void onReturned() {}
 
   /**
+   * Offers a message to a learner that is silent after a return from a checkpoint, before {@link
+   * #receive}. Keeps θ under a robust rule, which trusts no single peer, and with compression,
+   * where the learner's copy of the sender's model is outdated too.
+   *
+   * @return whether the learner may send again
+   */
+  public final boolean catchUp(ParameterVector theta, Contents message) {
+    return isRobust() || copies.isPresent() || adopt(theta, message);
+  }
+
+  /**
+   * Replaces an outdated θ with the model in {@code message}. Must be overridden if a message can
+   * hold something other than a whole model.
+   *
+   * @return whether the learner may send again
+   */
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    theta.copyFrom(message.vector());
+    return true;
+  }
+
+  /**
    * Returns whether the algorithm gives fast learners no extra weight. If false, the learning rate
    * of fast learners is scaled down to compensate.
    */

@@ -53,6 +53,11 @@ public final class BufferedGossip extends AsyncAlgorithm {
   }
 
   @Override
+  public void onReturned() {
+    buffer.clear();
+  }
+
+  @Override
   public boolean keepsForLater() {
     return true;
   }

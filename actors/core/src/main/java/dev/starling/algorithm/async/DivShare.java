@@ -5,6 +5,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -27,6 +28,10 @@ public final class DivShare extends AsyncAlgorithm {
           .withAlias("every");
 
   private final List<RunningMean> means = new ArrayList<>();
+
+  /** The fragments that have been replaced since a return from a checkpoint. */
+  private final BitSet adopted = new BitSet();
+
   private final int parts;
   private final long seed;
 
@@ -74,6 +79,15 @@ public final class DivShare extends AsyncAlgorithm {
   @Override
   public void take(ParameterVector theta, int source, Contents message, Outbox out) {
     means.get(message.kind()).add(message, 1, theta);
+  }
+
+  @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    if (!adopted.get(message.kind())) {
+      adopted.set(message.kind());
+      theta.copyFrom(message.from(), message.part());
+    }
+    return adopted.cardinality() == parts;
   }
 
   @Override

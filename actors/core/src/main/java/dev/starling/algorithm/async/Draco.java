@@ -102,6 +102,21 @@ public final class Draco extends AsyncAlgorithm {
   }
 
   @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    if (message.kind() != MODEL) {
+      return false;
+    }
+    // The jump is not a local step, and must not be sent as one.
+    before.copyFrom(message.vector());
+    return super.adopt(theta, message);
+  }
+
+  @Override
+  public void onReturned() {
+    unifying.clear();
+  }
+
+  @Override
   public void reset() {
     super.reset();
     accepted = 0;

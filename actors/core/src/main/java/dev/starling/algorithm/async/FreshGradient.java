@@ -42,6 +42,11 @@ public final class FreshGradient extends AsyncAlgorithm {
   }
 
   @Override
+  public void onReturned() {
+    newest.clear();
+  }
+
+  @Override
   public boolean keepsForLater() {
     return true;
   }

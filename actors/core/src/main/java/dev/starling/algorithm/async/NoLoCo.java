@@ -139,6 +139,18 @@ public final class NoLoCo extends AsyncAlgorithm {
     }
   }
 
+  /** Also discards φ and the momentum, which belong to the outdated model. */
+  @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    reset();
+    return super.adopt(theta, message);
+  }
+
+  @Override
+  public void onReturned() {
+    early.clear();
+  }
+
   @Override
   public boolean keepsForLater() {
     return true;

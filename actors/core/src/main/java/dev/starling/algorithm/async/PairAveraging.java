@@ -80,6 +80,11 @@ public final class PairAveraging extends AsyncAlgorithm {
   }
 
   @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    return message.kind() == MODEL && super.adopt(theta, message);
+  }
+
+  @Override
   public CumulativeSums sumsOf(int kind) {
     return kind == DIFFERENCES ? paid : null;
   }

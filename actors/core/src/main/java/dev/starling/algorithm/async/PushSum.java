@@ -121,6 +121,16 @@ public final class PushSum extends AsyncAlgorithm {
   }
 
   @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    if (message.number() <= 0) {
+      return false;
+    }
+    theta.copyFrom(message.vector());
+    Kernels.scale((float) (1 / message.number()), theta);
+    return true;
+  }
+
+  @Override
   public void forget(int learner) {
     isLossy = true;
   }

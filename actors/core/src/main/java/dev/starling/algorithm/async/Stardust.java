@@ -118,6 +118,19 @@ public final class Stardust extends AsyncAlgorithm {
     dropped(learner);
   }
 
+  /** Also discards the momentum and the delayed steps, which belong to the outdated model. */
+  @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    reset();
+    return super.adopt(theta, message);
+  }
+
+  @Override
+  public void onReturned() {
+    newest.clear();
+    moves.clear();
+  }
+
   @Override
   public boolean keepsForLater() {
     return true;

@@ -51,6 +51,11 @@ public final class Swift extends AsyncAlgorithm {
   }
 
   @Override
+  public void onReturned() {
+    newest.clear();
+  }
+
+  @Override
   public boolean keepsForLater() {
     return true;
   }

@@ -60,6 +60,12 @@ final class AsynchronousAdapter extends AsyncAlgorithm {
     delegate.onMessage(theta, message.vector(), source, updatesSince(source, message.version()));
   }
 
+  /** Keeps θ, because only the user's algorithm knows what its messages hold. */
+  @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    return true;
+  }
+
   @Override
   protected void finish(ParameterVector theta, long update) {
     delegate.afterUpdate(theta, update);

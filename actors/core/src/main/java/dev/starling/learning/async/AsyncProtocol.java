@@ -3,6 +3,7 @@ package dev.starling.learning.async;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.Contents;
 import dev.starling.algorithm.async.CumulativeSums;
+import dev.starling.algorithm.async.Outbox;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
@@ -102,7 +103,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   @Override
   public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
     isResting = isLast;
-    share(effects);
+    share(nowNs, effects);
     restUntilNext(nowNs, effects);
   }
 
@@ -118,7 +119,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   public void onTick(long nowNs, LearnerEffects effects) {
     if (hasModel && isResting) {
       rests++;
-      share(effects);
+      share(nowNs, effects);
       restUntilNext(nowNs, effects);
     } else if (!hasModel && timeout.endsWait(nowNs)) {
       askForWhole(nowNs, effects);
@@ -143,7 +144,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
       return Mixed.NOTHING;
     }
     if (frame.pushSequence() != AsyncSender.WHOLE_MODEL) {
-      return hasModel ? takeFrame(frame, effects) : Mixed.NOTHING;
+      return hasModel ? takeFrame(frame, nowNs, effects) : Mixed.NOTHING;
     }
     if (frame.kind() == FrameKind.REQUEST && hasModel) {
       sender.give(frame.source());
@@ -214,8 +215,9 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     return (int) Math.max(MessageOutbox.CAPACITY, Math.min(most, 1 << 20));
   }
 
-  private void share(LearnerEffects effects) {
-    algorithm.onUpdate(model.theta(), Version.count(model.versions().own()) + rests, sender);
+  private void share(long nowNs, LearnerEffects effects) {
+    Outbox out = model.silence().isActive(nowNs) ? Outbox.DISCARDING : sender;
+    algorithm.onUpdate(model.theta(), Version.count(model.versions().own()) + rests, out);
     model.check().forget();
     kept.settle(effects);
     sender.sendNext(effects);
@@ -229,7 +231,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     }
   }
 
-  private Mixed takeFrame(FrameView frame, LearnerEffects effects) {
+  private Mixed takeFrame(FrameView frame, long nowNs, LearnerEffects effects) {
     IncomingMessage peerMessage = arriving.of(frame);
     if (peerMessage == null || !isTakenInto(peerMessage, frame)) {
       counters.increment(LearnerCounter.FRAMES_OUT_OF_ORDER);
@@ -249,6 +251,10 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     // Merge the metadata of models mixed at the start of the update before a newer model replaces
     // it.
     kept.settle(effects);
+    if (model.silence().isActive(nowNs)
+        && algorithm.catchUp(model.theta(), peerMessage.contents())) {
+      model.silence().end();
+    }
     algorithm.receive(model.theta(), peerMessage.source(), peerMessage.contents(), sender);
     kept.onTaken(peerMessage, effects);
     model.check().forget();

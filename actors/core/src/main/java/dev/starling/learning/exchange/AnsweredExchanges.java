@@ -97,12 +97,16 @@ final class AnsweredExchanges implements AutoCloseable {
       takeVersions(slot, frame);
       return GossipProtocol.Mixed.NOTHING;
     }
-    takeParameters(slot, frame, replacing);
+    takeParameters(slot, frame, replacing || model.silence().isActive(nowNs));
     if (!slot.isWhole(model.parameters())) {
       return GossipProtocol.Mixed.NOTHING;
     }
-    boolean replaced = slot.isReplacing();
-    model.learn(slot.metadata(), replaced ? 1 : ExchangeProtocol.WEIGHT, replaced, effects);
+    // An outdated model is overwritten too, but the learner keeps its optimizer state and its
+    // clocks.
+    boolean replaced = replacing && slot.isReplacing();
+    double weight = slot.isReplacing() ? 1 : ExchangeProtocol.WEIGHT;
+    model.learn(slot.metadata(), weight, replaced, effects);
+    model.silence().end();
     settle(slot);
     return replaced ? GossipProtocol.Mixed.REPLACEMENT : GossipProtocol.Mixed.MODEL;
   }

@@ -17,6 +17,7 @@ public final class MixedModel {
   private final VersionVector versions;
   private final GossipMixingRule mixing;
   private final FirstModels firstModels;
+  private final ReturnSilence silence;
   private final DivergenceGuard guard;
   private final ModelCheck check;
   private final UpdateRateEstimator rates;
@@ -28,6 +29,7 @@ public final class MixedModel {
       VersionVector versions,
       GossipMixingRule mixing,
       FirstModels firstModels,
+      ReturnSilence silence,
       DivergenceGuard guard,
       ModelCheck check,
       UpdateRateEstimator rates,
@@ -37,6 +39,7 @@ public final class MixedModel {
     this.versions = versions;
     this.mixing = mixing;
     this.firstModels = firstModels;
+    this.silence = silence;
     this.guard = guard;
     this.check = check;
     this.rates = rates;
@@ -64,6 +67,10 @@ public final class MixedModel {
     return check;
   }
 
+  public ReturnSilence silence() {
+    return silence;
+  }
+
   public GossipProcess gossip() {
     return gossip;
   }
@@ -79,7 +86,7 @@ public final class MixedModel {
 
   /** Prefetch hook for {@code LearnerPrefetcher}. */
   public long prefetch() {
-    return firstModels.isGathering() ? 1 : 0;
+    return (firstModels.isGathering() ? 1 : 0) + silence.prefetch();
   }
 
   /** Returns the mixing weight w for the model that {@code metadata} describes. */

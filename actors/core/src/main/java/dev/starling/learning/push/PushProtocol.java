@@ -78,8 +78,9 @@ public final class PushProtocol implements GossipProtocol {
     }
     if (frame.kind() == FrameKind.PUSH_VERSIONS) {
       if (push.metadata().isComplete()) {
-        // A diverged model has nothing worth keeping: it is replaced.
-        push.fixWeight(replacing ? 1 : model.weightOf(push.metadata()));
+        // A diverged or outdated model has nothing worth keeping: it is replaced.
+        boolean overwrites = replacing || model.silence().isActive(nowNs);
+        push.fixWeight(overwrites ? 1 : model.weightOf(push.metadata()));
         ParameterView lent = frame.lentParameters();
         // Invalid parameters are rejected and counted when their own frame arrives.
         if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
@@ -97,6 +98,7 @@ public final class PushProtocol implements GossipProtocol {
       return Mixed.NOTHING;
     }
     model.learn(push.metadata(), push.weight(), replacing, effects);
+    model.silence().end();
     incoming.finish();
     return replacing ? Mixed.REPLACEMENT : Mixed.MODEL;
   }
