@@ -10,26 +10,26 @@ import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 
 /**
- * Puts values in the place of {@code auto} where other keys decide them. It looks at settings
- * alone: no data are read for it. What it gives is what a run directory keeps, so that the run can
- * be opened again whatever becomes of the defaults.
+ * Resolves {@code auto} values from the other keys, without reading any data. The run directory
+ * stores the resolved values, so a run can be reopened even after the defaults change.
  *
- * <p>Who brings a table wants a good model of it, so a few learners share it by chance and step
- * with Adam, which finds the scale of any features. All other data are for seeing what gossip does:
- * many learners that know few classes each, and SGD, which alone gets such learners to the common
- * optimum. So it is also taken for tables that are divided otherwise. A step size or a momentum
- * given without an optimizer means SGD, with that momentum.
+ * <p>A user's table gets defaults for a good model: a few learners, IID partitions, and Adam, which
+ * copes with features of any scale. Other data sets get defaults for studying gossip: many
+ * learners, label skew, and SGD, which unlike Adam reaches the common optimum on non-IID data.
+ * Tables with non-IID partitions therefore use SGD too. A learning rate or momentum given without
+ * an optimizer selects SGD with that momentum.
  */
 final class AutoValues {
   private static final String ORIGIN = "decided by other keys";
 
   /**
-   * Among so few learners a third of the others is one, of whom news is often old by chance: with
-   * the usual lead, learners of one speed would take a fifth longer or more.
+   * Up to this many learners, a third of the others is a single learner, whose known version is
+   * often stale by chance. The default staleness bound would then slow equally fast learners by a
+   * fifth or more.
    */
   private static final int FEW_LEARNERS = 4;
 
-  /** Their leads together, as those of sixteen. */
+  /** Sum of the staleness bounds in such a small run, equal to that of 16 learners. */
   private static final int LEADS_OF_FEW = 32;
 
   private static final String LEAD = "clock.lead";
@@ -55,7 +55,7 @@ final class AutoValues {
     isLocal = settings.text("data.placement").equals("local");
   }
 
-  /** The settings, with every {@code auto} replaced that stands for a value of this class. */
+  /** Returns the configuration with the {@code auto} values of this class resolved. */
   static Config in(Settings settings, AlgorithmKeys algorithm) {
     AutoValues values = new AutoValues(settings, algorithm);
     values.decideLearners();
@@ -65,7 +65,7 @@ final class AutoValues {
   }
 
   private void decideLearners() {
-    // Each node with data of its own needs a learner, and how many nodes there are is not known.
+    // Each node with local data needs a learner, and the number of nodes is not yet known.
     int stages = stages();
     String whole = isTable && !isLocal ? "4" : Keys.LEARNERS.example();
     decide(LEARNERS, stages > 1 ? Integer.toString(2 * stages) : whole);
@@ -111,7 +111,7 @@ final class AutoValues {
     return settings.text("run.model").startsWith("dl4j:");
   }
 
-  /** Whether all learners see the same kind of samples, if not as many. */
+  /** Returns whether the partitions are IID, though possibly of different sizes. */
   private boolean isSharedByChance() {
     String split = config.getString(SPLIT);
     return !isLocal && (split.equals("iid") || split.startsWith("quantity"));

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads who comes, goes and changes speed: from a key, {@code TIME EVENT LEARNERS} parted by
- * semicolons, and from a table of {@code seconds,learner,event}, one event in a line. Events are
- * {@code join}, {@code leave}, {@code crash} and {@code speed:FACTOR}. A first line of names, empty
- * lines and lines that start with {@code #} are passed over.
+ * Parses churn events from a key, as {@code TIME EVENT LEARNERS} separated by semicolons, or from a
+ * CSV file with the columns {@code seconds,learner,event}. The events are {@code join}, {@code
+ * leave}, {@code crash} and {@code speed:FACTOR}. A header row, empty lines and lines that start
+ * with {@code #} are skipped.
  *
  * <pre>  40s join 32-63; 1m speed:0.25 0-7,12
  *
@@ -31,10 +31,10 @@ final class ChurnTrace {
   private ChurnTrace() {}
 
   /**
-   * The events of a key, in its order.
+   * Returns the events of a key, in the order written.
    *
-   * @param learners n; each learner that is named must be below it
-   * @throws IllegalArgumentException quoting the part that is not understood
+   * @param learners n; every learner id must be below it
+   * @throws IllegalArgumentException quoting the invalid part
    */
   static List<ChurnEvent> ofKey(String text, int learners) {
     List<ChurnEvent> events = new ArrayList<>();
@@ -52,9 +52,9 @@ final class ChurnTrace {
   }
 
   /**
-   * The events of a file, in its order.
+   * Returns the events of a file, in the order written.
    *
-   * @throws IllegalArgumentException naming file and line when a line is not understood
+   * @throws IllegalArgumentException with the file and line of an invalid event
    */
   static List<ChurnEvent> ofFile(Path file, int learners) {
     if (!Files.isRegularFile(file)) {

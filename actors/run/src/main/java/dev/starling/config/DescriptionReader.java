@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Makes the description of a run from its settings, key by key. */
+/** Builds a {@link RunDescription} from the merged configuration. */
 final class DescriptionReader {
   private static final String EXCHANGE = "exchange";
   private static final String ACCURACY = "accuracy:";
@@ -43,7 +43,7 @@ final class DescriptionReader {
     this.settings = settings;
   }
 
-  /** The description, without a name of its own, and with parts that exist. */
+  /** Returns the validated description, with a placeholder for its id. */
   RunDescription read() {
     RunDescription run = settings.checked(this::describe);
     requireUsable(run);
@@ -89,9 +89,7 @@ final class DescriptionReader {
             .toList());
   }
 
-  /**
-   * Refuses early what the parts of a run would refuse later, so that the message tells the place.
-   */
+  /** Parses the model, split and topology early, so that an error can name its file and line. */
   private void requireUsable(RunDescription run) {
     settings.checked("run.model", () -> Models.parse(run.model()));
     settings.checked("data.split", () -> Partitioners.parse(run.data().split()));
@@ -267,7 +265,7 @@ final class DescriptionReader {
     }
   }
 
-  /** The events of the key and those of the file. */
+  /** Merges the events of {@code churn.events} and {@code churn.trace}. */
   private ChurnPlan churn() {
     int learners = settings.get(Keys.LEARNERS);
     List<ChurnEvent> events =

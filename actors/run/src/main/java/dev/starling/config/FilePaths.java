@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Values that name files which a run reads, with the path made absolute: a run directory is read
- * again from elsewhere. Stateless.
+ * Makes the file paths in configuration values absolute, so that a run directory can be reopened
+ * from another working directory. Stateless.
  */
 final class FilePaths {
   private static final Map<String, Pattern> PREFIXES =
@@ -25,14 +25,14 @@ final class FilePaths {
 
   private FilePaths() {}
 
-  /** {@code text} as the value of {@code key}, from wherever it is read. */
+  /** Returns {@code text}, the value of {@code key}, with any path in it made absolute. */
   static String absolute(String key, String text) {
     if (key.equals("data.source")) {
       return DataSources.absolute(text);
     }
     Pattern prefix = PREFIXES.get(key);
     Matcher parts = prefix == null ? null : prefix.matcher(text);
-    // The options that may follow a path stay where they are: an absolute path goes before it.
+    // Resolving only prepends a directory, so options after the path are preserved.
     return parts != null && parts.matches()
         ? parts.group(1) + Path.of("").toAbsolutePath().resolve(parts.group(2))
         : text;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds keys that were set but that another key keeps from having an effect. */
+/** Warns about keys that are set but have no effect, because of another key or of the host. */
 final class IdleKeys {
   private static final List<Rule> RULES =
       List.of(
@@ -33,7 +33,7 @@ final class IdleKeys {
           new Rule("data.test", "data.placement", "shared"),
           new Rule("bounds.cache", "bounds.enabled", "true"));
 
-  /** Of the opportunistic schemes, which take either; the other capacities have rules above. */
+  /** For the opportunistic schemes, which take a rate or a target; RULES covers the others. */
   private static final Rule TARGET_BESIDE_RATE =
       new Rule("gossip.staleness-target", "gossip.rate", "0");
 
@@ -46,7 +46,7 @@ final class IdleKeys {
 
   private IdleKeys() {}
 
-  /** One line for each key that is for real time alone, and for idle checkpoints. */
+  /** Returns one line for each key that is set but has no effect in a simulation. */
   static List<String> warningsInVirtualTime(Settings settings) {
     List<String> lines = new ArrayList<>();
     for (String key : REAL_TIME_ONLY) {
@@ -68,7 +68,7 @@ final class IdleKeys {
 
   /** Returns one line for each key that is set but has an effect only in a simulation. */
   static List<String> warningsInRealTime(Settings settings) {
-    // In real time a natural clock is as fast as its machine.
+    // In real time, only the machine determines the speed of a free-running learner.
     Stream<String> speeds = new Rule("clock.speeds", "clock.kind", "paced").warning(settings);
     return Stream.concat(
             speeds,
@@ -78,7 +78,7 @@ final class IdleKeys {
         .toList();
   }
 
-  /** One line for each. */
+  /** Returns one line for each key that is set but disabled by another key. */
   static List<String> warnings(Settings settings) {
     boolean isOpportunistic = !List.of("law", "fixed").contains(settings.text("gossip.capacity"));
     List<String> lines = new ArrayList<>();
@@ -98,7 +98,7 @@ final class IdleKeys {
     return !settings.shown(key).equals(Settings.exampleOf(key));
   }
 
-  /** {@code key} has an effect only where {@code ruler} is one of {@code wanted}. */
+  /** States that {@code key} has an effect only if {@code ruler} has one of the wanted values. */
   private record Rule(String key, String ruler, List<String> wanted) {
     Rule(String key, String ruler, String... wanted) {
       this(key, ruler, List.of(wanted));

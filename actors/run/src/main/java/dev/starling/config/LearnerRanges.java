@@ -3,17 +3,17 @@ package dev.starling.config;
 import java.util.BitSet;
 import java.util.regex.Pattern;
 
-/** Learners as people name them: {@code 0-7,12}. Stateless. */
+/** Parses lists of learner ids and ranges, such as {@code 0-7,12}. Stateless. */
 public final class LearnerRanges {
   private static final Pattern RANGES = Pattern.compile("\\d+(-\\d+)?(,\\d+(-\\d+)?)*");
 
   private LearnerRanges() {}
 
   /**
-   * The learners that {@code text} names.
+   * Returns the learners that {@code text} lists.
    *
-   * @param learners n; those that are named must be below it
-   * @throws IllegalArgumentException when one is not, or the text names none
+   * @param learners n; every id must be below it
+   * @throws IllegalArgumentException if an id is out of range, or the text is empty or malformed
    */
   public static BitSet parse(String text, int learners) {
     if (!RANGES.matcher(text).matches()) {
@@ -33,7 +33,7 @@ public final class LearnerRanges {
     return named;
   }
 
-  /** One learner by its number. */
+  /** Parses a single learner id. */
   static int learner(String text, int learners) {
     try {
       int learner = Integer.parseInt(text);

@@ -8,21 +8,19 @@ import dev.starling.saved.SavedModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Lets a run that goes on from a saved model be of that model's kind, where nothing else is said of
- * its own.
- */
+/** Defaults {@code run.model} to the architecture of the warm-start model in {@code run.from}. */
 final class ModelBefore {
   private static final String FROM = "run.from";
   private static final String MODEL = "run.model";
 
   private ModelBefore() {}
 
-  /** The settings, with the kind of the saved model if there is one. */
+  /** Returns the configuration, with the saved model's architecture if that default applies. */
   static Config in(Settings settings) {
     String from = settings.text(FROM);
     boolean isSaid = !settings.shown(MODEL).equals(Keys.MODEL.defaultText());
-    // Of a run that has ended the model before it may be gone; what was its kind is written there.
+    // A finished run's warm-start model may have been deleted; its config.conf names the
+    // architecture.
     if (from.isEmpty() || isSaid || !Files.exists(Path.of(from))) {
       return settings.config();
     }

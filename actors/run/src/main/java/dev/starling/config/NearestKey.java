@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Guesses which key a mistyped one was meant to be: the one that shares most pairs of neighbouring
- * letters with it (Dice, "Measures of the amount of ecologic association between species", Ecology
- * 1945: 2·shared/(pairs of one + pairs of the other)). Unlike edit distance it forgives a word that
- * is missing or in another place: {@code learners} is near {@code run.learners}.
+ * Suggests the key that a mistyped key was meant to be, by the Dice coefficient of their character
+ * bigrams: 2·shared/(bigrams of one + bigrams of the other) (Dice, "Measures of the amount of
+ * ecologic association between species", Ecology 1945). Unlike edit distance, it tolerates a
+ * missing or moved word: {@code learners} is near {@code run.learners}.
  */
 public final class NearestKey {
   private NearestKey() {}
 
-  /** The nearest of {@code known}, which holds at least one; the first of those equally near. */
+  /** Returns the most similar key in {@code known}, which must not be empty; the first on a tie. */
   public static String of(String typed, List<String> known) {
     String nearest = known.get(0);
     double nearestLikeness = -1;
@@ -26,7 +26,7 @@ public final class NearestKey {
     return nearest;
   }
 
-  /** From 0, nothing shared, to 1, the same pairs. */
+  /** Returns the Dice coefficient, from 0 (no shared bigram) to 1 (the same bigrams). */
   static double likeness(String one, String other) {
     List<String> pairs = pairs(one);
     List<String> left = pairs(other);

@@ -8,9 +8,9 @@ import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 
 /**
- * The value of an override as people type it on a command line. Lists, blocks and quoted text are
- * HOCON; all else is text as it stands, so that {@code mlp:100,50} and {@code dir//a#b} need no
- * quotes. Numbers stay text too: who reads a number reads it from text.
+ * Parses the value of a command-line override. Lists, blocks and quoted strings are HOCON. Anything
+ * else is literal text, so that {@code mlp:100,50} and {@code dir//a#b} need no quotes. Numbers
+ * stay text too; {@link Settings} parses them.
  */
 public final class OverrideValue {
   private static final String ORIGIN = "command line";
@@ -22,12 +22,12 @@ public final class OverrideValue {
     if (text.startsWith("[") || text.startsWith("{") || text.startsWith("\"")) {
       try {
         Config parsed = ConfigFactory.parseString("value = " + text);
-        // More than one key: the text only began like a value.
+        // A second key means that the text only began like a HOCON value.
         if (parsed.root().size() == 1 && isWhole(parsed.getValue("value"), text)) {
           return parsed.getValue("value");
         }
       } catch (ConfigException e) {
-        // Not HOCON after all, and so text.
+        // Invalid HOCON is literal text.
         return literal(text);
       }
     }

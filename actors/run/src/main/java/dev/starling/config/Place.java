@@ -3,12 +3,12 @@ package dev.starling.config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigOrigin;
 
-/** Tells where in a file something is wrong. Stateless. */
+/** Formats the file and line of a configuration error. Stateless. */
 public final class Place {
   private Place() {}
 
   /**
-   * "FILE:LINE: ", or nothing for what came from the command line or is a default.
+   * Returns "FILE:LINE: ", or "" for a command-line override or a default.
    *
    * @param origin may be null
    */
@@ -21,15 +21,15 @@ public final class Place {
   }
 
   /**
-   * What the library says of a file that cannot be read, in one line.
+   * Converts a HOCON parse error into a one-line exception.
    *
-   * @param source the name of a bundled file, which has no path that people could open; else empty
+   * @param source the name of a bundled resource, which has no path that a user could open; else ""
    */
   public static RunConfigException unreadable(ConfigException e, String source) {
     String line = e.getMessage().lines().findFirst().orElse("cannot be read");
     String told = e.origin() == null ? "" : e.origin().description() + ": ";
     String bare = line.startsWith(told) ? line.substring(told.length()) : line;
-    // The library's advice for people who may choose another format.
+    // Drop the library's advice to switch to another file format.
     int advice = bare.indexOf(", or you may be able to rename the file");
     return new RunConfigException(
         (source.isEmpty() ? prefix(e.origin()) : source + ": ")

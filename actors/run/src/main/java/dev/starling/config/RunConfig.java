@@ -17,9 +17,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The configuration of a run: defaults, under a user's file, under overrides; read once and checked
- * as a whole, so that what is wrong is said before anything starts. {@link Keys} declares the keys.
- * Immutable.
+ * The configuration of a run: the defaults, then the user's file, then the overrides. It is read
+ * once and validated as a whole, so that errors are reported before anything starts. {@link Keys}
+ * declares the keys. Immutable.
  */
 public final class RunConfig {
   private static final String NOBODY = "none";
@@ -29,7 +29,7 @@ public final class RunConfig {
   private final Settings settings;
   private final AlgorithmKeys algorithm;
 
-  /** Read once; it has its name from who makes a run of it. */
+  /** Has a placeholder id until the caller names the run. */
   private final RunDescription run;
 
   private RunConfig(Settings settings, AlgorithmKeys algorithm) {
@@ -39,11 +39,11 @@ public final class RunConfig {
   }
 
   /**
-   * Reads a configuration.
+   * Reads and validates a configuration.
    *
-   * @param file HOCON, of which JSON is a part; names only what it changes
-   * @param overrides such as {@code run.model=mlp:64}; of two for one key the later wins
-   * @throws RunConfigException when it cannot be used; the message is one line
+   * @param file HOCON or JSON with the keys that differ from the defaults
+   * @param overrides such as {@code run.model=mlp:64}; the last one for a key wins
+   * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
@@ -55,47 +55,46 @@ public final class RunConfig {
     return config;
   }
 
-  /** What decides how the run goes; it has no name of its own yet. */
+  /** Returns the run's description, with a placeholder for its id. */
   public RunDescription describe() {
     return run;
   }
 
-  /** The same as {@link #describe()}, of a run of that name. */
+  /** Returns the run's description with the given id. */
   public RunDescription describe(String runId) {
     return run.withId(runId);
   }
 
-  /** What only a run in virtual time asks for. */
+  /** Returns the keys that only the simulator reads. */
   public VirtualConfig virtual() {
     return new VirtualConfig(settings);
   }
 
-  /** Name that all nodes of the cluster share. */
   public String clusterName() {
     return settings.get(Keys.CLUSTER_NAME);
   }
 
-  /** Address of this node. */
+  /** Returns the address at which other nodes reach this node. */
   public String clusterHost() {
     return settings.get(Keys.CLUSTER_HOST);
   }
 
-  /** Port of the control plane; 0 for a free one. */
+  /** Returns the port of the control plane; 0 picks a free port. */
   public int clusterPort() {
     return settings.get(Keys.CLUSTER_PORT);
   }
 
-  /** Threads that run learners; empty for one per core. */
+  /** Returns the number of worker threads; empty for {@code auto}. */
   public OptionalInt lanes() {
     return settings.unlessAuto(Keys.LANES).map(OptionalInt::of).orElse(OptionalInt.empty());
   }
 
-  /** Where the media driver keeps its files; empty when the program is to choose. */
+  /** Returns the media driver's directory; empty for {@code auto}. */
   public Optional<Path> aeronDirectory() {
     return settings.unlessAuto(Keys.AERON_DIRECTORY).map(text -> path("aeron.directory", text));
   }
 
-  /** Files for the control plane over TLS; empty when it is to run without. */
+  /** Returns the TLS files of the control plane; empty if TLS is disabled. */
   public Optional<TlsFiles> tls() {
     List<String> absent = TLS.stream().filter(key -> settings.text(key).isEmpty()).toList();
     if (absent.size() == TLS.size()) {
@@ -112,17 +111,17 @@ public final class RunConfig {
     return path(TLS.get(index), settings.text(TLS.get(index)));
   }
 
-  /** The run directory; empty when the program is to choose. */
+  /** Returns the run directory; empty for {@code auto}. */
   public Optional<Path> outputDirectory() {
     return settings.unlessAuto(Keys.OUTPUT_DIRECTORY).map(text -> path("output.directory", text));
   }
 
-  /** Whether plots and a page are drawn of what came of the run. */
+  /** Returns whether the plots and report.html are rendered after the run. */
   public boolean isReportDrawn() {
     return settings.get(Keys.OUTPUT_REPORT);
   }
 
-  /** The learner whose inputs are recorded in real time; empty for none. */
+  /** Returns the learner whose inputs are recorded in real time, if any. */
   public OptionalInt recordedLearner() {
     if (settings.get(Keys.RECORDED_LEARNER).equals(NOBODY)) {
       return OptionalInt.empty();
@@ -141,25 +140,27 @@ public final class RunConfig {
     return settings.get(Keys.BASELINES_ENABLED);
   }
 
-  /** Where computed bounds are kept; empty for {@link BaselineCache#defaultDirectory}. */
+  /** Returns the baseline cache's directory; empty for {@link BaselineCache#defaultDirectory}. */
   public Optional<Path> boundsCache() {
     String text = settings.get(Keys.BASELINES_CACHE);
     return text.isEmpty() ? Optional.empty() : Optional.of(path("bounds.cache", text));
   }
 
-  /** The user's {@code akka} block, with {@code akka} at its root; empty when there is none. */
+  /**
+   * Returns the user's {@code akka} block, with {@code akka} at its root; empty if there is none.
+   */
   public Config akka() {
     return settings.config().withOnlyPath(SettingLayers.AKKA);
   }
 
-  /** One line for each key that was set but has no effect, because another key rules it out. */
+  /** Returns one line for each key that is set but disabled by another key. */
   public List<String> warnings() {
     return Stream.concat(IdleKeys.warnings(settings).stream(), algorithm.warnings().stream())
         .toList();
   }
 
   /**
-   * Refuses what virtual time alone can do.
+   * Rejects settings that only the simulator supports.
    *
    * @throws RunConfigException naming the key
    */
@@ -173,7 +174,7 @@ public final class RunConfig {
   }
 
   /**
-   * Refuses data that nodes keep to themselves, where there are no such nodes.
+   * Rejects node-local data, for a command that starts its own nodes.
    *
    * @throws RunConfigException naming the key
    */
@@ -190,19 +191,19 @@ public final class RunConfig {
     }
   }
 
-  /** One line for each key that was set but has an effect in virtual time alone. */
+  /** Returns one line for each key that is set but has an effect only in a simulation. */
   public List<String> warningsInRealTime() {
     return IdleKeys.warningsInRealTime(settings);
   }
 
-  /** One line for each key that was set but has an effect in real time alone. */
+  /** Returns one line for each key that is set but has no effect in a simulation. */
   public List<String> warningsInVirtualTime() {
     return IdleKeys.warningsInVirtualTime(settings);
   }
 
   /**
-   * All keys with their values as HOCON, in the order of {@link Keys}; can be loaded again, from
-   * any directory.
+   * Renders all keys as HOCON, in the order of {@link Keys}. Paths are absolute, so the result can
+   * be loaded from any directory.
    */
   public String render() {
     StringBuilder text = new StringBuilder();

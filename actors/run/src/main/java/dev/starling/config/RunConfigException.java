@@ -1,8 +1,8 @@
 package dev.starling.config;
 
 /**
- * A configuration that cannot be used, told in one line: where it stands, what is wrong, and what
- * would be right. It is for people: a command line prints the message and no stack trace.
+ * Reports an invalid configuration in one line: the location, the problem, and a valid alternative.
+ * The command line prints the message without a stack trace.
  */
 public final class RunConfigException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;

@@ -21,18 +21,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Lays the overrides over the user's file and that over the defaults, and refuses every key that
- * does not exist. What values mean is not looked at here.
+ * Merges the defaults, the user's file and the overrides, and rejects unknown keys. Values are
+ * validated elsewhere.
  */
 final class SettingLayers {
-  /** The block that is Akka's business. */
+  /** The block that is passed to Akka unchecked. */
   static final String AKKA = "akka";
 
   /** Values that reproduce the behaviour of the versions before each key existed. */
   private static final Map<String, Object> FORMER =
       Map.of("data.reading", 1, "clock.lead", 0, "run.normalizer", "ignore");
 
-  /** Lies beside the configuration in every run directory. */
+  /** A configuration file next to this file belongs to a run directory. */
   private static final String METRICS = "metrics.csv";
 
   private SettingLayers() {}
@@ -68,7 +68,7 @@ final class SettingLayers {
     return Keys.names().stream().anyMatch(name -> name.startsWith(prefix));
   }
 
-  /** A run directory from before there was a choice means what was done then. */
+  /** Reads a file; in an older run directory, missing keys get their {@link #FORMER} values. */
   private static Config readFile(Path file) {
     Config config = parse(file);
     if (Files.exists(file.resolveSibling(METRICS))) {
@@ -120,7 +120,7 @@ final class SettingLayers {
   }
 
   private static void requireKnown(ConfigObject tree, String path) {
-    // In the order of the file: the first fault is the one that people fix first.
+    // Check in file order, because users fix the first error first.
     List<Map.Entry<String, ConfigValue>> entries =
         tree.entrySet().stream()
             .sorted(

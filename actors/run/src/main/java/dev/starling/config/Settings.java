@@ -157,12 +157,12 @@ final class Settings {
     }
   }
 
-  /** "FILE:LINE: " of a key that a file has set. */
+  /** Returns "FILE:LINE: " for a key that a file sets, else "". */
   String place(String key) {
     return Place.prefix(config.getValue(key).origin());
   }
 
-  /** A value as people typed it. */
+  /** Returns a value as the user typed it. */
   String shown(String key) {
     ConfigValue value = config.getValue(key);
     return value.valueType() == ConfigValueType.LIST
@@ -170,7 +170,7 @@ final class Settings {
         : config.getString(key);
   }
 
-  /** Says in one line that a value, which somebody has set, has no effect. */
+  /** Formats the warning for a key that is set but has no effect. */
   String idle(String key, String cause) {
     return "%s%s = %s has no effect: %s".formatted(place(key), key, shown(key), cause);
   }
@@ -180,8 +180,8 @@ final class Settings {
   }
 
   /**
-   * Makes something of settings. What refuses one of them begins its message with the key, by which
-   * the place is found.
+   * Runs {@code maker}. If it rejects a value with a message that begins with a key, the key's file
+   * and line are prepended.
    */
   <T> T checked(Supplier<T> maker) {
     try {
@@ -195,7 +195,7 @@ final class Settings {
     }
   }
 
-  /** Makes something of one setting, whose key the message of what refuses it does not name. */
+  /** Runs {@code maker}, and prefixes its error with {@code key} and that key's file and line. */
   <T> T checked(String key, Supplier<T> maker) {
     try {
       return maker.get();

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the keys of {@code data} say of a table, which travels with its name: {@code
- * my.csv?target=price}. So all who read the table read it alike.
+ * Appends the {@code data} keys of a table to its source as options, as in {@code
+ * my.csv?target=price}, so that every node parses the table in the same way.
  */
 final class TableKeys {
   private static final String SECTION = "data.";
   private static final String SOURCE = SECTION + "source";
 
-  /** Each is an option of a source under the same name. */
+  /** Keys that are also source options of the same name. */
   private static final List<String> KEYS =
       List.of("target", "without", "task", "header", "encoding", "missing", "validation", "test");
 
-  /** Values that are the default, and so need no word. */
+  /** Default values, which are omitted from the options. */
   private static final List<String> SILENT = List.of("auto", "fill");
 
   private static final String READING = "reading";
@@ -26,7 +26,7 @@ final class TableKeys {
 
   private TableKeys() {}
 
-  /** The source of the data with all that is said of it. */
+  /** Returns the data source with its options. */
   static String source(Settings settings) {
     String source = settings.text(SOURCE);
     Map<String, String> options = new LinkedHashMap<>();

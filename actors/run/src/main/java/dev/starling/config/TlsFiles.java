@@ -2,5 +2,5 @@ package dev.starling.config;
 
 import java.nio.file.Path;
 
-/** The files of {@code cluster.tls}, all of which are named; nobody has looked into them yet. */
+/** The three files of {@code cluster.tls}, which have not yet been read or validated. */
 public record TlsFiles(Path key, Path certificate, Path authority) {}

@@ -1,10 +1,8 @@
 /**
- * What a run is asked to do: its configuration, from a file and the command line, checked as a
- * whole.
+ * Reads and validates the configuration of a run.
  *
- * <p>{@link dev.starling.config.RunConfig} reads a run's HOCON file and the overrides of the
- * command line into a {@link dev.starling.run.RunDescription}. {@link dev.starling.keys.Keys}
- * declares the keys. What is wrong is told in one line: the file and line, the key, the value, and
- * what would be right.
+ * <p>{@link dev.starling.config.RunConfig} turns a HOCON file and command-line overrides into a
+ * {@link dev.starling.run.RunDescription}. {@link dev.starling.keys.Keys} declares the keys. An
+ * error is one line with the file and line, the key, the value, and a valid alternative.
  */
 package dev.starling.config;

@@ -7,13 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which learners send something else than their models, and what.
+ * Assigns attacks to the Byzantine learners of a run. Immutable.
  *
  * <pre>  (nothing)                      all are honest
  *   sign-flip 3                    learner 3
  *   alie:1.5 0-1; noise:0.1 7      learners 0 and 1, and learner 7</pre>
- *
- * Immutable.
  */
 final class AttackPlan {
   private static final String KEY = "faults.attack";
@@ -23,7 +21,7 @@ final class AttackPlan {
 
   private AttackPlan() {}
 
-  /** Reads what the class comment shows. */
+  /** Parses the syntax shown in the class comment. */
   static AttackPlan parse(String text) {
     AttackPlan plan = new AttackPlan();
     for (String part : text.split(";", -1)) {
@@ -34,7 +32,7 @@ final class AttackPlan {
     return plan;
   }
 
-  /** As {@link Attacks} names it; the first where several are told. */
+  /** Returns a learner's attack in the syntax of {@link Attacks}; the first match wins. */
   String of(int learner) {
     return bands.stream()
         .filter(band -> band.learners.contains(learner, 0))
@@ -43,7 +41,7 @@ final class AttackPlan {
         .orElse(Attacks.NONE);
   }
 
-  /** The highest learner that is named; −1 when none is. */
+  /** Returns the highest learner id in the plan, or −1 if the plan is empty. */
   int highest() {
     return bands.stream().mapToInt(band -> band.learners.highest()).max().orElse(-1);
   }
@@ -62,6 +60,6 @@ final class AttackPlan {
     return new Band(named.group(1), LinkSelection.parse(KEY, named.group(2) + ">*"));
   }
 
-  /** Learners that do alike: those from whom the links go out. */
+  /** An attack and its learners, which are stored as the sources of a link selection. */
   private record Band(String attack, LinkSelection learners) {}
 }

@@ -3,16 +3,13 @@ package dev.starling.run;
 import dev.starling.keys.Keys;
 
 /**
- * Something happens to one learner. Immutable.
+ * A scheduled join, leave, crash or speed change of one learner. Immutable.
  *
- * @param seconds of run time, from 0
- * @param learner whom it happens to
- * @param kind what happens
- * @param speed factor of the learner's speed from then on, above 0; 1 where {@code kind} is not
- *     {@link Kind#SPEED}
+ * @param seconds run time of the event, from 0
+ * @param speed the learner's speed factor after the event, above 0; 1 unless {@code kind} is {@link
+ *     Kind#SPEED}
  */
 public record ChurnEvent(double seconds, int learner, Kind kind, double speed) {
-  /** Checks time, learner and speed. */
   public ChurnEvent {
     Check.within("the time of an event", seconds, 0, Keys.MAX_RUN_SECONDS);
     Check.above("the speed of a learner", speed, 0);
@@ -22,29 +19,29 @@ public record ChurnEvent(double seconds, int learner, Kind kind, double speed) {
     }
   }
 
-  /** An event that is no change of speed. */
+  /** Returns a join, leave or crash event. */
   public static ChurnEvent of(double seconds, int learner, Kind kind) {
     return new ChurnEvent(seconds, learner, kind, 1);
   }
 
-  /** From {@code seconds} on {@code learner} updates at {@code speed} times its normal rate. */
+  /** Returns an event that sets a learner's update rate to {@code speed} times its normal rate. */
   public static ChurnEvent speed(double seconds, int learner, double speed) {
     return new ChurnEvent(seconds, learner, Kind.SPEED, speed);
   }
 
-  /** What can happen. */
+  /** The kinds of event. */
   public enum Kind {
     /**
-     * It comes. A learner that comes back is a new incarnation with nothing but its data, and goes
-     * on from the first push that it receives (from its start when nobody can push). A learner
-     * whose first event this is is not there before.
+     * The learner joins. A returning learner is a new incarnation that has only its data; it
+     * continues from the first push that it receives, or from its initial model if no peer can
+     * push. A learner whose first event is a join is absent until then.
      */
     JOIN,
-    /** It goes and says so: its peers know at once. */
+    /** The learner leaves gracefully, and its peers know at once. */
     LEAVE,
-    /** It is gone without a word, and its model with it; its peers notice later. */
+    /** The learner fails and loses its model. Its peers detect the failure after a delay. */
     CRASH,
-    /** It becomes slower or faster. */
+    /** The learner becomes slower or faster. */
     SPEED
   }
 }

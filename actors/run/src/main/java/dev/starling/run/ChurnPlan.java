@@ -8,23 +8,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who comes, goes and changes speed at which time of a run. An event that finds nothing to do (a
- * crash of a learner that is away) does nothing. Immutable.
+ * The schedule of joins, leaves, crashes and speed changes of a run. An event that does not apply,
+ * such as the crash of an absent learner, is ignored. Immutable.
  *
- * @param events by time; those of one time in the order in which they happen
- * @param detectionSeconds after which peers know of a crash and of a learner that has come
+ * @param events sorted by time; simultaneous events keep their given order
+ * @param detectionSeconds delay until peers detect a crashed or a joined learner
  */
 public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
-  /** All learners stay for the whole run, and none changes its speed. */
+  /** No churn and no speed changes. */
   public static final ChurnPlan NONE = new ChurnPlan(List.of(), 0);
 
-  /** Copies the events and sorts them by time; those of one time keep their order. */
   public ChurnPlan {
     events = events.stream().sorted(Comparator.comparingDouble(ChurnEvent::seconds)).toList();
     Keys.CHURN_DETECTION.require(detectionSeconds);
   }
 
-  /** Those of {@code learners} that are there from the start: whose first event is not to come. */
+  /** Returns the learners that are present at the start: those whose first event is not a join. */
   public BitSet liveAtFirst(int learners) {
     BitSet live = new BitSet(learners);
     live.set(0, learners);
@@ -38,12 +37,11 @@ public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
     return live;
   }
 
-  /** Whether learners come or go, so that n changes. */
+  /** Returns whether any learner joins, leaves or crashes, so that n changes. */
   public boolean changesLearners() {
     return events.stream().anyMatch(event -> event.kind() != ChurnEvent.Kind.SPEED);
   }
 
-  /** Whether learners change their speed. */
   public boolean changesSpeeds() {
     return events.stream().anyMatch(event -> event.kind() == ChurnEvent.Kind.SPEED);
   }
@@ -66,7 +64,7 @@ public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
     }
   }
 
-  /** How many learners have their first event still to come, in memory that the events bound. */
+  /** Counts the learners whose first event is a join, in memory proportional to the events. */
   private int absentAtFirst() {
     Set<Integer> seen = new HashSet<>();
     int absent = 0;

@@ -3,17 +3,18 @@ package dev.starling.run;
 import dev.starling.data.DataSet;
 
 /**
- * Weights by which every class counts as much as any other, however few samples it has: w_k = n /
- * (K n_k) for n samples of K classes, n_k of them in class k. In the mean over the samples they are
- * 1, so that step sizes keep their meaning.
+ * Balanced class weights, as in scikit-learn: w_k = n / (K n_k) for n samples of K classes, n_k of
+ * them in class k. Their mean over the samples is 1, so the learning rate keeps its meaning.
  */
 final class ClassWeights {
   private ClassWeights() {}
 
   /**
-   * @param samples whose classes are counted
-   * @return one weight for each class; null when the run wants none
-   * @throws IllegalArgumentException when the run wants some, and cannot have them
+   * Returns one weight per class, or null if the run does not use class weights.
+   *
+   * @param samples the data set whose classes are counted
+   * @throws IllegalArgumentException if the run asks for weights with a regression task or a custom
+   *     model
    */
   static float[] of(RunDescription run, DataSet samples) {
     if (!run.data().areClassesBalanced()) {

@@ -6,23 +6,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Where the training data of a run lie: with every node, or with each node its own, which only it
- * reads. The learners of a run over own data are divided among the nodes that have some, as evenly
- * as can be and in the order of their names, when the nodes are known; from then on a learner
- * belongs to its node.
+ * Location of a run's training data: shared by all nodes, or local to each node, as in cross-silo
+ * federated learning. With local data, the learners are divided evenly among the nodes that have
+ * data, in the order of the nodes' names, and each learner is then pinned to its node.
  *
- * @param isLocal whether nodes have data of their own
- * @param shares who hosts whom, by ascending learner; empty before that is known, and always when
- *     the data are shared
+ * @param isLocal whether each node has its own data
+ * @param shares the learners of each node, by ascending learner id; empty for shared data, and
+ *     until the nodes are known
  */
 public record DataPlacement(boolean isLocal, List<Share> shares) {
   /** Every node can read all data. */
   public static final DataPlacement SHARED = new DataPlacement(false, List.of());
 
-  /** Each node has its own, and it is not known yet which nodes there are. */
+  /** Local data, before the nodes are known. */
   public static final DataPlacement LOCAL = new DataPlacement(true, List.of());
 
-  /** Copies the list. */
   public DataPlacement {
     shares = List.copyOf(shares);
     if (!isLocal && !shares.isEmpty()) {
@@ -31,21 +29,21 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
   }
 
   /**
-   * What one node has.
+   * The learners and data of one node.
    *
-   * @param node its name
-   * @param first the first of its learners, who are consecutive
-   * @param learners how many they are, at least 1
-   * @param samples that they share
+   * @param node the node's name
+   * @param first lowest of the node's consecutive learner ids
+   * @param learners number of learners, at least 1
+   * @param samples number of training samples on the node
    */
   public record Share(String node, int first, int learners, int samples) {
-    /** Whether {@code learner} is one of its learners. */
+    /** Returns whether this node hosts {@code learner}. */
     public boolean holds(int learner) {
       return learner >= first && learner < first + learners;
     }
   }
 
-  /** Whether it is still to be found out who hosts whom. */
+  /** Returns whether the learners still have to be assigned to nodes. */
   public boolean isUndivided() {
     return isLocal && shares.isEmpty();
   }
@@ -53,9 +51,9 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
   /**
    * Divides the learners among the nodes.
    *
-   * @param samples of each node, by its name
-   * @throws IllegalArgumentException with one line when there are more nodes than learners, or a
-   *     node has fewer samples than it gets learners
+   * @param samples number of samples by node name
+   * @throws IllegalArgumentException with a one-line message if there are more nodes than learners,
+   *     or a node has fewer samples than learners
    */
   public static DataPlacement divide(int learners, SortedMap<String, Integer> samples) {
     int nodes = samples.size();
@@ -93,17 +91,17 @@ public record DataPlacement(boolean isLocal, List<Share> shares) {
     }
   }
 
-  /** What a node has; empty when it has no learners. */
+  /** Returns a node's share; empty if the node has no learners. */
   public Optional<Share> of(String node) {
     return shares.stream().filter(share -> share.node().equals(node)).findFirst();
   }
 
-  /** Whose data a learner trains on; empty when any node can host it. */
+  /** Returns the node that holds a learner's data; empty if any node can host the learner. */
   public Optional<String> owner(int learner) {
     return shares.stream().filter(share -> share.holds(learner)).map(Share::node).findFirst();
   }
 
-  /** Samples per learner on average, m̄ of the pooled objective; once the learners are divided. */
+  /** Returns m̄ of the pooled objective, the mean samples per learner. Requires assigned shares. */
   double meanSamples() {
     long samples = shares.stream().mapToLong(Share::samples).sum();
     return (double) samples / shares.stream().mapToInt(Share::learners).sum();

@@ -3,9 +3,8 @@ package dev.starling.run;
 import java.util.Optional;
 
 /**
- * Ends a run by what an evaluation says of its worst learner: it is as accurate as was asked for,
- * or its loss on the validation part has not fallen for too many evaluations in a row. Used by one
- * thread.
+ * Stops a run when its worst learner reaches the target accuracy, or when that learner's validation
+ * loss has not improved for {@code patience} consecutive evaluations. Not thread-safe.
  */
 public final class EarlyStopping {
   private final double accuracy;
@@ -13,7 +12,7 @@ public final class EarlyStopping {
   private double lowestLoss = Double.POSITIVE_INFINITY;
   private int inVain;
 
-  /** Why a run ends early. */
+  /** The reason for stopping early. */
   public enum Cause {
     ACCURACY,
     PATIENCE
@@ -25,10 +24,10 @@ public final class EarlyStopping {
   }
 
   /**
-   * Hears of an evaluation.
+   * Records an evaluation, and returns the reason to stop, if there is one.
    *
-   * @param worstAccuracy from 0 to 1; NaN when nobody was evaluated, or where there are no classes
-   * @param worstLoss NaN when nobody was evaluated, which counts for nothing
+   * @param worstAccuracy in [0, 1]; NaN for regression, or if no learner was evaluated
+   * @param worstLoss NaN if no learner was evaluated, which does not count against the patience
    */
   public Optional<Cause> after(double worstAccuracy, double worstLoss) {
     if (accuracy > 0 && worstAccuracy >= accuracy) {

@@ -7,47 +7,47 @@ import dev.starling.learning.message.Offer;
 import java.util.BitSet;
 
 /**
- * Hears all that one learner hears, so that the same can be fed to a fresh one later. A host calls
- * each method just before it hands the input of that name to the learner, with the same arguments,
- * and gives the learner the effects of {@link #recording}. Called on the learner's thread, from
- * before its start until it has stopped.
+ * Records every input of one learner for deterministic replay. A host calls each method just before
+ * the learner's method of the same name, with the same arguments, and passes the learner the
+ * effects that {@link #recording} returns. Called on the learner's thread, from before its start
+ * until it has stopped.
  */
 public interface InputLog {
 
-  /** The clocks are started. */
+  /** Records the start of the learner's clocks. */
   void onStart(long nowNs);
 
-  /** It has come back with nothing but how far it had come, and waits for a model. */
+  /** Records a restart without a checkpoint: the learner knows its progress and awaits a model. */
   void onAwaitModel(long updatesMade, long elapsedNs, long nowNs);
 
-  /** It has come back and goes on from a state that was saved, which is not logged. */
+  /** Records a restart from a checkpoint. The checkpoint itself is not logged. */
   void onRestored(long nowNs);
 
-  /** The next mini-batch is due. */
+  /** Records that the next mini-batch is due. */
   void onStep(long nowNs);
 
-  /** The next push is due. */
+  /** Records that the next push is due. */
   void onGossipTick(long nowNs);
 
-  /** A frame has come; it is borrowed for the length of this call. */
+  /** Records a received frame, which is valid only during this call. */
   void onFrame(FrameView frame, long nowNs);
 
-  /** What was asked to be sent last has been dealt with. */
+  /** Records the outcome of the last send. */
   void onPushSent(Offer outcome, long nowNs);
 
-  /** From now on these learners can be reached. */
+  /** Records a change in the set of reachable learners. */
   void onPeersChanged(BitSet live, long nowNs);
 
-  /** The learner is stopped. */
+  /** Records that the learner is stopped. */
   void onStop(long nowNs);
 
   /**
-   * Nothing comes any more; the learner has stopped and shows what it has come to.
+   * Ends the log with the learner's final state. No call follows.
    *
-   * @param learner is closed as soon as this returns
+   * @param learner closed as soon as this method returns
    */
   void onEnd(Learner learner);
 
-  /** Effects that are written down and then handed on to {@code performing}. */
+  /** Returns effects that are logged and then delegated to {@code performing}. */
   LearnerEffects recording(LearnerEffects performing);
 }

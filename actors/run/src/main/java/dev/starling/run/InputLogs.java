@@ -3,16 +3,16 @@ package dev.starling.run;
 import dev.starling.learning.Learner;
 import java.util.Optional;
 
-/** Says whose inputs a host is to log. Called on the thread of each learner. */
+/** Selects the learners whose inputs a host records. Called on each learner's thread. */
 @FunctionalInterface
 public interface InputLogs {
-  /** Nobody's. */
+  /** Records no learner. */
   InputLogs NONE = (fresh, incarnation) -> Optional.empty();
 
   /**
-   * The log of a learner, or nothing when it has none.
+   * Returns a learner's log; empty if the learner is not recorded.
    *
-   * @param fresh has taken its place and not been started
+   * @param fresh a learner that has been placed but not yet started
    */
   Optional<InputLog> of(Learner fresh, int incarnation);
 }

@@ -4,26 +4,25 @@ import dev.starling.random.RandomStream;
 import java.util.Locale;
 
 /**
- * How long a push is on its way, apart from what its bytes take on a link.
+ * Distribution of the network latency of a push, excluding its transmission time.
  *
  * <pre>  none                    0
- *   fixed:SECONDS           always the same
+ *   fixed:SECONDS           constant
  *   uniform:LOW,HIGH        uniform in [low, high)
  *   exponential:MEAN        Exp(1)·mean</pre>
  *
- * Pushes of one source may overtake each other where the latency is random. Immutable.
+ * A random latency can reorder the pushes of one source. Immutable.
  *
- * @param kind the law
- * @param lowSeconds smallest latency; of the exponential law 0
- * @param spreadSeconds high − low of the uniform law, the mean of the exponential one, else 0
+ * @param lowSeconds smallest latency; 0 for the exponential distribution
+ * @param spreadSeconds high − low if uniform, the mean if exponential, else 0
  */
 public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
   private static final double NANOS = 1e9;
 
-  /** Some 146 years, half of what fits, so that sums of two times never overflow. */
+  /** About 146 years, so that the sum of two times in nanoseconds fits a {@code long}. */
   private static final double MOST_SECONDS = 4.6e9;
 
-  /** Pushes arrive at the instant at which they leave. */
+  /** Zero latency. */
   public static final Latency NONE = new Latency(Kind.FIXED, 0, 0);
 
   public Latency {
@@ -31,25 +30,22 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
     Check.within("spread of the latency", spreadSeconds, 0, MOST_SECONDS);
   }
 
-  /** Always {@code seconds}. */
   public static Latency fixed(double seconds) {
     return new Latency(Kind.FIXED, seconds, 0);
   }
 
-  /** Uniform between two bounds in seconds. */
   public static Latency uniform(double lowSeconds, double highSeconds) {
     return new Latency(Kind.UNIFORM, lowSeconds, highSeconds - lowSeconds);
   }
 
-  /** Exponential with a mean in seconds. */
   public static Latency exponential(double meanSeconds) {
     return new Latency(Kind.EXPONENTIAL, 0, meanSeconds);
   }
 
   /**
-   * Reads what the class comment lists.
+   * Parses the syntax shown in the class comment.
    *
-   * @param key of the setting, for the message when it is refused
+   * @param key the configuration key, for error messages
    */
   public static Latency parse(String key, String text) {
     String[] parts = text.strip().toLowerCase(Locale.ROOT).split(":", 2);
@@ -69,12 +65,12 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
     }
   }
 
-  /** Whether every push arrives at once. */
+  /** Returns whether the latency is always 0. */
   public boolean isNone() {
     return lowSeconds == 0 && spreadSeconds == 0;
   }
 
-  /** The latency of one push, in nanoseconds. */
+  /** Draws the latency of one push. */
   public long drawNs(RandomStream random) {
     double seconds =
         switch (kind) {
@@ -94,13 +90,10 @@ public record Latency(Kind kind, double lowSeconds, double spreadSeconds) {
         cause);
   }
 
-  /** Law of the latency. */
+  /** Family of the distribution. */
   public enum Kind {
-    /** A constant. */
     FIXED,
-    /** Uniform between two bounds. */
     UNIFORM,
-    /** Without memory: most are short, a few long. */
     EXPONENTIAL
   }
 }

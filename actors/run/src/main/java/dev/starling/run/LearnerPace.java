@@ -1,11 +1,10 @@
 package dev.starling.run;
 
 /**
- * How fast a learner goes as its host has it. A learner with a paced clock keeps a schedule of its
- * own; at a speed f the host stretches the intervals of that by 1/f, so that the learner finds
- * itself late, as it would on a slower machine. At speed 1 every wake comes at its deadline. With
- * intervals of 30 ms and 60 ms and a speed of ½, updates that the learner meant for 30 ms and 90 ms
- * come at 60 ms and 180 ms. Used by one thread.
+ * Slows down or speeds up a paced learner from outside. The learner keeps its own schedule; at
+ * speed f the host stretches its intervals by 1/f, so that the learner wakes late, as it would on a
+ * slower machine. For example, at speed ½, updates scheduled for 30 ms and 90 ms happen at 60 ms
+ * and 180 ms. Not thread-safe.
  */
 public final class LearnerPace {
   private double speed = 1;
@@ -13,51 +12,53 @@ public final class LearnerPace {
   /** The last deadline on the learner's own schedule. */
   private long scheduledNs;
 
-  /** When that comes to pass here. */
+  /** The host's time for that deadline. */
   private long passesNs;
 
   private boolean stepping;
   private long updatesBefore;
 
-  /** Times its normal speed. */
+  /** Returns the speed as a multiple of the learner's normal speed. */
   public double speed() {
     return speed;
   }
 
-  /** When the wake that was asked for last comes to pass. */
+  /** Returns the host's time of the most recently requested wake-up. */
   public long passesNs() {
     return passesNs;
   }
 
-  /** By how much later a wake comes here than on the learner's own schedule; below 0 if earlier. */
+  /**
+   * Returns the delay of wake-ups against the learner's own schedule; negative if they are early.
+   */
   public long stretchNs() {
     return passesNs - scheduledNs;
   }
 
-  /** The learner is woken for a mini-batch, with {@code updates} made so far. */
+  /** Marks the start of a mini-batch, after {@code updates} completed updates. */
   public void beginStep(long updates) {
     stepping = true;
     updatesBefore = updates;
   }
 
-  /** The learner has returned from it. */
+  /** Marks the end of that mini-batch. */
   public void endStep() {
     stepping = false;
   }
 
   /**
-   * When a wake comes to pass that a paced learner asks for.
+   * Converts a wake-up that a paced learner requests into the host's time.
    *
-   * @param deadlineNs when it wants to be woken for its next mini-batch
-   * @param updates that it has made
+   * @param deadlineNs time of the next mini-batch on the learner's own schedule
+   * @param updates number of updates that the learner has completed
    */
   public long passesAt(long deadlineNs, long updates, long nowNs) {
     if (!stepping) {
-      // Its schedule begins anew.
+      // The learner is restarting its schedule.
       scheduledNs = nowNs;
       passesNs = nowNs;
     } else if (updates == updatesBefore) {
-      // The next mini-batch of an update that is due: at once.
+      // The remaining mini-batches of an update follow at once.
       return nowNs;
     }
     long intervalNs = deadlineNs - scheduledNs;
@@ -66,16 +67,16 @@ public final class LearnerPace {
     return passesNs;
   }
 
-  /** A wake comes to pass at {@code atNs}, whatever the learner's schedule says. */
+  /** Overrides the time of the next wake-up, regardless of the learner's schedule. */
   public void passAt(long atNs) {
     passesNs = atNs;
   }
 
   /**
-   * From now on the learner goes at {@code factor} times its normal speed, the rest of the interval
-   * under way included.
+   * Sets the speed to {@code factor} times the normal speed, also for the rest of the current
+   * interval.
    *
-   * @return whether a wake is still to come, so that {@link #passesNs()} has changed
+   * @return whether a wake-up is pending, so that {@link #passesNs()} has changed
    */
   public boolean change(double factor, long nowNs) {
     boolean waits = passesNs > nowNs;

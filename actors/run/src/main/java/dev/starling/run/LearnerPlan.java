@@ -51,16 +51,18 @@ final class LearnerPlan {
     };
   }
 
-  /** By how much a learner may be ahead: the more, the older is what is known of others. */
+  /** Returns the staleness bound, scaled by how stale a learner's view of its peers is. */
   private static int lead(RunDescription run) {
     if (!run.divergence().restartsFromPush()) {
-      // Who diverges stands still for good, and would hold up all others.
+      // A diverged learner would stop for good and hold up all others.
       return 0;
     }
     return (int) Math.ceil(run.clock().lead() * expectedVersionAge(run));
   }
 
-  /** In updates; 0 in rounds and at a fixed rate, where counts say nothing of who is ahead. */
+  /**
+   * Returns the age in updates; 0 for rounds and fixed rates, where versions do not show a lead.
+   */
   private static double expectedVersionAge(RunDescription run) {
     RunDescription.Gossip gossip = run.gossip();
     if (gossip.hasTarget()) {
@@ -70,7 +72,7 @@ final class LearnerPlan {
     if (algorithm.timing() != Timing.ASYNCHRONOUS) {
       return 0;
     }
-    // As with pushes: H(n − 1) over those that leave per update, of which there is at least one.
+    // The staleness law of pushes: H(n − 1) over the messages per update, which are at least one.
     return Math.max(1, StalenessLaw.harmonic(run.learners() - 1))
         * AlgorithmRegistry.get(algorithm.name()).mixingPeriod(algorithm);
   }

@@ -2,19 +2,18 @@ package dev.starling.run;
 
 import dev.starling.learning.Learner;
 
-/** Where the host gets its learners from. */
+/** Creates the learners that a host runs. */
 @FunctionalInterface
 public interface LearnerSource {
 
   /**
-   * A learner whose clocks have not been started; the host closes it.
+   * Returns a learner that has not been started. The host closes it.
    *
-   * @param id which one
-   * @param incarnation 0 at first, one higher each time that it comes back
+   * @param incarnation 0 at first, incremented at each restart
    */
   Learner newLearner(int id, int incarnation);
 
-  /** Factor of the speed at which a learner with a natural clock computes. */
+  /** Returns the compute-speed factor of a free-running learner. */
   default double speed(int id) {
     return 1;
   }

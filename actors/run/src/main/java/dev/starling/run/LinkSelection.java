@@ -8,20 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Some of the links between learners, each from a source to a target.
+ * A set of directed links between learners. Immutable.
  *
  * <pre>  (nothing)     every link
  *   3>5           from learner 3 to learner 5
- *   0-7,12>*      from learners 0 to 7 and 12 to everybody
+ *   0-7,12>*      from learners 0 to 7 and 12 to all learners
  *   *>3; 4>*      into learner 3, and out of learner 4</pre>
- *
- * Immutable.
  */
 public final class LinkSelection {
   private static final String EVERYBODY = "*";
   private static final Pattern LINKS = Pattern.compile("([^>]*)>([^>]*)");
 
-  /** Learners of few enough digits to be numbers. */
+  /** At most 8 digits per id, so that parsing cannot overflow. */
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,8})(?:-([0-9]{1,8}))?");
 
   private final List<Bundle> bundles;
@@ -31,9 +29,9 @@ public final class LinkSelection {
   }
 
   /**
-   * Reads what the class comment shows.
+   * Parses the syntax shown in the class comment.
    *
-   * @param key of the setting, for the message when it is refused
+   * @param key the configuration key, for error messages
    */
   public static LinkSelection parse(String key, String text) {
     List<Bundle> bundles = new ArrayList<>();
@@ -45,7 +43,6 @@ public final class LinkSelection {
     return new LinkSelection(bundles);
   }
 
-  /** Whether the link from {@code source} to {@code target} is one of them. */
   public boolean contains(int source, int target) {
     if (bundles.isEmpty()) {
       return true;
@@ -58,7 +55,7 @@ public final class LinkSelection {
     return false;
   }
 
-  /** The highest learner that is named; −1 when none is. */
+  /** Returns the highest learner id that is named explicitly, or −1 if there is none. */
   int highest() {
     return bundles.stream()
         .mapToInt(bundle -> Math.max(bundle.sources.highest(), bundle.targets.highest()))
@@ -105,15 +102,15 @@ public final class LinkSelection {
             + "'");
   }
 
-  /** All links from some to some. */
+  /** All links from a set of sources to a set of targets. */
   private record Bundle(Learners sources, Learners targets) {
     boolean contains(int source, int target) {
       return sources.contains(source) && targets.contains(target);
     }
   }
 
-  /** Ranges of learners, in memory that the text bounds, whatever the numbers in it. */
-  @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+  /** Ranges of learner ids. Memory is proportional to the text, however large the ids are. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Learners(int[] firsts, int[] lasts, int highest) {
     boolean contains(int learner) {
       for (int i = 0; i < firsts.length; i++) {

@@ -5,15 +5,15 @@ import dev.starling.data.text.TextFile;
 import dev.starling.topology.Topologies;
 import dev.starling.topology.Topology;
 
-/** Opens the graph that a user names. Stateless. */
+/** Builds a topology from the name that a user typed. Stateless. */
 public final class NamedTopology {
   private NamedTopology() {}
 
   /**
-   * As {@link Topologies#parse(String, int, long)}, with files in any encoding, and with a guess of
-   * what was meant by an unknown name.
+   * Calls {@link Topologies#parse(String, int, long)}, detecting the encoding of edge files and
+   * suggesting the nearest name for an unknown one.
    *
-   * @throws IllegalArgumentException when there is no such graph; the message says what would do
+   * @throws IllegalArgumentException if there is no such topology; the message lists the valid ones
    */
   public static Topology open(String spec, int learners, long seed) {
     String kind = spec.split(":", 2)[0];

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a node finds data.
+ * Tells a node where to find data.
  *
- * @param node its name
- * @param folder what its user named as such; empty for nothing
- * @param opened what its process has read already, and need not read again; empty for nothing
+ * @param node the node's name
+ * @param folder the node's {@code --data} directory, if it has one
+ * @param opened an assembly whose data this process has already read and can reuse
  */
 public record NodeData(String node, Optional<Path> folder, Optional<RunAssembly> opened) {
-  /** Of a place that is no node, or that nobody said anything of. */
+  /** For a process that is not a node, or has no data directory. */
   public static final NodeData NONE = new NodeData("", Optional.empty(), Optional.empty());
 }

@@ -18,19 +18,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The data of a run as one place has them: what the learners there train on, and what all are
- * judged by. Where data are shared that is everything; where each node has its own, it is the own
- * data of this node and the held-out data of the run.
+ * The training and evaluation data of a run on one node. With shared placement these are all the
+ * data. With local placement they are the node's own training set and the run's held-out data.
  *
- * @param partitions of the learners that can be built here
- * @param meanSamples per learner of the whole run; 0 when that is not known here
+ * @param partitions the partitions of the learners that this node can host
+ * @param meanSamples mean partition size over the whole run; 0 if unknown on this node
  */
 record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
 
   /**
-   * Reads what {@code node} needs of the data of {@code run}, and divides it.
+   * Reads and partitions the data that {@code node} needs.
    *
-   * @param known of other data, as which these are read; empty when they speak for themselves
+   * @param known the schema with which to preprocess the data; empty to infer one
    */
   static NodeShare of(RunDescription run, NodeData node, Optional<DataSchema> known) {
     return run.data().placement().isLocal()
@@ -82,7 +81,7 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
     HeldOutData heldOut = heldOut(run, node, known);
     Optional<DataPlacement.Share> share = run.data().placement().of(node.node());
     if (share.isEmpty()) {
-      // Of the right shape; no learner here has a row of it.
+      // A placeholder of the right shape: no learner on this node trains on it.
       DataSet like = heldOut.validation();
       DataSplit judging =
           new DataSplit(
@@ -103,9 +102,10 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
   }
 
   /**
-   * Samples of a node's own data, which are read and held against the run's for it.
+   * Reads a node's own data, validates them against the run's schema, and counts the samples.
    *
-   * @throws RuntimeException with one line that names the node, when it has none or they do not fit
+   * @throws RuntimeException with a one-line message that names the node, if the data are missing
+   *     or do not match
    */
   static int countOwn(RunDescription run, NodeData node, Optional<DataSchema> known) {
     return own(run, node, heldOut(run, node, known)).size();

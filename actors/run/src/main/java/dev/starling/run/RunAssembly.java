@@ -37,9 +37,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Puts the learners of a run together: opens the data, divides it, and builds each learner on the
+ * Builds the learners of a run: opens the data, partitions them, and creates each learner on the
  * workspace of the thread that will run it. Immutable once open, and shared by all threads of a
- * node; every host and every bound gets its learners here, so they start from the same bits.
+ * node. Both hosts and the baselines get their learners here, so all start from identical bits.
  */
 public final class RunAssembly {
   private static final int MAX_CURVE_SAMPLES = 1_000;
@@ -74,35 +74,36 @@ public final class RunAssembly {
                 NamedTopology.open(
                     description.topology(), description.learners(), description.seed()));
     origins = originsOf(description);
-    // What a node has for itself decides nothing that others share.
+    // Class weights must agree on all nodes, so they cannot come from node-local data.
     boolean isLocal = description.data().placement().isLocal();
     classWeights = ClassWeights.of(description, isLocal ? data.validation() : data.train());
   }
 
   /**
-   * Opens the data of a run and divides it, on a machine that has all of it; of a run whose nodes
-   * have data of their own, the held-out part alone, which no learner can be built from.
+   * Opens and partitions the data of a run. With local placement, opens only the held-out data,
+   * from which no learner can be built.
    *
-   * @throws RuntimeException with a message of one line when the data, the split, the model or the
-   *     topology do not fit
+   * @throws RuntimeException with a one-line message if the data, the split, the model or the
+   *     topology are invalid
    */
   public static RunAssembly open(RunDescription description) {
     return open(description, NodeData.NONE);
   }
 
   /**
-   * Samples of a node's own data, which are read and held against the run's for it.
+   * Reads a node's own data, validates them against the run's schema, and counts the samples.
    *
-   * @throws RuntimeException with one line that names the node, when it has none or they do not fit
+   * @throws RuntimeException with a one-line message that names the node, if the data are missing
+   *     or do not match
    */
   public static int countOwn(RunDescription description, NodeData node) {
     return NodeShare.countOwn(description, node, schemaOf(StartingModel.of(description, node)));
   }
 
   /**
-   * As {@link #open(RunDescription)}, on one of the nodes of a run.
+   * Opens a run on one of its nodes; see {@link #open(RunDescription)}.
    *
-   * @throws DataException also when the data are not those that the run is known to have
+   * @throws DataException also if the data do not match the run's fingerprint
    */
   public static RunAssembly open(RunDescription description, NodeData node) {
     Optional<RunAssembly> opened = node.opened().filter(known -> known.hasDataOf(description));
@@ -159,7 +160,7 @@ public final class RunAssembly {
     }
   }
 
-  /** The run, with the print of its data. */
+  /** Returns the run's description, including the fingerprint of its data. */
   public RunDescription description() {
     return description;
   }
@@ -169,13 +170,13 @@ public final class RunAssembly {
   }
 
   /**
-   * θ that all learners begin from, never to be written; empty when their kind of model makes it.
+   * Returns the warm-start θ, which must not be modified; empty if the model initializes itself.
    */
   public Optional<float[]> start() {
     return from.map(SavedModel::theta);
   }
 
-  /** The validation part, or as many samples of it as curves are drawn from. */
+  /** Returns the first samples of the validation set, from which learning curves are computed. */
   public DataSet curvePart() {
     return curvePart;
   }
@@ -188,7 +189,7 @@ public final class RunAssembly {
     return topology;
   }
 
-  /** The tracked learners of a run, which its description alone decides. */
+  /** Returns the tracked origins of a run, which depend only on its description. */
   public static Origins originsOf(RunDescription run) {
     VersionSettings versions = run.versions();
     return Origins.of(run.learners(), versions.fullUpTo(), versions.tracked(), run.seed());
@@ -198,13 +199,14 @@ public final class RunAssembly {
     return origins;
   }
 
-  /** What one thread needs to run learners of this run; to be closed by it. */
+  /** Returns a workspace for one thread, which must close it. */
   public Workspace newWorkspace() {
     return newWorkspace(description.steps().batch());
   }
 
   /**
-   * As {@link #newWorkspace()}, for a thread that may not see whole models, and judges none then.
+   * Returns a workspace for a node's worker thread. With pipeline stages it has minimal buffers,
+   * because the thread never evaluates a whole model.
    */
   public Workspace newNodeWorkspace() {
     DataSet train = data.train();
@@ -213,16 +215,16 @@ public final class RunAssembly {
         : newWorkspace();
   }
 
-  /** As {@link #newWorkspace()}, for mini-batches of {@code batch} samples. */
+  /** Returns a workspace for mini-batches of {@code batch} samples. */
   public Workspace newWorkspace(int batch) {
     DataSet train = data.train();
     return new Workspace(model, train.features(), train.classes(), batch, classWeights);
   }
 
   /**
-   * Loss and accuracy of one copy of a model that is in stages, on a part of the data.
+   * Evaluates one replica of a pipeline-parallel model on a data set.
    *
-   * @param stages gives θ of each stage; one of them is in memory at a time
+   * @param stages supplies θ of each stage; only one stage is in memory at a time
    */
   public Evaluation evaluateStages(DataSet part, IntFunction<float[]> stages) {
     int rows = Math.min(part.size(), MAX_CURVE_SAMPLES);
@@ -234,7 +236,7 @@ public final class RunAssembly {
     }
   }
 
-  /** What each stage of the model asks of its machine; of a run with stages. */
+  /** Returns the resource needs of each pipeline stage. Requires a run with stages. */
   public List<StageLoad> stageLoads() {
     int stages = description.stages();
     List<StageLoad> loads = new ArrayList<>();
@@ -249,12 +251,12 @@ public final class RunAssembly {
     return loads;
   }
 
-  /** Learner {@code id} on its own partition, to be closed by the caller before the workspace. */
+  /** Creates learner {@code id} on its partition. Close it before the workspace. */
   public Learner newLearner(int id, int incarnation, Workspace workspace) {
     return newLearner(id, incarnation, settingsOf(id), workspace);
   }
 
-  /** Learner {@code id} with settings of the caller's, such as one that does not gossip. */
+  /** Creates learner {@code id} with other settings, for example with gossip disabled. */
   public Learner newLearner(
       int id, int incarnation, LearnerSettings settings, Workspace workspace) {
     return new Learner(
@@ -269,7 +271,7 @@ public final class RunAssembly {
         workspace.sharedParts());
   }
 
-  /** A learner alone with all the training data: what centralised SGD is. */
+  /** Creates a single learner on the whole training set, for the centralised baseline. */
   public Learner newPooledLearner(LearnerSettings settings, Workspace workspace) {
     int[] all = new int[data.train().size()];
     Arrays.setAll(all, row -> row);
@@ -277,7 +279,6 @@ public final class RunAssembly {
     return new Learner(0, settings, task(all, workspace), alone, description.seed(), 0);
   }
 
-  /** The settings of learner {@code id}. */
   public LearnerSettings settingsOf(int id) {
     return LearnerPlan.of(description, meanSamples, id);
   }
@@ -291,7 +292,7 @@ public final class RunAssembly {
     return part.subset(rows);
   }
 
-  /** Learner {@code id} as a stage of its cluster, which trains on the partitions of all in it. */
+  /** Creates a pipeline stage, whose replica trains on the partitions of all its stages. */
   private StagedTask stage(int id, int incarnation, Workspace workspace) {
     int stages = description.stages();
     StagePlace place = new StagePlace(id, stages);

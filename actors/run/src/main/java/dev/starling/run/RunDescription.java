@@ -14,26 +14,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Everything that decides how a run goes, as plain values: what the submitter writes, what every
- * node receives, and what the run directory keeps. Both hosts build their learners from it, so a
- * run moves between real and virtual time unchanged. Names such as {@code mlp:64} or {@code
- * dirichlet:0.1} are parsed where they are used; {@link Keys} declares the valid ranges; the
- * constructors apply them, so that a description decoded from a message is checked too.
+ * The complete specification of a run, as plain values. The submitter creates it, every node
+ * receives it, and the run directory stores it. Both hosts build their learners from it, so the
+ * same run works in real and in virtual time. Names such as {@code mlp:64} or {@code dirichlet:0.1}
+ * are parsed where they are used. {@link Keys} declares the valid ranges, and the constructors
+ * apply them, so that a description decoded from a message is validated too.
  *
- * @param id names the run in the cluster and its directory
- * @param seed decides the partitions and every random stream of every learner
+ * @param id identifies the run in the cluster and names its directory
+ * @param seed determines the partitions and every random stream of every learner
  * @param learners n, from 1 to {@value Keys#MAX_LEARNERS}
  * @param model such as {@code softmax} or {@code mlp:64}
  * @param topology such as {@code complete} or {@code random-regular:4}
- * @param commonInit whether all learners start from one θ
- * @param churn who comes, goes and changes speed in mid-run
- * @param checkpoints where and how often learners are saved
- * @param from a saved model that all learners begin from, and whose data say how these are read, as
- *     a path that every node sees; "" for none
- * @param stages learners that hold one copy of the model together, each a stage of it; 1 where each
- *     holds all of it
- * @param stageNodes for each learner the name of the node that is to hold its stage; empty to let
- *     the cluster choose
+ * @param commonInit whether all learners start from the same θ
+ * @param from path, visible to every node, of a saved model that supplies the initial θ and the
+ *     preprocessing; "" for none
+ * @param stages number of pipeline stages per replica of the model; 1 if each learner holds the
+ *     whole model
+ * @param stageNodes the node of each learner's stage, by name; empty to let the cluster choose
  */
 @RecordBuilder
 public record RunDescription(
@@ -106,12 +103,12 @@ public record RunDescription(
     }
   }
 
-  /** Whether a learner holds a part of the model alone. */
+  /** Returns whether the run is pipeline-parallel, so that a learner holds only some layers. */
   public boolean isStaged() {
     return stages > 1;
   }
 
-  /** Identity of the run, as frames and checkpoints carry it: FNV-1a of its id. */
+  /** Returns the run's identity in frames and checkpoints: the FNV-1a hash of its id. */
   public long key() {
     long hash = 0xcbf29ce484222325L;
     for (int i = 0; i < id.length(); i++) {
@@ -130,7 +127,7 @@ public record RunDescription(
     return withData(data.withPrint(fingerprint));
   }
 
-  /** Of a run whose learners each hold all of the model. */
+  /** Creates a description without pipeline stages. */
   public RunDescription(
       String id,
       long seed,
@@ -173,7 +170,7 @@ public record RunDescription(
         List.of());
   }
 
-  /** Of a run whose learners all stay as they are, and are not saved. */
+  /** Creates a description without stages, churn, checkpoints or a warm start. */
   public RunDescription(
       String id,
       long seed,
@@ -212,15 +209,13 @@ public record RunDescription(
   }
 
   /**
-   * The data.
+   * The data set and its partitioning.
    *
    * @param source such as {@code fashion-mini} or {@code csv:FILE}
-   * @param split how it is divided among the learners, such as {@code iid}
-   * @param placement where the training data lie
-   * @param areClassesBalanced whether every class weighs as much as any other in a step, however
-   *     few samples it has
-   * @param print of what all nodes read, by which they are known ({@link
-   *     dev.starling.data.DataFingerprint}); "" before anybody has read them
+   * @param split the partitioning among the learners, such as {@code iid}
+   * @param areClassesBalanced whether the loss uses balanced class weights
+   * @param print fingerprint of the data that all nodes read ({@link
+   *     dev.starling.data.DataFingerprint}); "" until they have been read
    */
   @RecordBuilder
   public record Data(
@@ -235,24 +230,24 @@ public record RunDescription(
       Check.text("data.split", split);
     }
 
-    /** Of data that nobody has read yet. */
+    /** Creates a value without class weights or a fingerprint. */
     public Data(String source, String split, DataPlacement placement) {
       this(source, split, placement, false, "");
     }
 
-    /** Of data that every node can read. */
+    /** Creates a value for data that every node can read. */
     public Data(String source, String split) {
       this(source, split, DataPlacement.SHARED);
     }
   }
 
   /**
-   * When the run ends: at whichever limit comes first. At least one must be set.
+   * Stopping criteria. The run ends at the first one met; updates or seconds must be set.
    *
-   * @param updates per learner, 0 for no limit; the run ends when the slowest is there
+   * @param updates per learner, 0 for no limit; the run ends when the slowest learner has made them
    * @param seconds 0 for no limit
-   * @param untilAccuracy ends when the worst learner's validation accuracy reaches it; 0 for never
-   * @param patience evaluations in a row without a lower loss that end the run; 0 for never
+   * @param untilAccuracy target for the worst learner's validation accuracy; 0 for none
+   * @param patience consecutive evaluations without a lower loss that end the run; 0 disables it
    */
   public record Limits(long updates, double seconds, double untilAccuracy, int patience) {
     public Limits {
@@ -266,20 +261,20 @@ public record RunDescription(
       }
     }
 
-    /** Of a run that loses no patience. */
+    /** Creates limits without early stopping on the loss. */
     public Limits(long updates, double seconds, double untilAccuracy) {
       this(updates, seconds, untilAccuracy, 0);
     }
   }
 
   /**
-   * The local training.
+   * Settings of local training.
    *
    * @param perUpdate τ: local steps per update
    * @param batch batch size
-   * @param optimizer handed to every learner as it is; a cosine schedule ends at the run's limits
-   * @param atomic whether the τ steps run as one input, with no mixing in between
-   * @param pooled whether steps are scaled so that all learners together minimise the pooled loss
+   * @param optimizer passed to every learner unchanged; a cosine schedule ends at the run's limits
+   * @param atomic whether the τ steps run without mixing in between
+   * @param pooled whether steps are scaled so that the learners together minimise the pooled loss
    */
   public record Steps(
       int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
@@ -302,14 +297,13 @@ public record RunDescription(
   /**
    * The update clock.
    *
-   * @param kind {@code natural} (the next update starts when the last one ends) or {@code paced}
+   * @param kind {@code natural} (free-running) or {@code paced} (rate-limited)
    * @param updateRate r: updates per second of a learner of speed 1, paced clocks only
    * @param computeDelaySeconds c: the fixed part of the time between updates
    * @param speeds factors of the update rate; learner i of n has entry ⌊i·entries/n⌋
-   * @param lead natural clocks only: updates by which a learner may be ahead of a third of the
-   *     others before it waits for news of them, for a moment; 0 for any
-   * @param sparesSlowNodes natural clocks only: whether a node that would hold up all others gets
-   *     no learners
+   * @param lead natural clocks only: the staleness bound, in updates by which a learner may be
+   *     ahead of a third of the others; 0 for no bound
+   * @param sparesSlowNodes natural clocks only: whether stragglers get no learners
    */
   public record Clock(
       String kind,
@@ -319,7 +313,7 @@ public record RunDescription(
       int lead,
       boolean sparesSlowNodes) {
 
-    /** Learners that wait for nobody. */
+    /** Creates a clock without a staleness bound or straggler exclusion. */
     public Clock(String kind, double updateRate, double computeDelaySeconds, List<Double> speeds) {
       this(kind, updateRate, computeDelaySeconds, speeds, 0, false);
     }
@@ -347,25 +341,24 @@ public record RunDescription(
       return kind.equals("paced");
     }
 
-    /** The speed of one learner. */
     public double speedOf(int learner, int learners) {
       return speeds.get((int) ((long) learner * speeds.size() / learners));
     }
   }
 
   /**
-   * The gossip process.
+   * Settings of the communication between learners.
    *
    * @param protocol {@code push} (a model goes one way) or {@code exchange} (two learners average
-   *     their models so that the sum is kept)
-   * @param capacity {@code law} (λ follows the staleness target), {@code fixed} (λ is the rate), or
-   *     an opportunistic scheme, {@code own-model}, {@code freshest} or {@code last-updater} (λ is
-   *     the rate if that is above 0, else it follows the target)
+   *     their models, which preserves the sum)
+   * @param capacity the gossip-rate policy: {@code law} (λ follows the staleness target), {@code
+   *     fixed} (λ is the rate), or an opportunistic scheme, {@code own-model}, {@code freshest} or
+   *     {@code last-updater} (λ is the rate if that is above 0, else it follows the target)
    * @param rate λ: pushes per second of a learner; 0 for no gossip
    * @param law the staleness target and its controller; the opportunistic schemes use the target
    * @param mixing decides the weight of a received model
-   * @param algorithm what learners follow after each update, where all else here means nothing; or
-   *     gossip
+   * @param algorithm gossip, or an algorithm that communicates after updates and ignores the other
+   *     components
    */
   public record Gossip(
       String protocol,
@@ -385,7 +378,7 @@ public record RunDescription(
       }
     }
 
-    /** Gossip on own clocks. */
+    /** Creates settings for plain gossip at random times. */
     public Gossip(
         String protocol,
         String capacity,
@@ -400,42 +393,42 @@ public record RunDescription(
       return law.target();
     }
 
-    /** Whether learners turn to others after each update, and not at random times of rate λ. */
+    /** Returns whether learners communicate after updates, instead of at random times of rate λ. */
     public boolean isByUpdates() {
       return algorithm.timing() != Timing.GOSSIP;
     }
 
-    /** Whether learners push at random times, and compress what they push. */
+    /** Returns whether learners push compressed models at random times. */
     public boolean isPackedPush() {
       return !isByUpdates() && !algorithm.compression().equals(Compressors.NONE);
     }
 
-    /** Whether they wait for each other then. */
+    /** Returns whether learners mix in synchronous rounds. */
     public boolean isInRounds() {
       return algorithm.timing() == Timing.SYNCHRONOUS;
     }
 
-    /** Whether λ follows the staleness target. */
+    /** Returns whether λ follows the staleness target. */
     public boolean hasTarget() {
       return !isByUpdates() && !isFixedRate();
     }
 
-    /** As it is typed: {@code gossip}, {@code exchange} or another. */
+    /** Returns the name that a user types, such as {@code gossip} or {@code exchange}. */
     public String algorithmName() {
       return isExchange() && !isByUpdates() ? protocol : algorithm.name();
     }
 
-    /** Whether λ is given; else it follows the staleness target. */
+    /** Returns whether λ is given, instead of derived from the staleness target. */
     public boolean isFixedRate() {
       return capacity.equals("fixed") || (isOpportunistic() && rate > 0);
     }
 
-    /** Whether λ is that of one of the schemes that the law is held against. */
+    /** Returns whether the gossip-rate policy is one of the opportunistic comparison schemes. */
     public boolean isOpportunistic() {
       return tellsOfSourceAlone() || capacity.equals("last-updater");
     }
 
-    /** Whether a push refreshes what is known of its source and of nobody else. */
+    /** Returns whether a push carries only its sender's version, and no version vector. */
     public boolean tellsOfSourceAlone() {
       return capacity.equals("own-model") || capacity.equals("freshest");
     }
@@ -446,11 +439,11 @@ public record RunDescription(
   }
 
   /**
-   * What is measured, and how often.
+   * Measurement intervals.
    *
-   * @param evaluationSeconds between two evaluations on the validation part
-   * @param gridSeconds between two samples of the exact staleness
-   * @param windowSeconds over which staleness is averaged to judge whether it has settled
+   * @param evaluationSeconds time between two evaluations on the validation set
+   * @param gridSeconds time between two samples of the exact staleness
+   * @param windowSeconds window over which staleness is averaged to decide whether it has settled
    */
   public record Measuring(double evaluationSeconds, double gridSeconds, double windowSeconds) {
     private static final double DEFAULT_WINDOW_SECONDS = 5;
@@ -461,21 +454,21 @@ public record RunDescription(
       Keys.WINDOW.require(windowSeconds);
     }
 
-    /** With the default window. */
+    /** Uses the default window. */
     public Measuring(double evaluationSeconds, double gridSeconds) {
       this(evaluationSeconds, gridSeconds, DEFAULT_WINDOW_SECONDS);
     }
   }
 
   /**
-   * Faults that a test or an experiment puts in.
+   * Faults injected for a test or an experiment.
    *
-   * @param loss share of the pushes that receivers drop
-   * @param delay a {@link Latency}: for how long receivers hold a push back
-   * @param duplication share of the pushes that receivers get twice
-   * @param links a {@link LinkSelection}: where the faults above happen
-   * @param egressBytesPerSecond of the link out of each node, 1 or more; 0 for no limit
-   * @param attack an {@link AttackPlan}: who sends something else than its model
+   * @param loss fraction of the pushes that receivers drop
+   * @param delay a {@link Latency} that receivers add to each push
+   * @param duplication fraction of the pushes that receivers get twice
+   * @param links a {@link LinkSelection} to which loss, delay and duplication apply
+   * @param egressBytesPerSecond outbound bandwidth of each node, at least 1; 0 for no limit
+   * @param attack an {@link AttackPlan} of the Byzantine learners
    */
   public record Faults(
       double loss,
@@ -484,7 +477,6 @@ public record RunDescription(
       String links,
       double egressBytesPerSecond,
       String attack) {
-    /** No faults. */
     public static final Faults NONE = new Faults(0, "none", 0, "", 0);
 
     public Faults {
@@ -496,13 +488,13 @@ public record RunDescription(
       AttackPlan.parse(attack);
     }
 
-    /** Of honest learners. */
+    /** Creates faults without Byzantine learners. */
     public Faults(
         double loss, String delay, double duplication, String links, double egressBytesPerSecond) {
       this(loss, delay, duplication, links, egressBytesPerSecond, "");
     }
 
-    /** For how long receivers hold a push back. */
+    /** Returns the parsed {@link #delay}. */
     public Latency delayOfPush() {
       return Latency.parse("faults.delay", delay);
     }
@@ -511,7 +503,7 @@ public record RunDescription(
       return AttackPlan.parse(attack);
     }
 
-    /** Where pushes get lost, delayed and doubled. */
+    /** Returns the parsed {@link #links}. */
     public LinkSelection selectedLinks() {
       return LinkSelection.parse("faults.links", links);
     }

@@ -3,13 +3,13 @@ package dev.starling.run;
 import dev.starling.gossiprate.StalenessLaw;
 
 /**
- * What theory says of one run: the staleness at the rates that were achieved, and the gossip rate
- * that its target takes. Rates are per second of one learner. Immutable.
+ * Analytical predictions for one run: the staleness at the achieved rates, and the gossip rate that
+ * the staleness target requires. Rates are per second and learner. Immutable.
  */
 public final class RunLaw {
   private static final double BURN_IN_AGES = 5;
 
-  /** n is not one number. */
+  /** Marks a run whose number of learners changes. */
   private static final int UNKNOWN = 0;
 
   private final RunDescription run;
@@ -22,28 +22,29 @@ public final class RunLaw {
     this.learners = learners;
   }
 
-  /** The law of the whole of {@code run}. */
+  /** Returns the predictions for the whole run. */
   public static RunLaw of(RunDescription run) {
     return new RunLaw(run, run.churn().changesLearners() ? UNKNOWN : run.learners());
   }
 
-  /** The law while {@code live} learners are there. */
+  /** Returns the predictions for a period with {@code live} learners. */
   public RunLaw among(int live) {
     return new RunLaw(run, live);
   }
 
-  /** Whether learners of this run ever push. */
+  /** Returns whether the learners of this run ever communicate. */
   public boolean gossips() {
     boolean silent = run.gossip().isFixedRate() && run.gossip().rate() == 0;
     return run.learners() > 1 && (run.gossip().isByUpdates() || !silent);
   }
 
   /**
-   * Mean staleness in updates: r·H(n−1)/λ, or r·(n−1)/λ where a push tells of its source alone.
+   * Predicts the mean staleness in updates: r·H(n−1)/λ, or r·(n−1)/λ if a push carries only its
+   * sender's version.
    *
-   * @param gossipRate λ: pushes mixed
-   * @return NaN where nothing is known: on graphs other than the complete one, without λ, at λ = 0,
-   *     for one learner, and for a whole run in which n changes
+   * @param gossipRate λ, the rate of mixed pushes
+   * @return NaN if there is no prediction: on graphs other than the complete one, without λ, at λ =
+   *     0, for one learner, and for a whole run in which n changes
    */
   public double staleness(double updateRate, double gossipRate) {
     if (!isComplete() || !(gossipRate > 0) || learners < 2) {
@@ -53,25 +54,25 @@ public final class RunLaw {
   }
 
   /**
-   * λ at which the mean staleness is the target.
+   * Returns the λ at which the mean staleness equals the target.
    *
-   * @return NaN where λ is given, and where {@link #staleness} is
+   * @return NaN if λ is fixed, or if {@link #staleness} is NaN
    */
   public double requiredGossipRate(double updateRate) {
-    // Staleness falls as 1/λ, so what λ = 1 would give tells what the target takes.
+    // Staleness is proportional to 1/λ, so its value at λ = 1 gives the required rate.
     return run.gossip().isFixedRate()
         ? Double.NaN
         : staleness(updateRate, 1) / run.gossip().stalenessTarget();
   }
 
   /**
-   * After how many seconds staleness is in its steady state: five times the mean age of what a
-   * learner knows of another.
+   * Returns the time until staleness reaches its steady state: five times the mean age of
+   * information.
    *
    * @param gossipRate λ as achieved so far, above 0
    */
   public double burnInSeconds(double gossipRate) {
-    // Off the complete graph nothing is known; there the age on it serves.
+    // There is no formula for other graphs, so the complete graph serves as the estimate.
     return BURN_IN_AGES * onTheCompleteGraph(run.learners(), 1, gossipRate);
   }
 

@@ -3,12 +3,14 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import java.util.List;
 
-/** What a run cannot have whose learners hold stages of a model. Stateless. */
+/** Rejects settings that are incompatible with pipeline stages. Stateless. */
 final class StageRules {
   private StageRules() {}
 
   /**
-   * @throws IllegalArgumentException that says what would do
+   * Validates a run with more than one stage.
+   *
+   * @throws IllegalArgumentException with the setting that would be valid
    */
   static void require(
       int stages,

@@ -10,7 +10,7 @@ import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Optional;
 
-/** What a learner does that holds one stage of a model. Used by one thread. */
+/** The local task of a learner that holds one pipeline stage. Not thread-safe. */
 final class StagedTask implements LocalTask {
   private final NetworkStage network;
   private final MicroBatchScheduler passes;
@@ -18,9 +18,10 @@ final class StagedTask implements LocalTask {
   private final Optional<float[]> start;
 
   /**
-   * @param network becomes the learner's
-   * @param samples of the cluster, shared out among its stages
-   * @param start of the whole model, never written; empty when the network makes it
+   * Creates the task, which takes ownership of {@code network}.
+   *
+   * @param samples the replica's number of samples, divided by its number of stages
+   * @param start warm-start θ of the whole model, never modified; empty to initialize the network
    */
   StagedTask(
       StagePlace place,
@@ -54,7 +55,7 @@ final class StagedTask implements LocalTask {
         () -> network.initialise(theta, random));
   }
 
-  /** The order is that of the first stage, which has drawn it as the pass began. */
+  /** Ignores {@code order}: the first stage drew the samples when the micro-batch began. */
   @Override
   public double nextBatch(ParameterVector theta, RandomStream order) {
     double loss = passes.goBack(theta);
@@ -77,7 +78,7 @@ final class StagedTask implements LocalTask {
     return passes.gradient();
   }
 
-  /** The mini-batches of a cluster, each epoch in a new order. */
+  /** Supplies a replica's mini-batches, reshuffled every epoch. */
   static final class Samples implements StageSamples {
     private final DataSet train;
     private final int[] order;
@@ -85,9 +86,7 @@ final class StagedTask implements LocalTask {
     private final RandomStream random;
     private int next;
 
-    /**
-     * @param order rows of {@code train}; is kept
-     */
+    /** Takes ownership of {@code order}, which lists rows of {@code train}. */
     Samples(DataSet train, int[] order, int rows, RandomStream random) {
       this.train = train;
       this.order = order;

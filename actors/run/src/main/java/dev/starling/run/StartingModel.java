@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Opens the saved model that the learners of a run begin from. Stateless. */
+/** Opens the saved model for a warm start ({@code run.from}). Stateless. */
 final class StartingModel {
   private StartingModel() {}
 
   /**
-   * @return empty when they begin from what their kind of model makes
-   * @throws DataException when there is no such model here, or it is of another kind than the run's
+   * Returns the saved model; empty if the run has no warm start.
+   *
+   * @throws DataException if this node cannot open the model, or its architecture is not the run's
    */
   static Optional<SavedModel> of(RunDescription run, NodeData node) {
     if (run.from().isEmpty()) {
@@ -40,7 +41,7 @@ final class StartingModel {
 
   private static void requireKind(RunDescription run, SavedModel saved) {
     String definition = saved.description().definition();
-    // A network is what it is, whichever file it comes from.
+    // Networks are compared by definition, since the same one may come from different files.
     boolean isSame =
         definition.isEmpty()
             ? run.model().equals(saved.description().model())
@@ -52,7 +53,7 @@ final class StartingModel {
     }
   }
 
-  /** By which two places know that they have the same one; "" for none. */
+  /** Returns a fingerprint by which nodes check that they have the same model; "" for none. */
   static String print(Optional<SavedModel> from) {
     return from.map(model -> ", from model %08x".formatted(Arrays.hashCode(model.theta())))
         .orElse("");

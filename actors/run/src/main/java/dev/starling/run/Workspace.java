@@ -11,9 +11,9 @@ import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
 /**
- * What the learners of one thread share, because only one of them steps at a time: the model's
- * temporaries, the gradient, the mini-batch, and the parts that they have in common. Owned by the
- * thread that uses it.
+ * Scratch memory shared by the learners of one thread, of which only one steps at a time: the
+ * model's activations, the gradient, the mini-batch and the {@link SharedParts}. Confined to that
+ * thread.
  */
 public final class Workspace implements AutoCloseable {
   private static final int EVALUATION_ROWS = 256;
@@ -22,13 +22,15 @@ public final class Workspace implements AutoCloseable {
   private final Model model;
   private final Batch batch;
 
-  /** For learners that have all of a model; where they have stages it is made when one asks. */
+  /** Allocated lazily in a run with stages, whose learners do not need a whole gradient. */
   private ParameterVector gradient;
 
   private final SharedParts sharedParts = new SharedParts();
 
   /**
-   * @param classWeights as {@link Batch#weigh} takes them
+   * Creates a workspace for whole models.
+   *
+   * @param classWeights passed to {@link Batch#weigh}
    */
   Workspace(ModelSpec spec, int features, int classes, int batchSize, float[] classWeights) {
     this(spec, features, classes, batchSize, EVALUATION_ROWS, classWeights);
@@ -36,7 +38,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * @param evaluated samples that are judged at a time
+   * Creates a workspace that allocates its gradient lazily.
+   *
+   * @param evaluated batch size for evaluation
    */
   Workspace(
       ModelSpec spec,
@@ -52,12 +56,12 @@ public final class Workspace implements AutoCloseable {
     batch.weigh(classWeights);
   }
 
-  /** Length of θ. */
+  /** Returns the length of θ. */
   public int parameters() {
     return model.parameters();
   }
 
-  /** Loss and accuracy of a model on a part of the data. */
+  /** Returns the loss and accuracy of a model on a data set. */
   public Evaluation evaluate(ParameterVector theta, DataSet part) {
     return Evaluator.evaluate(model, theta, part, batch);
   }

@@ -1,5 +1,5 @@
 /**
- * What a run is, and how its learners are put together: one description, one assembly, for both
- * hosts and for the bounds that a run is compared with.
+ * The description of a run, and the assembly that builds its learners for the cluster, the
+ * simulator and the baselines.
  */
 package dev.starling.run;

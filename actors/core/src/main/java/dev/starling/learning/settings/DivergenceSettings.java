@@ -1,12 +1,12 @@
 package dev.starling.learning.settings;
 
 /**
- * When a model counts as diverged: see {@code DivergenceGuard}.
+ * Thresholds above which a model counts as diverged, and the recovery policy. See {@code
+ * DivergenceGuard}.
  *
  * @param parameterBound largest mean absolute parameter of a model or a frame, above 0; a mean, so
  *     that one bound fits models and frames of all sizes
  * @param lossBound largest loss of a mini-batch, above 0
- * @param recovery what a quarantined learner does
  */
 public record DivergenceSettings(double parameterBound, double lossBound, Recovery recovery) {
   public static final double DEFAULT_PARAMETER_BOUND = 1e6;
@@ -23,7 +23,6 @@ public record DivergenceSettings(double parameterBound, double lossBound, Recove
     }
   }
 
-  /** The default bounds with the given recovery. */
   public static DivergenceSettings withDefaultBounds(Recovery recovery) {
     return new DivergenceSettings(DEFAULT_PARAMETER_BOUND, DEFAULT_LOSS_BOUND, recovery);
   }
@@ -32,11 +31,11 @@ public record DivergenceSettings(double parameterBound, double lossBound, Recove
     return recovery == Recovery.RESTART_FROM_PUSH;
   }
 
-  /** What a quarantined learner does. */
+  /** Behaviour of a learner that is quarantined because its model diverged. */
   public enum Recovery {
-    /** It takes over the model of the next push that it receives whole, and goes on from there. */
+    /** The learner adopts the model of the next complete push and resumes training from it. */
     RESTART_FROM_PUSH,
-    /** It refuses every push and does nothing more. */
+    /** The learner rejects every push and stops training. */
     STAY_OUT
   }
 }

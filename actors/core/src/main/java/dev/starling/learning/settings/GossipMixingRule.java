@@ -5,28 +5,28 @@ import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 
 /**
- * How much of a received model is mixed in: θ ← (1−w)·θ + w·θ_p. The versions of a push arrive
- * before its parameters, so a rule knows both sides when it decides. Pure; used by any thread.
+ * Chooses the weight w with which a received model is mixed in: θ ← (1−w)·θ + w·θ_p. The versions
+ * of a push arrive before its parameters, so a rule sees both version vectors when it decides.
+ * Implementations are pure and thread-safe.
  */
 public sealed interface GossipMixingRule {
 
   /**
-   * The weight w of a push.
+   * Returns the mixing weight w of a push, in [0, 1].
    *
-   * @param own what the receiving model contains
-   * @param sourceVersion the source's own version
-   * @param received what the received model contains
-   * @return in [0, 1]
+   * @param own version vector of the receiving model
+   * @param sourceVersion the sender's own version
+   * @param received version vector of the received model
    */
   double weight(VersionVector own, long sourceVersion, ReceivedVersions received);
 
-  /** Uniform mixing with w = ½. */
+  /** Returns uniform mixing with w = ½. */
   static GossipMixingRule half() {
     return new Uniform(0.5);
   }
 
   /**
-   * The same weight for every push. Mitra and Ulukus average, w = ½, which is the default.
+   * Gives every push the same weight. The default is w = ½, as in Mitra and Ulukus.
    *
    * @param weight w in (0, 1]
    */
@@ -44,9 +44,10 @@ public sealed interface GossipMixingRule {
   }
 
   /**
-   * w = a_p/(a + a_p) with a the own updates in each model, as gossip learning weighs models by age
-   * (Hegedűs, Danner and Jelasity, "Decentralized learning works", JPDC 2021): a model that has
-   * seen three times the work of the other counts three times as much. ½ when both are new.
+   * Weights models by age: w = a_p/(a + a_p), where a and a_p count the updates that the receiver
+   * and the sender have made (Hegedűs, Danner and Jelasity, "Decentralized learning works", JPDC
+   * 2021). A model with three times the updates of the other counts three times as much. w = ½ if
+   * neither has made an update.
    */
   record AgeWeighted() implements GossipMixingRule {
     @Override
@@ -58,10 +59,10 @@ public sealed interface GossipMixingRule {
   }
 
   /**
-   * w = ½·(1 + gain)/(1 + gain + loss), with gain = Σ(N_p − N)⁺ the updates that the push would
-   * bring and loss = Σ(N − N_p)⁺ those that it lacks, over the tracked origins. A push that lacks
-   * nothing is averaged; one that brings nothing and lacks 9 updates has w = 0.05. A proposal of
-   * this project, without a proof.
+   * Weights a push by how much of it is new: w = ½·(1 + gain)/(1 + gain + loss). Summed over the
+   * tracked origins, gain = Σ(N_p − N)⁺ counts the updates that the push brings, and loss = Σ(N −
+   * N_p)⁺ those that it lacks. A push that lacks nothing is averaged; one that brings nothing and
+   * lacks 9 updates has w = 0.05. This rule is Starling's own and has no convergence proof.
    */
   record StalenessWeighted() implements GossipMixingRule {
     @Override

@@ -6,14 +6,13 @@ import dev.starling.algorithm.async.AsyncAlgorithm;
 import java.util.Optional;
 
 /**
- * What a learner says to a peer when its gossip clock ticks.
+ * Selects and configures the protocol by which a learner communicates with its peers.
  *
- * @param protocol the way of saying it
- * @param exchangeSlots exchanges of others that may be under way with one learner at a time, at
- *     least 1; each takes memory of the size of θ from its first use on
- * @param exchangeTimeoutNs after so long without an answer an exchange is asked about again, at the
- *     next tick of the gossip clock; above 0
- * @param algorithm what learners follow, where that is more than a way of gossip
+ * @param exchangeSlots number of concurrent exchanges that a learner answers, at least 1; each slot
+ *     allocates a buffer of the size of θ on first use
+ * @param exchangeTimeoutNs time without an answer after which an exchange is retried at the next
+ *     tick of the gossip clock; above 0
+ * @param algorithm present for every protocol except plain push and exchange
  */
 public record GossipSettings(
     Protocol protocol,
@@ -23,13 +22,13 @@ public record GossipSettings(
   public static final int DEFAULT_EXCHANGE_SLOTS = 4;
   public static final long DEFAULT_EXCHANGE_TIMEOUT_NS = 1_000_000_000;
 
-  /** A whole model that is asked for may take long where pushes have to be packed. */
+  /** Long, because a requested full model is slow on a link that needs compression. */
   private static final long WEAK_LINK_TIMEOUT_NS = 600_000_000_000L;
 
-  /** One model, one way. */
+  /** One-way push gossip. */
   public static final GossipSettings PUSH = of(Protocol.PUSH);
 
-  /** Both models, averaged so that their sum is kept. */
+  /** Pairwise averaging that preserves the sum of the two models. */
   public static final GossipSettings EXCHANGE = of(Protocol.EXCHANGE);
 
   public GossipSettings {
@@ -40,28 +39,28 @@ public record GossipSettings(
     }
   }
 
-  /** Gossip on clocks of their own. */
+  /** Creates settings for plain push or exchange, which need no algorithm. */
   public GossipSettings(Protocol protocol, int exchangeSlots, long exchangeTimeoutNs) {
     this(protocol, exchangeSlots, exchangeTimeoutNs, Optional.empty());
   }
 
-  /** Learners mix in rounds, as {@code algorithm} has it. */
+  /** Returns settings for an algorithm that mixes in synchronous rounds. */
   public static GossipSettings rounds(AlgorithmSettings algorithm) {
     return following(Protocol.ROUNDS, algorithm);
   }
 
-  /** Learners send after their updates and wait for nobody, as {@code algorithm} has it. */
+  /** Returns settings for an asynchronous (wait-free) algorithm that sends after its updates. */
   public static GossipSettings ownClocks(AlgorithmSettings algorithm) {
     return following(Protocol.OWN_CLOCKS, algorithm);
   }
 
-  /** Pushes are compressed as {@code algorithm} has it. */
+  /** Returns settings for push gossip with the compression that {@code algorithm} names. */
   public static GossipSettings packedPush(AlgorithmSettings algorithm) {
     return new GossipSettings(
         Protocol.PACKED_PUSH, DEFAULT_EXCHANGE_SLOTS, WEAK_LINK_TIMEOUT_NS, Optional.of(algorithm));
   }
 
-  /** Learners that read a model at each gossip event. */
+  /** Returns the number of learners that receive a model per gossip event. */
   public int readersPerEvent() {
     return protocol == Protocol.EXCHANGE ? 2 : 1;
   }
@@ -75,17 +74,17 @@ public record GossipSettings(
     return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, DEFAULT_EXCHANGE_TIMEOUT_NS);
   }
 
-  /** The ways of gossip. */
+  /** The communication protocols. */
   public enum Protocol {
-    /** The peer mixes the model in; the sender stays as it is. */
+    /** The receiver mixes the model in; the sender's model is unchanged. */
     PUSH,
-    /** Both average, so that the sum is kept; the mixing rule must be ½. */
+    /** Both learners average their models, which preserves the sum; the mixing weight must be ½. */
     EXCHANGE,
-    /** All mix after each update, and wait for each other: see {@link RoundAlgorithm}. */
+    /** Synchronous rounds: all learners mix after each update. See {@link RoundAlgorithm}. */
     ROUNDS,
-    /** Each sends after each of its updates, and waits for nobody: see {@link AsyncAlgorithm}. */
+    /** Each learner sends after its updates and never waits. See {@link AsyncAlgorithm}. */
     OWN_CLOCKS,
-    /** As {@link #PUSH}, with compressed differences in place of models. */
+    /** Push gossip that sends compressed differences instead of models. */
     PACKED_PUSH
   }
 }

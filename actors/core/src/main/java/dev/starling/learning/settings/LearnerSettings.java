@@ -4,21 +4,19 @@ import dev.starling.gossiprate.CapacitySettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * How a learner learns and gossips: the same record for every learner of a run, but for the pace of
- * its updates. Immutable and checked. {@link #defaults()} trains with a constant step size of 0.1
- * and gossips for a staleness of 1.
+ * Training and gossip settings of one learner. The learners of a run differ only in update rate and
+ * injected attack. Immutable, and validated on construction. {@link #defaults()} has a constant
+ * learning rate of 0.1 and a staleness target of 1.
  *
- * @param updates what an update is, how many, and how fast
- * @param optimizer the SGD step
- * @param objective whose loss is minimised
- * @param gossip what is said to a peer
- * @param mixing how much of a received model is taken
- * @param capacity how the gossip rate is decided
- * @param divergence when a model counts as diverged, and what then
- * @param versions which origins are tracked
- * @param commonInit whether all learners start from one θ, else each from its own
- * @param slotCount pushes that may be under way to one learner at a time, at least 1; when one more
- *     arrives, the one that was quiet for longest is given up
+ * @param updates size, number and timing of the updates
+ * @param objective weighting of the learners' losses
+ * @param gossip the communication protocol
+ * @param mixing decides the weight of a received model
+ * @param capacity the gossip-rate policy
+ * @param versions selects the origins whose versions are tracked
+ * @param commonInit whether all learners start from the same θ
+ * @param slotCount number of pushes that a learner receives concurrently, at least 1; a further
+ *     push evicts the one that has been idle longest
  */
 @RecordBuilder
 public record LearnerSettings(
@@ -69,7 +67,7 @@ public record LearnerSettings(
     return withUpdates(updates.withPace(changed));
   }
 
-  /** The same learner with nobody to gossip with. */
+  /** Returns a copy with gossip disabled, for local-only training. */
   public LearnerSettings alone() {
     return withGossip(GossipSettings.PUSH).withCapacity(new CapacitySettings.Fixed(0));
   }

@@ -1,11 +1,12 @@
 package dev.starling.learning.settings;
 
 /**
- * Whose loss the learners minimise together: see {@code ObjectiveScale}.
+ * Defines how the learners' losses are weighted in the global objective. See {@code
+ * ObjectiveScale}.
  *
- * @param pooled whether each sample of the network counts the same; else each update does
- * @param meanSamples m̄: mean size of a partition; 0 for that of the learner itself
- * @param scaleCap largest factor of a step size, at least 1
+ * @param pooled true to weight all samples of the run equally, false to weight all updates equally
+ * @param meanSamples m̄, the mean partition size; 0 to use the size of the learner's own partition
+ * @param scaleCap largest factor by which the learning rate is scaled, at least 1
  */
 public record Objective(boolean pooled, double meanSamples, double scaleCap) {
   public static final double DEFAULT_SCALE_CAP = 8;

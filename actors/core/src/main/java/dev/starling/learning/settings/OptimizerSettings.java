@@ -1,10 +1,10 @@
 package dev.starling.learning.settings;
 
 /**
- * How a gradient becomes a step, with the step size η scaled by the objective.
+ * Hyperparameters of the local optimizer. The {@link Objective} scales the learning rate η.
  *
- * @param rule of stepping, with its formula
- * @param schedule η over the run
+ * @param rule the optimizer
+ * @param schedule the learning-rate schedule
  * @param momentum β in [0, {@value #MAX_MOMENTUM}]: 0 for plain SGD, β₁ for Adam
  * @param weightDecay d, at least 0
  */
@@ -25,7 +25,7 @@ public record OptimizerSettings(
     }
   }
 
-  /** SGD, with momentum where that is above 0. */
+  /** Creates settings for SGD, with momentum if {@code momentum} is above 0. */
   public OptimizerSettings(StepSchedule schedule, double momentum, double weightDecay) {
     this(sgdWith(momentum), schedule, momentum, weightDecay);
   }
@@ -34,7 +34,7 @@ public record OptimizerSettings(
     return momentum > 0 ? Rule.MOMENTUM : Rule.SGD;
   }
 
-  /** The rules of stepping. */
+  /** The supported optimizers. */
   public enum Rule {
     /** See {@link dev.starling.algorithm.SgdOptimizer}. */
     SGD,

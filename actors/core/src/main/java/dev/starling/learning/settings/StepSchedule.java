@@ -1,22 +1,21 @@
 package dev.starling.learning.settings;
 
 /**
- * How the step size η changes over a run. Constant: η = η₀. Cosine (Loshchilov and Hutter, "SGDR",
- * ICLR 2017, without restarts): η = ½·η₀·(1 + cos(π·x)), from η₀ at x = 0 down to 0 at the horizon
- * x = 1 and 0 beyond it; x is the larger of the two fractions updates/horizonUpdates, of the mean
- * updates of the learners, and time/horizonNs, so that a run that ends at whichever limit comes
- * first has decayed by then. Half-way the cosine is at η₀/2.
+ * Learning-rate schedule: constant, η = η₀, or cosine annealing without restarts, η = ½·η₀·(1 +
+ * cos(π·x)) (Loshchilov and Hutter, "SGDR", ICLR 2017). η is 0 from x = 1 on.
  *
- * @param shape how it changes
+ * <p>The progress x is the larger of updates/horizonUpdates, with the learners' mean number of
+ * updates, and time/horizonNs. The rate has therefore decayed whichever limit ends the run.
+ *
  * @param initialRate η₀, above 0
- * @param horizonUpdates updates of one learner at which the cosine reaches 0; 0 for none
+ * @param horizonUpdates updates per learner at which the cosine reaches 0; 0 for none
  * @param horizonNs nanoseconds after the start at which the cosine reaches 0; 0 for none
  */
 public record StepSchedule(Shape shape, double initialRate, long horizonUpdates, long horizonNs) {
 
   private static final int MAX_POWER = 23;
 
-  /** The curve. */
+  /** Shape of the schedule. */
   public enum Shape {
     /** The initial rate throughout. */
     CONSTANT,
@@ -39,21 +38,16 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
     }
   }
 
-  /** η = {@code rate} throughout. */
   public static StepSchedule constant(double rate) {
     return new StepSchedule(Shape.CONSTANT, rate, 0, 0);
   }
 
-  /** Half a cosine down to 0 at whichever horizon comes first; a horizon of 0 is none. */
+  /** Returns a cosine schedule that reaches 0 at the earlier horizon; a horizon of 0 is ignored. */
   public static StepSchedule cosine(double initialRate, long horizonUpdates, long horizonNs) {
     return new StepSchedule(Shape.COSINE, initialRate, horizonUpdates, horizonNs);
   }
 
-  /**
-   * η after {@code updates} updates of a learner in the mean and {@code elapsedNs} nanoseconds.
-   *
-   * @return at least 0
-   */
+  /** Returns η, at least 0, at the given mean number of updates per learner and elapsed time. */
   public double rateAt(double updates, long elapsedNs) {
     if (shape == Shape.CONSTANT) {
       return initialRate;
@@ -67,9 +61,9 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
   }
 
   /**
-   * cos(π·x) for x in [0, 1], to the last digit or two: the Taylor series of −sin(π·(x − ½)) up to
-   * the 23rd power. {@link StrictMath#cos} would do, but allocates on newer JDKs, and this runs
-   * once per update.
+   * Computes cos(π·x) for x in [0, 1], accurate to the last digit or two, from the Taylor series of
+   * −sin(π·(x − ½)) up to the 23rd power. {@link StrictMath#cos} allocates on newer JDKs, and this
+   * method runs once per update.
    */
   private static double cosineOfHalfTurns(double x) {
     double angle = Math.PI * (x - 0.5);

@@ -1,15 +1,14 @@
 package dev.starling.learning.settings;
 
 /**
- * When updates happen: as fast as they come, or as a renewal process of shifted exponentials c +
- * Exp(μ) (the model of Mitra and Ulukus), of rate r = 1/(c + 1/μ).
+ * Timing of a learner's updates: free-running, or a renewal process with shifted-exponential
+ * intervals c + Exp(μ) and rate r = 1/(c + 1/μ), as in Mitra and Ulukus.
  *
- * @param updateRate r in updates per second; 0 for as fast as they come
- * @param computeDelayNs c: the fixed part of the time between updates, in nanoseconds; must be
- *     shorter than 1/r
+ * @param updateRate r in updates per second; 0 for free-running
+ * @param computeDelayNs c, the fixed part of the interval between updates; must be below 1/r
  */
 public record UpdatePace(double updateRate, long computeDelayNs) {
-  /** The next update starts when the last one ends. */
+  /** Free-running: the next update starts when the last one ends. */
   public static final UpdatePace NATURAL = new UpdatePace(0, 0);
 
   public UpdatePace {
@@ -28,7 +27,7 @@ public record UpdatePace(double updateRate, long computeDelayNs) {
     }
   }
 
-  /** Poisson updates of the given rate per second. */
+  /** Returns a Poisson process of the given rate per second. */
   public static UpdatePace poisson(double updateRate) {
     return new UpdatePace(updateRate, 0);
   }

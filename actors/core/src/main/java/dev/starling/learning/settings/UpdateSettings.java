@@ -3,21 +3,21 @@ package dev.starling.learning.settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * The updates of one learner.
+ * Size, number and timing of one learner's updates.
  *
- * @param stepsPerUpdate τ: mini-batches of one update, at least 1
- * @param limit updates after which it stops training and only gossips; 0 for no limit
- * @param atomic whether the τ steps are one input, so that nothing is mixed in between
- * @param pace when updates happen
- * @param lead with no pace: by how many updates it may be ahead of a third of the others that it
- *     knows before it waits for news of them, for a moment; 0 for any
+ * @param stepsPerUpdate τ, the mini-batches per update, at least 1
+ * @param limit number of updates after which the learner stops training and only gossips; 0 for no
+ *     limit
+ * @param atomic whether the τ steps run without mixing in between
+ * @param lead staleness bound of a free-running learner, as in SSP: the learner pauses briefly when
+ *     it is this many updates ahead of a third of the peers that it knows; 0 for no bound
  */
 @RecordBuilder
 public record UpdateSettings(
     int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead)
     implements UpdateSettingsBuilder.With {
 
-  /** A learner that waits for nobody. */
+  /** Creates settings without a staleness bound. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace) {
     this(stepsPerUpdate, limit, atomic, pace, 0);
   }
@@ -28,7 +28,7 @@ public record UpdateSettings(
     LearnerSettings.requireAtLeast("limit of updates", limit, 0);
   }
 
-  /** Whether a learner that has made {@code made} updates is through. */
+  /** Returns whether a learner has finished training after {@code made} updates. */
   public boolean isLast(long made) {
     return limit > 0 && made >= limit;
   }

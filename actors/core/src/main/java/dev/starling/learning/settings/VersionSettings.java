@@ -1,10 +1,10 @@
 package dev.starling.learning.settings;
 
 /**
- * The tracked origins: see {@link dev.starling.version.Origins}.
+ * Selects the origins whose versions are tracked. See {@link dev.starling.version.Origins}.
  *
- * @param fullUpTo up to so many learners all are tracked
- * @param tracked m: how many are tracked when there are more
+ * @param fullUpTo largest number of learners for which all are tracked
+ * @param tracked m, the number of origins tracked in larger runs
  */
 public record VersionSettings(int fullUpTo, int tracked) {
   public static final int DEFAULT_FULL_UP_TO = 1024;

@@ -1,5 +1,5 @@
 /**
- * What a learner is told to do, the same for all learners of a run: {@link
+ * Immutable settings of a learner, collected in {@link
  * dev.starling.learning.settings.LearnerSettings}.
  */
 package dev.starling.learning.settings;
