@@ -9,7 +9,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} learners of {{ $labels.job }} have diverged: take a smaller --step-size"
+          summary: "{{ $value }} learners of {{ $labels.job }} have diverged: lower the learning rate (--lr)"
       - alert: StarlingNodeDown
         expr: min by (job, node, address) (starling_node_up) == 0
         for: 30s

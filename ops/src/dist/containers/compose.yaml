@@ -6,10 +6,10 @@ x-node: &node
   restart: on-failure
   # For the log buffers of the transport.
   shm_size: 1gb
-  # A node hands its learners over before it ends.
+  # A node hands its learners over to other nodes before it exits.
   stop_grace_period: 60s
   environment:
-    # Bounds the Java heap; models lie beside it.
+    # Limits the Java heap; models need off-heap memory in addition.
     STARLING_JAVA_OPTS: -Xmx1g
 
 # Without --lanes (worker threads), each of the three nodes would use all cores of the host but one.

@@ -1,4 +1,4 @@
-# Three nodes: write the name of your image after image:, then
+# Three nodes: set image: to the name of your image, then
 # kubectl apply -f kubernetes.yaml
 # kubectl exec starling-0 -- starling train --cluster starling-0
 apiVersion: v1
@@ -7,7 +7,7 @@ metadata:
   name: starling
   labels: {app: starling}
 spec:
-  # Gives each pod a name that stays, also while it is not ready: nodes look for each other before.
+  # Gives each pod a stable DNS name even before it is ready, because nodes find each other first.
   clusterIP: None
   publishNotReadyAddresses: true
   selector: {app: starling}
@@ -22,9 +22,9 @@ metadata:
   name: starling
 spec:
   serviceName: starling
-  # As many as the list after --join has.
+  # Must equal the number of entries in --join.
   replicas: 3
-  # Each waits for more than half of the list, so none may wait for the one before.
+  # Each node waits for a majority of the list, so the pods must start in parallel.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: starling}
@@ -32,7 +32,7 @@ spec:
     metadata:
       labels: {app: starling}
     spec:
-      # A node hands its learners over before it ends.
+      # A node hands its learners over to other nodes before it exits.
       terminationGracePeriodSeconds: 60
       # With the container's securityContext, this follows the Pod Security Standard "restricted".
       securityContext:
@@ -45,7 +45,7 @@ spec:
         - name: node
           image: starling:latest
           imagePullPolicy: IfNotPresent
-          # Whole names, because a pod knows its own before the name server does.
+          # Fully qualified names, because a pod can resolve its own before the DNS server can.
           # The page listens on all addresses: probes use the pod's, kubectl port-forward uses localhost.
           args: ["node", "--name", "$(POD)", "--bind", "$(ADDRESS)", "--web", "0.0.0.0:8080", "--join",
             "starling-0.$(DOMAIN),starling-1.$(DOMAIN),starling-2.$(DOMAIN)"]
@@ -62,20 +62,20 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: DOMAIN
               value: starling.$(NAMESPACE).svc.cluster.local
-            # Bounds the Java heap; models lie beside it.
+            # Limits the Java heap; models need off-heap memory in addition.
             - name: STARLING_JAVA_OPTS
               value: -Xmx2g
           ports:
             - {name: control, containerPort: 25520, protocol: TCP}
             - {name: data, containerPort: 25521, protocol: UDP}
             - {name: web, containerPort: 8080, protocol: TCP}
-          # The page answers while a node waits for the others, too.
+          # /metrics responds even while a node waits for the others.
           startupProbe:
             httpGet: {path: /metrics, port: web}
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 24
-          # The other nodes can reach it. Whether it is in the cluster, starling status tells.
+          # Checks that the control port is open. starling status shows cluster membership.
           readinessProbe:
             tcpSocket: {port: control}
             periodSeconds: 10

@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Log lines go to standard error: warnings by default, what goes on with the option verbose. The
+  Log lines go to standard error: warnings by default, more with the verbose option. The
   properties are set by the command line before the first logger is made: starling.log.level,
   starling.log.cluster (only errors by default: what a user should know is in the summary),
-  starling.log.stack (none or full), starling.log.form (TEXT or JSON), and starling.log.clear, which takes a live line away before a
+  starling.log.stack (none or full), starling.log.form (TEXT or JSON), and starling.log.clear, which erases the progress line before a
   log line is written over it.
 -->
 <configuration>
@@ -37,15 +37,15 @@
   <!-- No summary mentions a certificate that expires soon. -->
   <logger name="dev.starling.cluster.tls" level="${starling.log.level:-WARN}"/>
   <logger name="akka" level="${starling.log.level:-WARN}"/>
-  <!-- A port that is taken becomes one line of the command line's own. -->
+  <!-- The command line reports a port that is in use in a line of its own. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
-  <!-- Who talks to a cluster without being a member knows what he does, and his partner may end first. -->
+  <!-- Clients talk to a cluster without joining it on purpose, and either side may exit first. -->
   <logger name="akka.remote.RemoteActorRefProvider" level="ERROR"/>
   <logger name="akka.remote.artery.Association" level="ERROR"/>
   <logger name="akka.stream.Materializer" level="ERROR"/>
   <!-- Its only warning is about connections that are aborted at shutdown. -->
   <logger name="akka.stream.impl.io.TLSActor" level="ERROR"/>
-  <!-- Who comes and goes Starling says itself; what is on its way meanwhile is asked for again. -->
+  <!-- Starling logs membership changes itself, and retries messages that are lost during one. -->
   <logger name="akka.cluster.sharding" level="ERROR"/>
   <logger name="akka.cluster.singleton" level="ERROR"/>
   <logger name="javax.jmdns" level="ERROR"/>

@@ -12,7 +12,11 @@ public record HostPort(String host, int port) {
   public HostPort {
     if (host.isBlank() || port < 1 || port > MAX_PORT) {
       throw new IllegalArgumentException(
-          "a node is at HOST:PORT with a port in [1, 65535], not '" + host + ":" + port + "'");
+          "a node address must be HOST:PORT with a port in [1, 65535], not '"
+              + host
+              + ":"
+              + port
+              + "'");
     }
   }
 
@@ -32,7 +36,7 @@ public record HostPort(String host, int port) {
           unbracketed(text.substring(0, colon)), Integer.parseInt(text.substring(colon + 1)));
     } catch (NumberFormatException fault) {
       throw new IllegalArgumentException(
-          "a node is at HOST:PORT with a port in [1, 65535], not '" + text + "'", fault);
+          "a node address must be HOST:PORT with a port in [1, 65535], not '" + text + "'", fault);
     }
   }
 

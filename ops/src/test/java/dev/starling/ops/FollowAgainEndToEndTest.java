@@ -59,7 +59,7 @@ class FollowAgainEndToEndTest {
       client.endRun("");
       Capture followed = following.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertThat(followed.exit()).as(followed.err()).isEqualTo(ExitCode.OK);
-      assertThat(followed.err()).contains(" is under way: following it");
+      assertThat(followed.err()).contains(" is in progress: following it");
       List<MetricsRow> rows = requireResults(out);
       assertThat(rows.subList(0, before.size())).isEqualTo(before);
 
@@ -81,7 +81,7 @@ class FollowAgainEndToEndTest {
 
       Capture fetched = resume(node, out);
       assertThat(fetched.exit()).as(fetched.err()).isEqualTo(ExitCode.OK);
-      assertThat(fetched.err()).contains(" has ended: fetching what came of it");
+      assertThat(fetched.err()).contains(" has ended: downloading its results");
       requireResults(out);
 
       RunDirectory other = RunDirectory.create(folder.resolve("other"));
@@ -91,8 +91,8 @@ class FollowAgainEndToEndTest {
       assertThat(refused.exit()).isEqualTo(ExitCode.USAGE);
       assertThat(refused.err().strip())
           .isEqualTo(
-              "starling: run some-run is neither under way on this cluster nor the last one that"
-                  + " ended there, and it saved no checkpoints (checkpoint.dir)");
+              "starling: run some-run is neither the current nor the most recent run"
+                  + " of this cluster, and it saved no checkpoints (checkpoint.dir)");
     }
   }
 

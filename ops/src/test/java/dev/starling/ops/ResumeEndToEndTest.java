@@ -42,7 +42,7 @@ class ResumeEndToEndTest {
     assertThat(last(directory).updates().max()).isLessThan(run.updates());
 
     assertThat(Capture.of("train", "--resume", out.toString(), "--learners", "3").err())
-        .contains("--learners cannot go with --resume");
+        .contains("--learners cannot be combined with --resume");
 
     String note = Files.readString(directory.resume());
     String ofAnotherVersion = note.replaceFirst("(?m)^version = .*$", "version = \"0.0.1-other\"");

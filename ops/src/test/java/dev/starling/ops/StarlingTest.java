@@ -34,7 +34,7 @@ class StarlingTest {
         "train --learners many | USAGE | run.learners = many",
         "train --learners | USAGE | missing required parameter for option '--learners'",
         "train --format xml | USAGE | expected one of [text, json] but was 'xml'",
-        "train --gossip-rate 3 --staleness-target 1 | USAGE | exclude each other",
+        "train --gossip-rate 3 --staleness-target 1 | USAGE | are mutually exclusive",
         "train --model mpl:3 | USAGE | no model is called 'mpl:3' (did you mean mlp?)",
         "train --topology stars | USAGE | choose complete, ring",
         "train --topology rnig | USAGE | there is no topology 'rnig' (did you mean ring?)",
@@ -46,12 +46,12 @@ class StarlingTest {
         "train --data csv:/no/such.csv | DATA | /no/such.csv does not exist",
         "train --data digits --learners 100000 | DATA | 100000 learners are more than the 1258",
         "train --compare /no/such/run | USAGE | not the directory of a finished run",
-        "train --cluster h --set checkpoint.dir=saved | USAGE | name an absolute directory",
+        "train --cluster h --set checkpoint.dir=saved | USAGE | specify an absolute directory",
         "train --placement local | USAGE | data.placement = local: is for a standing cluster alone",
         "simulate --placement local | USAGE | data.placement = local: is for a standing cluster",
         "local --placement local | USAGE | data.placement = local: is for a standing cluster alone",
         "train --placement mine | USAGE | data.placement = mine: must be one of shared, local",
-        "node --bind 127.0.0.1 --name a --data /no/dir | USAGE | --data /no/dir is not a folder",
+        "node --bind 127.0.0.1 --name a --data /no/dir | USAGE | --data /no/dir is not a directory",
         "train --set cluster.port=70000 | USAGE | cluster.port",
         "node --bind 127.0.0.1 --port 0 --name a --mtu 1400 | USAGE | --mtu must be a multiple of"
             + " 32",
@@ -67,7 +67,7 @@ class StarlingTest {
         "simulat | USAGE | did you mean simulate?",
         "replay /no/such/run | USAGE | not the directory of a finished run",
         "replay | USAGE | missing required parameter: 'RUN_DIR'",
-        "compare /no/such/run | USAGE | comparing takes 2 to 8 runs, not 1: /no/such/run",
+        "compare /no/such/run | USAGE | compare needs 2 to 8 runs, not 1: /no/such/run",
         "compare /no/such/run /nor/this | USAGE | not the directory of a finished run",
         "compare nothing nowhere | USAGE | there is no run 'nothing' in runs",
         "compare a b --x miles | USAGE | was 'miles'",
@@ -116,7 +116,8 @@ class StarlingTest {
         Capture.of("train", "--cluster", "127.0.0.1:1", "--learners", "4", "--out", out.toString());
     assertThat(answer.exit()).isEqualTo(ExitCode.ENVIRONMENT);
     assertThat(answer.err().lines())
-        .containsExactly("starling: no node listens at 127.0.0.1:1: start it, or look up its port");
+        .containsExactly(
+            "starling: no node is listening at 127.0.0.1:1: start it, or check its" + " port");
     assertThat(answer.out()).isEmpty();
     assertThat(out).doesNotExist();
   }
@@ -156,7 +157,7 @@ class StarlingTest {
     assertThat(train.exit()).isEqualTo(ExitCode.OK);
     assertThat(train.out())
         .containsPattern("--learners=N +Number of learners. Default: 4 for a table")
-        .contains("Examples:", "Exit codes:", "130", "What is trained:", "Clocks and gossip:");
+        .contains("Examples:", "Exit codes:", "130", "Data and model:", "Clocks and gossip:");
     assertThat(Capture.of("help", "train").out()).isEqualTo(train.out());
   }
 
@@ -178,7 +179,7 @@ class StarlingTest {
   }
 
   private static String options(String help) {
-    return help.substring(help.indexOf("What is trained:"), help.indexOf("Exit codes:"));
+    return help.substring(help.indexOf("Data and model:"), help.indexOf("Exit codes:"));
   }
 
   @Test

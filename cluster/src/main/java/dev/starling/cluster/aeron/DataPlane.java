@@ -112,7 +112,7 @@ public final class DataPlane implements AutoCloseable {
     }
     if (!driver.isReplaceable() && !route.equals(local)) {
       throw new DataPlaneException(
-          "a node with a media driver of its own reaches no other node: " + route.node(), null);
+          "a node with an embedded media driver cannot reach another node: " + route.node(), null);
     }
     boolean isOpened = !outages.isOpen() && open(routes.indexFor(route), route, cluster);
     int node = routes.add(route);
@@ -279,7 +279,7 @@ public final class DataPlane implements AutoCloseable {
   private void awaitLanes() {
     gates.awaitPassage(driver.isReplaceable() ? LaneGates.NOBODY : 0);
     synchronized (outsiders) {
-      LOG.debug("No thread is in the logs of {} any more", local.node());
+      LOG.debug("No thread uses the log buffers of {} any more", local.node());
     }
   }
 
@@ -289,7 +289,7 @@ public final class DataPlane implements AutoCloseable {
     if (driver.isReplaceable() && isOfDriver) {
       // The error may have closed the client, or may close it now; the next maintenance pass
       // detects that.
-      LOG.info("Aeron of {} has a fault: {}", local.node(), error.toString());
+      LOG.info("The Aeron client of {} reported an error: {}", local.node(), error.toString());
     } else {
       faults.onError(error);
     }
@@ -302,7 +302,7 @@ public final class DataPlane implements AutoCloseable {
         next.open(node, routes.get(node), routes.wanted());
         routes.onOpened(node);
       } catch (DataPlaneException refused) {
-        LOG.warn("{} is out of reach: {}", routes.get(node).node(), refused.getMessage());
+        LOG.warn("{} is unreachable: {}", routes.get(node).node(), refused.getMessage());
       }
     }
   }
@@ -326,7 +326,7 @@ public final class DataPlane implements AutoCloseable {
       if (!driver.isReplaceable()) {
         throw broken;
       }
-      beginOutage("the media driver does not answer: " + broken.getMessage());
+      beginOutage("the media driver does not respond: " + broken.getMessage());
       return false;
     }
   }
@@ -343,9 +343,9 @@ public final class DataPlane implements AutoCloseable {
           return;
         }
         routes.onOpened(node);
-        LOG.info("{} is in reach again", routes.get(node).node());
+        LOG.info("{} is reachable again", routes.get(node).node());
       } catch (DataPlaneException refused) {
-        LOG.debug("{} is still out of reach", routes.get(node).node(), refused);
+        LOG.debug("{} is still unreachable", routes.get(node).node(), refused);
       }
     }
   }
@@ -381,7 +381,7 @@ public final class DataPlane implements AutoCloseable {
       String failure = String.valueOf(fault.getMessage());
       if (!failure.equals(lastFailure)) {
         lastFailure = failure;
-        LOG.warn("The data plane of {} stays down: {}", local.node(), failure);
+        LOG.warn("The data plane of {} is still down: {}", local.node(), failure);
       }
     }
   }

@@ -27,8 +27,8 @@ public final class DataPlaneException extends RuntimeException {
         ? new DataPlaneException(
             "the media driver's directory "
                 + directory
-                + " is full, or its files were cut while they were in use: free some space there, or"
-                + " set aeron.directory to another place",
+                + " is full, or its files were truncated while in use: free some space"
+                + " there, or set aeron.directory to another directory",
             fault)
         : fault;
   }

@@ -53,7 +53,8 @@ final class DriverDirectory {
       throw new DataPlaneException(
           "the media driver's directory "
               + parent
-              + " does not exist: make it, or set aeron.directory to one that does",
+              + " does not exist: create it, or set aeron.directory to an existing"
+              + " directory",
           null);
     }
   }

@@ -54,7 +54,8 @@ final class DriverLock implements AutoCloseable {
         throw new DataPlaneException(
             "another process has held "
                 + file
-                + " for a minute, which guards the start of a media driver: end that process",
+                + " for a minute, which blocks the start of a media driver: stop that"
+                + " process",
             null);
       }
       if (Thread.currentThread().isInterrupted()) {

@@ -102,9 +102,10 @@ public record Route(
               + node
               + " at "
               + host
-              + " takes no frames from other machines: give it a UDP port, or the host "
+              + " cannot receive frames from other machines: give it a UDP port, or the"
+              + " host "
               + sender.host
-              + " when it is on this machine",
+              + " if it runs on this machine",
           null);
     }
     return udpChannel() + "|" + sizes(udpMtuBytes, termBytes);

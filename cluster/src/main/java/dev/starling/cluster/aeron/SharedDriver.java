@@ -89,7 +89,7 @@ public final class SharedDriver extends NodeDriver {
       return connectTwice(context);
     } catch (TimeoutException silent) {
       throw new DataPlaneException(
-          "the media driver in " + directory + " does not answer: " + silent.getMessage(), silent);
+          "the media driver in " + directory + " does not respond: " + silent.getMessage(), silent);
     } finally {
       lock.close();
     }

@@ -226,8 +226,8 @@ final class Streams implements AutoCloseable {
       return new DataPlaneException(
           "the media driver's directory "
               + driver.directory()
-              + " is full: free some space there, use fewer lanes, or set aeron.directory to"
-              + " another place",
+              + " is full: free some space there, use fewer lanes, or set aeron.directory"
+              + " to another directory",
           fault);
     }
     String said = String.valueOf(fault.getMessage());
@@ -235,6 +235,6 @@ final class Streams implements AutoCloseable {
       return UdpPort.taken(local.host(), local.port(), fault);
     }
     return new DataPlaneException(
-        "the media driver refuses the stream " + channel + ": " + said, fault);
+        "the media driver rejected the stream " + channel + ": " + said, fault);
   }
 }

@@ -143,8 +143,9 @@ public record TransportBudget(long availableBytes) {
       throw new DataPlaneException(
           String.format(
               Locale.ROOT,
-              "the media driver's directory %s has %d MiB free, and %s at least %d MiB: %senlarge"
-                  + " it (--shm-size for a container), or set aeron.directory to another place",
+              "the media driver's directory %s has %d MiB free, and %s at least %d MiB:"
+                  + " %senlarge it (--shm-size for a container), or set aeron.directory to"
+                  + " another directory",
               parent,
               availableBytes / MIB,
               lanes == 1 ? "1 lane needs" : lanes + " lanes need",
@@ -176,8 +177,9 @@ public record TransportBudget(long availableBytes) {
       throw new DataPlaneException(
           String.format(
               Locale.ROOT,
-              "the media driver's directory %s has %d MiB free, and %d JVMs with %d lanes in all"
-                  + " would take %d MiB of it: use fewer --jvms or --lanes, or a larger directory",
+              "the media driver's directory %s has %d MiB free, and %d JVMs with %d"
+                  + " lanes in total need %d MiB: use fewer --jvms or --lanes, or a larger"
+                  + " directory",
               parent,
               availableBytes / MIB,
               jvms,
@@ -246,9 +248,10 @@ public record TransportBudget(long availableBytes) {
       throw new DataPlaneException(
           String.format(
               Locale.ROOT,
-              "the media driver's directory of node %s has %d MiB free, and a cluster of %d nodes"
-                  + " with %d lanes in all needs at least %d MiB there: start the nodes with fewer"
-                  + " --lanes, or with a larger /dev/shm or --aeron-directory",
+              "the media driver's directory of node %s has %d MiB free, and a cluster"
+                  + " of %d nodes with %d lanes in total needs at least %d MiB there: start"
+                  + " the nodes with fewer --lanes, or with a larger /dev/shm or"
+                  + " --aeron-directory",
               node.node(),
               node.availableBytes() / MIB,
               cluster.size(),

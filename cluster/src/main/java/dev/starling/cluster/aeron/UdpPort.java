@@ -21,7 +21,7 @@ public final class UdpPort {
     InetSocketAddress address = new InetSocketAddress(host, wanted);
     if (address.isUnresolved()) {
       throw new DataPlaneException(
-          "the host " + host + " is unknown: give an address that this machine has", null);
+          "the host " + host + " is unknown: specify an address of this machine", null);
     }
     try (DatagramSocket socket = new DatagramSocket(null)) {
       socket.setReuseAddress(false);
@@ -42,7 +42,7 @@ public final class UdpPort {
             + port
             + " of "
             + host
-            + " is taken: choose another cluster.data-port, or 0 for any free one",
+            + " is in use: choose another cluster.data-port, or 0 for any free port",
         cause);
   }
 }

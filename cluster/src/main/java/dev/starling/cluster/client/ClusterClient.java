@@ -180,8 +180,8 @@ public final class ClusterClient implements AutoCloseable {
     return new NodeException(
         "nodes of cluster "
             + where
-            + " answer, but the one that keeps its runs does not, and no other takes its place: see"
-            + " starling status, and what nodes do --on-split",
+            + " respond, but the coordinator does not, and no node has replaced it: check"
+            + " starling status and the nodes' --on-split setting",
         null);
   }
 
@@ -313,7 +313,8 @@ public final class ClusterClient implements AutoCloseable {
               });
       await(answer, TIMEOUT.dividedBy(MAX_ASKED));
     }
-    answer.completeExceptionally(new TimeoutException("asked " + MAX_ASKED + " times"));
+    answer.completeExceptionally(
+        new TimeoutException("no response after " + MAX_ASKED + " attempts"));
     return awaited(answer);
   }
 
@@ -324,7 +325,7 @@ public final class ClusterClient implements AutoCloseable {
       // The caller inspects the future itself.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new NodeException("interrupted while a node was asked", interrupted);
+      throw new NodeException("interrupted while waiting for a node's response", interrupted);
     }
   }
 
@@ -336,9 +337,10 @@ public final class ClusterClient implements AutoCloseable {
         throw new NodeException(
             "no node of cluster "
                 + where
-                + " answers within "
+                + " responded within "
                 + TIMEOUT.toSeconds()
-                + " s: is one running there, under this name, and can it reach this machine?",
+                + " s: check that a node is running there with this cluster name, and"
+                + " that it can reach this machine",
             fault);
       }
       throw fault;
@@ -352,9 +354,9 @@ public final class ClusterClient implements AutoCloseable {
       socket.connect(new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
       return socket.getLocalAddress().getHostAddress();
     } catch (UnknownHostException fault) {
-      throw new NodeException("there is no host " + node.host() + ": check its name", fault);
+      throw new NodeException("unknown host " + node.host() + ": check its name", fault);
     } catch (SocketException | UncheckedIOException fault) {
-      throw new NodeException("no way leads to " + node.host() + ": " + fault.getMessage(), fault);
+      throw new NodeException("no route to " + node.host() + ": " + fault.getMessage(), fault);
     }
   }
 

@@ -189,7 +189,7 @@ public final class FrameSender {
 
   private boolean aim(int to) {
     if (active) {
-      throw new IllegalStateException("learner " + learner.id() + " is sending already");
+      throw new IllegalStateException("learner " + learner.id() + " is already sending");
     }
     target = to;
     stream = plane.streamTo(directory.nodeOf(target), target, lane);

@@ -75,7 +75,7 @@ final class SealedFrames implements FragmentHandler {
       case MISDIRECTED -> LaneCounter.DROPPED_MISDIRECTED;
       case REPLAYED -> LaneCounter.DROPPED_REPLAYED;
       case FORGED -> LaneCounter.DROPPED_FORGED;
-      case NONE -> throw new IllegalArgumentException("nothing is wrong with the frame");
+      case NONE -> throw new IllegalArgumentException("the frame is valid");
     };
   }
 }

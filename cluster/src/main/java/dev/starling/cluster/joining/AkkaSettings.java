@@ -56,7 +56,7 @@ public final class AkkaSettings {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException slow) {
       throw new NodeException(
-          "the actors did not end within " + timeoutSeconds + " s: " + slow, slow);
+          "the actor system did not terminate within " + timeoutSeconds + " s: " + slow, slow);
     }
   }
 }

@@ -68,7 +68,7 @@ public record Build(Map<String, String> parts) {
   static Build parse(String text) {
     String[] words = text.strip().split(" +", MAX_PARTS + 1);
     if (words.length > MAX_PARTS || !Arrays.stream(words).allMatch(word -> word.contains("="))) {
-      throw new IllegalArgumentException("no build is described by '" + text + "'");
+      throw new IllegalArgumentException("invalid build description '" + text + "'");
     }
     Map<String, String> parts = new TreeMap<>();
     for (String word : words) {

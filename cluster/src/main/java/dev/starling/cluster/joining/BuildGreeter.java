@@ -99,12 +99,12 @@ public final class BuildGreeter extends AbstractActor {
       throw new NodeException(
           "the node at "
               + node
-              + " did not say which build it is within "
+              + " did not report its build within "
               + timeout.toMillis() / 1000.0
-              + " s: it may be busy starting, or its cluster is not called "
+              + " s: it may still be starting, its cluster may not be named "
               + system.name()
-              + " (--cluster-name), or it is about to end, or it was started with another address"
-              + " than "
+              + " (--cluster-name), it may be shutting down, or it may be bound to an"
+              + " address other than "
               + node.host(),
           null);
     }
@@ -131,13 +131,13 @@ public final class BuildGreeter extends AbstractActor {
     try {
       differences = own.differences(Build.parse(found.build()));
     } catch (IllegalArgumentException other) {
-      throw new NodeException("what answers at " + found.node() + " is no Starling node", other);
+      throw new NodeException("the service at " + found.node() + " is not a Starling node", other);
     }
     if (!differences.isEmpty()) {
       throw new NodeException(
           "the node at "
               + found.node()
-              + " is of another build ("
+              + " runs a different build ("
               + String.join(", ", differences)
               + "): install the same archive on all machines",
           null);
@@ -165,13 +165,15 @@ public final class BuildGreeter extends AbstractActor {
       List<String> differences = own.differences(Build.parse(question));
       if (!differences.isEmpty()) {
         LOG.warn(
-            "{} is of another build and cannot join: {}",
+            "{} runs a different build and cannot join: {}",
             getSender().path().address(),
             String.join(", ", differences));
       }
     } catch (IllegalArgumentException strange) {
       LOG.warn(
-          "{} asked for the build with {}", getSender().path().address(), strange.getMessage());
+          "{} sent an invalid build handshake: {}",
+          getSender().path().address(),
+          strange.getMessage());
     }
   }
 }

@@ -58,7 +58,7 @@ public final class JoinProbe {
       return found.equals(addresses[0]) ? node : new HostPort(HostNames.number(found), node.port());
     } catch (IOException fault) {
       throw new NodeException(
-          "nothing that can be joined is at " + node + ": " + fault.getMessage(), fault);
+          "cannot connect to a node at " + node + ": " + fault.getMessage(), fault);
     }
   }
 
@@ -73,9 +73,7 @@ public final class JoinProbe {
           : named;
     } catch (UnknownHostException unknown) {
       throw new NodeException(
-          "no machine is known as "
-              + host
-              + ": check the name and its DNS record, or write its address",
+          "unknown host " + host + ": check the name and its DNS record, or use the IP address",
           unknown);
     }
   }
@@ -92,15 +90,16 @@ public final class JoinProbe {
     }
     if (first instanceof ConnectException) {
       throw new NodeException(
-          "no node listens at " + node + ": start it, or look up its port", first);
+          "no node is listening at " + node + ": start it, or check its port", first);
     }
     if (first instanceof SocketTimeoutException) {
       throw new NodeException(
-          "no answer from "
+          "no response from "
               + node
               + " within "
               + timeoutMs / 1000.0
-              + " s: look at the address and at firewalls (starling doctor, there)",
+              + " s: check the address and the firewalls (run starling doctor on that"
+              + " machine)",
           first);
     }
     throw first;
@@ -140,22 +139,22 @@ public final class JoinProbe {
     if (shown.certificate().isEmpty()) {
       return "the node at "
           + node
-          + " does not speak TLS ("
+          + " does not use TLS ("
           + fault.getMessage()
-          + "): give it cluster.tls.* too";
+          + "): set cluster.tls.* on that node too";
     }
     if (!shown.isTrusted()) {
       return "the certificate of the node at "
           + node
-          + " is not of the authority in cluster.tls.authority, or not valid today: add its authority"
-          + " to that file, or renew it";
+          + " is not signed by an authority in cluster.tls.authority, or is outside its"
+          + " validity period: add its authority to that file, or renew it";
     }
     identity.requireNameInCommon(shown.certificate().get(), node);
     return "the node at "
         + node
-        + " does not take this node's certificate ("
+        + " rejected this node's certificate ("
         + fault.getMessage()
-        + "): its cluster.tls.authority must hold the authority of this certificate";
+        + "): its cluster.tls.authority must contain the issuer of this certificate";
   }
 
   private static void requirePlain(Socket socket, String node) throws IOException {
@@ -169,8 +168,9 @@ public final class JoinProbe {
     throw new NodeException(
         "the node at "
             + node
-            + " speaks TLS: give this one cluster.tls.key, cluster.tls.certificate and"
-            + " cluster.tls.authority; or it is just ending, and will be back",
+            + " uses TLS: set cluster.tls.key, cluster.tls.certificate and"
+            + " cluster.tls.authority on this side too; or that node is shutting down, in"
+            + " which case try again",
         null);
   }
 }

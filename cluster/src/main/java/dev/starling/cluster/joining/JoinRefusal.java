@@ -41,13 +41,14 @@ public final class JoinRefusal {
               + seeds
               + " refused this node, which is "
               + own.text()
-              + ": its build or its settings of akka.cluster differ, the log there says how");
+              + ": its build or its akka.cluster settings differ; see the cluster's log"
+              + " for details");
     }
     return reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason()
         ? Optional.of(
-            "no node of a cluster answered at "
+            "no cluster node responded at "
                 + seeds
-                + ": start one, or look at addresses, ports and certificates")
+                + ": start one, or check addresses, ports and certificates")
         : Optional.empty();
   }
 }

@@ -69,11 +69,11 @@ public final class LanDiscovery implements AutoCloseable {
       return new LanDiscovery(cluster, JmDNS.create(InetAddress.getByName(host), name), clock);
     } catch (IOException fault) {
       throw new NodeException(
-          "nodes cannot be looked for on the network of "
+          "cannot discover nodes on the network of "
               + host
               + " ("
               + fault.getMessage()
-              + "): name one with --join instead",
+              + "): specify a node with --join instead",
           fault);
     }
   }
@@ -97,7 +97,8 @@ public final class LanDiscovery implements AutoCloseable {
       throw new NodeException(
           "the network of "
               + node.host()
-              + " carries no multicast (UDP port 5353): name a node with --join instead",
+              + " does not support multicast (UDP port 5353): specify a node with --join"
+              + " instead",
           null);
     }
   }
@@ -146,7 +147,8 @@ public final class LanDiscovery implements AutoCloseable {
     try {
       dns.close();
     } catch (IOException fault) {
-      throw new NodeException("the announcement was not taken back: " + fault.getMessage(), fault);
+      throw new NodeException(
+          "cannot withdraw this node's announcement: " + fault.getMessage(), fault);
     }
   }
 

@@ -57,7 +57,7 @@ public record SeedRound(
               "this node did not get %d votes".formatted(ClusterBootstrap.quorum(listed()));
         };
     List<String> parts = new ArrayList<>();
-    parts.add("%d of its %d nodes are there, %s".formatted(answers.size(), listed(), reason));
+    parts.add("%d of its %d nodes are up, %s".formatted(answers.size(), listed(), reason));
     if (step != ClusterBootstrap.Step.JOIN) {
       parts.addAll(problems());
     }
@@ -72,7 +72,8 @@ public record SeedRound(
     found.stream()
         .distinct()
         .filter(node -> Collections.frequency(found, node) > 1)
-        .forEach(node -> problems.add("several entries of --join lead to the one node " + node));
+        .forEach(
+            node -> problems.add("several entries of --join resolve to the same node " + node));
     silent().forEach(node -> problems.add("missing: " + node + " is connected but does not reply"));
     faults.forEach(fault -> problems.add("missing: " + fault));
     return problems;

@@ -47,7 +47,7 @@ public final class LaneGroup implements AutoCloseable {
       group.lanes.add(new Lane(node, index, count, plane, directory, clock, timeline, faults));
     }
     if (GROUPS.putIfAbsent(key, group) != null) {
-      throw new IllegalStateException("lanes with the key " + key + " run already");
+      throw new IllegalStateException("lanes with the key " + key + " are already running");
     }
     group.lanes.forEach(Lane::startThread);
     return group;

@@ -24,7 +24,7 @@ final class LaneMembership {
     if (isThere) {
       slots.enter(slot);
     } else if (away.putIfAbsent(slot.learnerId(), slot) != null) {
-      throw new IllegalStateException("learner " + slot.learnerId() + " has a slot already");
+      throw new IllegalStateException("learner " + slot.learnerId() + " already has a slot");
     }
   }
 

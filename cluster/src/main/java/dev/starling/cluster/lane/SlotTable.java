@@ -79,7 +79,7 @@ public final class SlotTable {
   void enter(LearnerSlot learnerSlot) {
     int slot = slotOf(learnerSlot);
     if (slots[slot] != null) {
-      throw new IllegalStateException("learner " + learnerSlot.learnerId() + " has a slot already");
+      throw new IllegalStateException("learner " + learnerSlot.learnerId() + " already has a slot");
     }
     slots[slot] = learnerSlot;
     placed++;

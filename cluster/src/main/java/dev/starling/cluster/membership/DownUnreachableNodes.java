@@ -26,7 +26,7 @@ public final class DownUnreachableNodes extends DowningProvider {
   /** Called by Akka. */
   public DownUnreachableNodes(ActorSystem system) {
     LoggerFactory.getLogger(DownUnreachableNodes.class)
-        .debug("{} gives up who cannot be reached for {}", system.name(), STABLE_AFTER);
+        .debug("{} downs nodes that are unreachable for {}", system.name(), STABLE_AFTER);
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class DownUnreachableNodes extends DowningProvider {
     private void giveUp(Member node) {
       String address = NodeAddress.text(node.address());
       LOG.warn(
-          "going on without node {}, which cannot be reached",
+          "continuing without node {}, which is unreachable",
           NodeName.withAddress(NodeName.of(node), address));
       cluster.down(node.address());
     }

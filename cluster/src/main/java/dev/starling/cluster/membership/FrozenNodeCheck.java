@@ -118,7 +118,7 @@ public final class FrozenNodeCheck extends AbstractBehavior<FrozenNodeCheck.Comm
     if (denials < DENIALS) {
       return this;
     }
-    log.warn("stood still, and the cluster around node {} has given this node up", answer.node());
+    log.warn("this node was paused, and the cluster of node {} has removed it", answer.node());
     NodeEnd.endAtOnce(getContext().getSystem(), CoordinatedShutdown.clusterDowningReason());
     return Behaviors.stopped();
   }

@@ -205,7 +205,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   private void giveUp(Member ended) {
     refusals.remove(ended.uniqueAddress());
     log.warn(
-        "node {} has ended without leaving: its machine refuses connections to it",
+        "node {} exited without leaving the cluster: its machine refuses connections",
         membership.whois(NodeAddress.text(ended.address())));
     cluster.manager().tell(new Down(ended.address()));
   }

@@ -236,13 +236,13 @@ public final class Membership {
     if (event.member().status().equals(MemberStatus.exiting())) {
       return;
     }
-    log.warn("node {} cannot be reached", whois(node));
+    log.warn("node {} is unreachable", whois(node));
     String name = NodeAddress.text(node);
     put(name, new Absence(lastWord(name), clock.nanoTime(), NEVER, "lost"));
   }
 
   private void onReachable(ClusterEvent.ReachableMember event, Logger log) {
-    log.warn("node {} can be reached again", whois(event.member().address()));
+    log.warn("node {} is reachable again", whois(event.member().address()));
     forget(NodeAddress.text(event.member().address()));
   }
 
@@ -253,7 +253,7 @@ public final class Membership {
     if (inOrder) {
       log.info("node {} has left the cluster", whois(node));
     } else {
-      log.warn("node {} has been taken from the cluster", whois(node));
+      log.warn("node {} has been removed from the cluster", whois(node));
     }
     String name = NodeAddress.text(node);
     put(

@@ -110,8 +110,8 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
       return this;
     }
     log.warn(
-        "the part of the cluster around node {} can be reached: joining its {} nodes, for"
-            + " here are {}",
+        "the partition of node {} is reachable again: joining its {} nodes, because"
+            + " this partition has {}",
         answer.node(),
         answer.there().size(),
         ours.size());
@@ -126,8 +126,7 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
     system
         .log()
         .warn(
-            "nobody keeps runs in this part of the cluster any more: joining the part around node"
-                + " {}",
+            "this partition no longer has a coordinator: joining the partition of node" + " {}",
             to);
     NodeEnd.endAtOnce(system, new GivingWay(to));
   }

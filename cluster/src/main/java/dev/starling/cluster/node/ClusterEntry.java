@@ -205,7 +205,7 @@ final class ClusterEntry {
       throw new NodeException(
           "the cluster did not let this node join within "
               + MAX_JOIN_SECONDS
-              + " s: one of its nodes cannot be reached by the others, or cannot reach "
+              + " s: one of its nodes is unreachable for the others, or cannot reach "
               + self,
           slow);
     } catch (ExecutionException fault) {

@@ -290,7 +290,7 @@ public final class ClusterNode implements AutoCloseable {
         return new NodeException(
             "cluster.host = "
                 + settings.host()
-                + " is not an address of this machine: choose one that it has",
+                + " is not an address of this machine: choose one of its addresses",
             cause);
       }
     }

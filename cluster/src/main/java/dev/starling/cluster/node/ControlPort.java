@@ -56,8 +56,8 @@ final class ControlPort {
             + port
             + " of "
             + host
-            + " is taken, by another node of this machine perhaps: end that, choose another"
-            + " cluster.port, or 0 for any free one",
+            + " is in use, possibly by another node on this machine: stop that process,"
+            + " choose another cluster.port, or use 0 for any free port",
         cause);
   }
 }

@@ -42,7 +42,8 @@ final class DataPort {
               taken.getMessage()
                   + "; waiting up to "
                   + (MAX_TRIES - tries) * CHECK_MILLIS / 1000
-                  + " s more, for a media driver that ends may hold it");
+                  + " s more, because a media driver that is shutting down may still hold"
+                  + " it");
         }
         pause.run();
       }

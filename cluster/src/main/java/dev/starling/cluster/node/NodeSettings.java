@@ -182,7 +182,7 @@ public record NodeSettings(
 
   private static void requireFolder(Path data) {
     if (!Files.isDirectory(data)) {
-      throw new IllegalArgumentException("--data " + data + " is not a folder");
+      throw new IllegalArgumentException("--data " + data + " is not a directory");
     }
   }
 

@@ -121,7 +121,7 @@ final class NodeStart {
   private static NodeException ended(ActorSystem<Void> system) {
     return NodeEnd.of(system) == NodeEnd.TAKEN_FOR_DEAD
         ? new DownedWhileJoining()
-        : new NodeException("the node ended before it had joined", null);
+        : new NodeException("the node shut down before it had joined", null);
   }
 
   private Behavior<Void> guardian() {

@@ -91,7 +91,7 @@ final class OtherParts {
    */
   private ClusterClient connect(HostPort node) {
     if (PortAnswer.of(node) != PortAnswer.ACCEPTS) {
-      throw new NodeException("no node listens at " + node, null);
+      throw new NodeException("no node is listening at " + node, null);
     }
     return ClusterClient.connect(settings.cluster(), node, settings.tls(), settings.overrides());
   }

@@ -99,7 +99,7 @@ public final class FrameOpener {
     } catch (AEADBadTagException forged) {
       return false;
     } catch (GeneralSecurityException fault) {
-      throw new IllegalStateException("a frame cannot be opened", fault);
+      throw new IllegalStateException("cannot decrypt a frame", fault);
     }
     frame.putBytes(0, open, 0, frameBytes);
     return true;

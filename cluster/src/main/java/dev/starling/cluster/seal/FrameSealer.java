@@ -57,7 +57,7 @@ public final class FrameSealer {
       cipher.init(Cipher.ENCRYPT_MODE, key.key(), key.nonceOf(number));
       sealedBytes = cipher.doFinal(bytes, 0, frameBytes, bytes, 0);
     } catch (GeneralSecurityException fault) {
-      throw new IllegalStateException("a frame cannot be sealed", fault);
+      throw new IllegalStateException("cannot encrypt a frame", fault);
     }
     buffer.putInt(roomOffset + SealLayout.PROTOCOL_OFFSET, SealLayout.PROTOCOL, ORDER);
     buffer.putInt(roomOffset + SealLayout.STREAM_OFFSET, stream, ORDER);

@@ -39,7 +39,7 @@ final class CertificateFile {
       }
     } catch (CertificateException malformed) {
       throw TlsIdentity.refused(
-          setting, file, "is no certificate in PEM: " + malformed.getMessage(), malformed);
+          setting, file, "is not a PEM certificate: " + malformed.getMessage(), malformed);
     }
     return certificates;
   }

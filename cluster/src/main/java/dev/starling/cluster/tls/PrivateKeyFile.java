@@ -17,7 +17,7 @@ import java.security.interfaces.RSAPrivateKey;
  */
 final class PrivateKeyFile {
   private static final String NEW_KEY =
-      "make an RSA key, and a certificate of it, with openssl req -newkey rsa:3072 -noenc";
+      "create an RSA key and a certificate with openssl req -newkey rsa:3072 -noenc";
 
   private PrivateKeyFile() {}
 
@@ -30,7 +30,8 @@ final class PrivateKeyFile {
   static RSAPrivateKey read(String setting, Path file) {
     String text = new String(TlsIdentity.bytes(setting, file), StandardCharsets.ISO_8859_1);
     if (text.contains("ENCRYPTED")) {
-      throw refused(setting, file, "has a password, which a node cannot ask for", null);
+      throw refused(
+          setting, file, "is password-protected, and a node cannot prompt for a password", null);
     }
     if (text.contains("-----BEGIN EC ")) {
       throw TlsIdentity.refused(setting, file, "is an EC key, not RSA: " + NEW_KEY, null);
@@ -39,16 +40,15 @@ final class PrivateKeyFile {
       PrivateKey key = DERPrivateKeyLoader.load(PEMDecoder.decode(text.strip()));
       return (RSAPrivateKey) KeyFactory.getInstance("RSA").translateKey(key);
     } catch (PEMLoadingException unknown) {
-      throw refused(setting, file, "is no private key in PEM alone", unknown);
+      throw refused(setting, file, "is not a PEM file that contains only a private key", unknown);
     } catch (GeneralSecurityException | RuntimeException other) {
-      throw TlsIdentity.refused(setting, file, "holds no RSA key: " + NEW_KEY, other);
+      throw TlsIdentity.refused(setting, file, "contains no RSA key: " + NEW_KEY, other);
     }
   }
 
   /** Creates the error for a file whose key may be usable after conversion. */
   private static NodeException refused(String setting, Path file, String what, Exception cause) {
-    String command =
-        "; this writes it as one that can be used: openssl pkey -in %1$s -out %1$s.pem";
+    String command = "; convert it with: openssl pkey -in %1$s -out %1$s.pem";
     return TlsIdentity.refused(setting, file, what + command.formatted(file), cause);
   }
 }

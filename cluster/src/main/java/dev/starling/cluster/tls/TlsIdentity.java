@@ -79,14 +79,14 @@ public final class TlsIdentity {
 
   private void requireMatchingKey() {
     if (!(chain.own().getPublicKey() instanceof RSAPublicKey open)) {
-      throw certificateRefused("is not of an RSA key", null);
+      throw certificateRefused("is not for an RSA key", null);
     }
     if (!open.getModulus().equals(key.getModulus())) {
       String hint =
           chain.own().getBasicConstraints() >= 0
               ? ": it begins with an authority's certificate, and the node's own must come first"
               : "";
-      throw certificateRefused("is not of the key in " + files.key() + hint, null);
+      throw certificateRefused("does not match the key in " + files.key() + hint, null);
     }
   }
 

@@ -43,7 +43,7 @@ class RouteTest {
     Route local = Route.local("loner", "10.1.2.3", 7000, 1);
     assertThatThrownBy(() -> local.channelFrom(sender("10.1.2.4", ""), 1408, 1 << 20))
         .isInstanceOf(DataPlaneException.class)
-        .hasMessageContaining("loner at 10.1.2.3 takes no frames from other machines");
+        .hasMessageContaining("loner at 10.1.2.3 cannot receive frames from other machines");
   }
 
   @Test

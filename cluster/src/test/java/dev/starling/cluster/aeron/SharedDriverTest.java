@@ -231,7 +231,8 @@ class SharedDriverTest {
       assertThatThrownBy(() -> UdpPort.choose(HERE, socket.getLocalPort()))
           .isInstanceOf(DataPlaneException.class)
           .hasMessage(
-              "UDP port %d of %s is taken: choose another cluster.data-port, or 0 for any free one",
+              "UDP port %d of %s is in use: choose another cluster.data-port, or 0"
+                  + " for any free port",
               socket.getLocalPort(), HERE);
     }
   }
@@ -244,7 +245,8 @@ class SharedDriverTest {
       assertThatThrownBy(() -> planeOf(PlaneRig.driver(parent, HERE), route))
           .isInstanceOf(DataPlaneException.class)
           .hasMessage(
-              "UDP port %d of %s is taken: choose another cluster.data-port, or 0 for any free one",
+              "UDP port %d of %s is in use: choose another cluster.data-port, or 0"
+                  + " for any free port",
               socket.getLocalPort(), HERE);
     }
   }

@@ -168,8 +168,7 @@ class TransportBudgetTest {
     // 48 MiB, 48 logs with terms of 4 MiB, and 48 * 47 logs with terms of 64 KiB.
     assertThatThrownBy(() -> budget.requireLocalCluster(SHM, 48, 1))
         .isInstanceOf(DataPlaneException.class)
-        .hasMessageContaining(
-            "1024 MiB free, and 48 JVMs with 48 lanes in all would take 1056 MiB");
+        .hasMessageContaining("1024 MiB free, and 48 JVMs with 48 lanes in total need 1056 MiB");
     budget.requireLocalCluster(SHM, 46, 1);
     for (int jvms = 1; jvms <= PLANNED_NODES; jvms++) {
       budget.requireLocalCluster(SHM, jvms, budget.maxLanes(PLANNED_NODES));

@@ -26,7 +26,7 @@ class BuildTest {
     assertThat(Build.parse(OURS.text())).isEqualTo(OURS);
     assertThatExceptionOfType(IllegalArgumentException.class)
         .isThrownBy(() -> Build.parse("hello"))
-        .withMessage("no build is described by 'hello'");
+        .withMessage("invalid build description 'hello'");
   }
 
   @Test
@@ -63,7 +63,8 @@ class BuildTest {
                   BuildGreeter.find(
                       old.system, new HostPort("127.0.0.1", seed.port()), other, TIMEOUT))
           .withMessage(
-              "the node at 127.0.0.1:%d is of another build (version 0.0.9 here and %s there):"
+              ("the node at 127.0.0.1:%d runs a different build (version 0.0.9 here"
+                          + " and %s there):")
                       .formatted(seed.port(), OURS.parts().get("version"))
                   + " install the same archive on all machines");
       JoinRefusal.watch(old.system, "127.0.0.1:" + seed.port(), other, told::complete);
@@ -85,7 +86,7 @@ class BuildTest {
       alone.join(silent);
       assertThat(alone.awaitEnd()).isSameAs(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
       assertThat(told.get(30, TimeUnit.SECONDS))
-          .hasMessageStartingWith("no node of a cluster answered at there");
+          .hasMessageStartingWith("no cluster node responded at there");
       assertThatExceptionOfType(NodeException.class)
           .isThrownBy(
               () ->
@@ -95,11 +96,12 @@ class BuildTest {
                       OURS,
                       Duration.ofMillis(300)))
           .withMessage(
-              "the node at 127.0.0.1:%d did not say which build it is within 0.3 s: it may be busy"
+              ("the node at 127.0.0.1:%d did not report its build within 0.3 s: it may"
+                          + " still be")
                       .formatted(silent.port())
-                  + " starting, or its"
-                  + " cluster is not called starling (--cluster-name), or it is about to end, or it"
-                  + " was started with another address than 127.0.0.1");
+                  + " starting, its cluster may not be named starling (--cluster-name), it"
+                  + " may be shutting down, or it may be bound to an address other than"
+                  + " 127.0.0.1");
     }
   }
 

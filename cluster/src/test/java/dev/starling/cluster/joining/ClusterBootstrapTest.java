@@ -119,17 +119,19 @@ class ClusterBootstrapTest {
   @Test
   void shouldSayForWhomANodeWaitsAndWhy() {
     SeedRound alone =
-        new SeedRound(LOW, List.of(LOW, HIGH), List.of(free(LOW)), List.of("no node listens at b"));
+        new SeedRound(
+            LOW, List.of(LOW, HIGH), List.of(free(LOW)), List.of("no node is listening at b"));
     assertThat(alone.describe(Step.AWAIT_QUORUM))
         .isEqualTo(
-            "1 of its 3 nodes are there, waiting for a quorum of 2; missing: 10.0.0.10:25520 is"
-                + " connected but does not reply; missing: no node listens at b");
+            "1 of its 3 nodes are up, waiting for a quorum of 2; missing:"
+                + " 10.0.0.10:25520 is connected but does not reply; missing: no node is"
+                + " listening at b");
     SeedRound both =
         new SeedRound(HIGH, List.of(HIGH, MIDDLE), List.of(free(HIGH), free(MIDDLE)), List.of());
     assertThat(both.describe(Step.AWAIT_LOWER)).contains("waiting for 10.0.0.9:25520");
     SeedRound unlisted = new SeedRound(HIGH, List.of(LOW, LOW), List.of(free(LOW)), List.of());
     assertThat(unlisted.describe(Step.AWAIT_QUORUM))
-        .contains("no entry of --join resolves to this node", "lead to the one node 10.0.0.1:");
+        .contains("no entry of --join resolves to this node", "resolve to the same node 10.0.0.1:");
   }
 
   private static SeedState free(HostPort node) {

@@ -25,7 +25,7 @@ class ControlPortTest {
           new NodeSettings("starling", HERE, port, 1, drivers, ConfigFactory.empty());
       assertThatExceptionOfType(NodeException.class)
           .isThrownBy(() -> ClusterNode.start(settings, fault -> {}).close())
-          .withMessageStartingWith("port " + port + " of " + HERE + " is taken")
+          .withMessageStartingWith("port " + port + " of " + HERE + " is in use")
           .withMessageContaining("cluster.port");
       assertThat(drivers).isEmptyDirectory();
     }

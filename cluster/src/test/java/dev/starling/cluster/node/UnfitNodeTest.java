@@ -43,7 +43,7 @@ class UnfitNodeTest {
             .isEqualTo(NodeEnd.LEFT);
       } catch (NodeException early) {
         // It may be told to leave before it has heard that it joined.
-        assertThat(early).hasMessage("the node ended before it had joined");
+        assertThat(early).hasMessage("the node shut down before it had joined");
       }
       long updates = awaitDeparture(first);
       // Its shards were also allotted to the other node, if only for a moment.

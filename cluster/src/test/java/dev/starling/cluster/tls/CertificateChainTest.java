@@ -51,7 +51,8 @@ class CertificateChainTest {
     try (TestMember seed = new TestMember(files.config()).form()) {
       probe(seed, files("a intermediate old", "old"));
       TlsSettings rotated = files("b", "new old");
-      assertThatThrownBy(() -> probe(seed, rotated)).hasMessageContaining("does not take");
+      assertThatThrownBy(() -> probe(seed, rotated))
+          .hasMessageContaining("rejected this node's certificate");
 
       replace(files, files("a intermediate", "old new"));
       try (TestMember joining = new TestMember(rotated.config())) {
@@ -60,7 +61,8 @@ class CertificateChainTest {
         replace(files, files("b", "new"));
         probe(seed, files("b", "new"));
         TlsSettings outdated = files("a intermediate", "old new");
-        assertThatThrownBy(() -> probe(seed, outdated)).hasMessageContaining("does not take");
+        assertThatThrownBy(() -> probe(seed, outdated))
+            .hasMessageContaining("rejected this node's certificate");
       }
     }
   }
@@ -130,7 +132,10 @@ class CertificateChainTest {
     Files.copy(renewed.key(), files.key(), StandardCopyOption.REPLACE_EXISTING);
     assertThat(identity.current(inDays(0))).isSameAs(before);
     assertThat(identity.current(inDays(0))).isSameAs(before);
-    assertThat(warnings).singleElement().asString().contains("stay in use", "is not of the key");
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("stay in use", "does not match the key");
     replace(files, renewed);
     assertThat(identity.current(inDays(0)).expiry()).isAfter(before.expiry());
   }

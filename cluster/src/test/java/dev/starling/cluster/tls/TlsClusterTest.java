@@ -63,12 +63,12 @@ class TlsClusterTest {
       assertThat(seed.members()).isEqualTo(1);
       assertThat(whyNot(seed, Optional.empty()))
           .isEqualTo(
-              "the node at 127.0.0.1:%d speaks TLS: give this one cluster.tls.key,"
-                      .formatted(seed.port())
-                  + " cluster.tls.certificate and cluster.tls.authority; or it is just ending, and"
-                  + " will be back");
+              "the node at 127.0.0.1:%d uses TLS: set cluster.tls.key,".formatted(seed.port())
+                  + " cluster.tls.certificate and cluster.tls.authority on this side too; or that node"
+                  + " is shutting down, in which case try again");
       assertThat(whyNot(seed, Optional.of(stranger)))
-          .contains("127.0.0.1:" + seed.port(), "is not of the authority in cluster.tls.authority");
+          .contains(
+              "127.0.0.1:" + seed.port(), "is not signed by an authority in cluster.tls.authority");
       assertThat(whyNot(seed, Optional.of(other)))
           .contains("is for [starling], this node's for [finch]");
     }
@@ -79,8 +79,7 @@ class TlsClusterTest {
     Path both = certificates.concatenate("both.pem", "ours", "theirs");
     TlsSettings trusting = new TlsSettings(second.key(), second.certificate(), both);
     try (TestMember seed = new TestMember(stranger.config()).form()) {
-      assertThat(whyNot(seed, Optional.of(trusting)))
-          .contains("does not take this node's certificate");
+      assertThat(whyNot(seed, Optional.of(trusting))).contains("rejected this node's certificate");
     }
   }
 
@@ -90,17 +89,17 @@ class TlsClusterTest {
     try (TestMember seed = new TestMember(ConfigFactory.empty()).form()) {
       port = seed.port();
       JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS);
-      assertThat(whyNot(seed, Optional.of(first))).contains("does not speak TLS");
+      assertThat(whyNot(seed, Optional.of(first))).contains("does not use TLS");
     }
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
             () -> JoinProbe.require(new HostPort("127.0.0.1", port), Optional.empty(), TIMEOUT_MS))
-        .withMessage("no node listens at 127.0.0.1:" + port + ": start it, or look up its port");
+        .withMessage("no node is listening at 127.0.0.1:" + port + ": start it, or check its port");
     assertThatExceptionOfType(NodeException.class)
         .isThrownBy(
             () ->
                 JoinProbe.require(new HostPort("no.such.name.invalid", 1), Optional.empty(), 1000))
-        .withMessageContaining("no machine is known as no.such.name.invalid");
+        .withMessageContaining("unknown host no.such.name.invalid");
   }
 
   @Test
@@ -110,11 +109,12 @@ class TlsClusterTest {
         .isEqualTo("cluster.tls.certificate = " + absent + " does not exist");
     Path text = Files.writeString(folder.resolve("text.key"), "no key");
     assertThat(refusal(new TlsSettings(text, first.certificate(), first.authority())))
-        .startsWith("cluster.tls.key = " + text + " is no private key");
+        .startsWith(
+            "cluster.tls.key = " + text + " is not a PEM file that contains only a private key");
     assertThat(refusal(new TlsSettings(first.key(), text, first.authority())))
-        .startsWith("cluster.tls.certificate = " + text + " is no certificate");
+        .startsWith("cluster.tls.certificate = " + text + " is not a PEM certificate");
     assertThat(refusal(new TlsSettings(second.key(), first.certificate(), first.authority())))
-        .endsWith("is not of the key in " + second.key());
+        .endsWith("does not match the key in " + second.key());
     assertThat(refusal(new TlsSettings(first.key(), first.certificate(), stranger.authority())))
         .contains(
             "was not signed by the authority in " + stranger.authority(), "issuer is CN=ours");
@@ -129,7 +129,7 @@ class TlsClusterTest {
     certificates.openssl("pkcs8 -topk8 -in first.key -passout pass:secret -out closed.key");
     Path closed = folder.resolve("closed.key");
     assertThat(refusal(withKey("closed.key")))
-        .startsWith("cluster.tls.key = " + closed + " has a password")
+        .startsWith("cluster.tls.key = " + closed + " is password-protected")
         .endsWith("openssl pkey -in " + closed + " -out " + closed + ".pem");
 
     certificates.openssl(
@@ -139,7 +139,8 @@ class TlsClusterTest {
     Path bag = folder.resolve("bag.key");
     assertThat(bag).content().startsWith("Bag Attributes");
     assertThat(refusal(withKey("bag.key")))
-        .startsWith("cluster.tls.key = " + bag + " is no private key in PEM alone")
+        .startsWith(
+            "cluster.tls.key = " + bag + " is not a PEM file that contains only a private key")
         .endsWith("openssl pkey -in " + bag + " -out " + bag + ".pem");
     certificates.openssl("pkey -in bag.key -out bag.key.pem");
     assertThat(
@@ -152,7 +153,7 @@ class TlsClusterTest {
     certificates.openssl("ecparam -name prime256v1 -genkey -out sec1.key");
     assertThat(refusal(withKey("sec1.key"))).contains("is an EC key", "openssl req -newkey rsa");
     certificates.openssl("pkey -in sec1.key -out ec.key");
-    assertThat(refusal(withKey("ec.key"))).contains("holds no RSA key");
+    assertThat(refusal(withKey("ec.key"))).contains("contains no RSA key");
   }
 
   private static TlsSettings withKey(String name) {

@@ -24,17 +24,17 @@ final class ClassNames {
         throw new IllegalArgumentException("sample " + row + " has no class");
       }
       if (!name.strip().equals(name)) {
-        throw refused(row, name, "has blanks around it");
+        throw refused(row, name, "has leading or trailing whitespace");
       }
       char[] text = name.toCharArray();
       if (areNumbers
           ? NumberText.isMissingNumber(text, 0, text.length)
           : NumberText.isMissing(text, 0, text.length)) {
-        throw refused(row, name, "stands for a gap in tables: choose another name");
+        throw refused(row, name, "denotes a missing value in tables: choose another name");
       }
       String plain = plain(name);
       if (plain != null && !plain.equals(name)) {
-        throw refused(row, name, "is the number " + plain + ": write it so");
+        throw refused(row, name, "is the number " + plain + ": use that spelling");
       }
     }
   }

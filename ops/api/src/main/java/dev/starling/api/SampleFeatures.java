@@ -24,7 +24,7 @@ final class SampleFeatures {
       String columns =
           schema.columns().stream().map(FeatureColumn::name).collect(Collectors.joining(", "));
       throw new IllegalArgumentException(
-          "no column " + unknown.iterator().next() + ": there are " + columns);
+          "no column " + unknown.iterator().next() + ": the columns are " + columns);
     }
     float[] features = new float[schema.features()];
     int at = 0;
@@ -51,6 +51,6 @@ final class SampleFeatures {
       return number.doubleValue();
     }
     throw new IllegalArgumentException(
-        "column " + column.name() + " holds numbers, was given '" + cell + "'");
+        "column " + column.name() + " is numeric, but was given '" + cell + "'");
   }
 }

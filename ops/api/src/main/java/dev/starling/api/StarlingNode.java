@@ -126,7 +126,7 @@ public final class StarlingNode implements AutoCloseable {
   private void run(LongRunningNode node) {
     try {
       node.run();
-      address.completeExceptionally(new IllegalStateException("the node has ended"));
+      address.completeExceptionally(new IllegalStateException("the node has shut down"));
     } catch (InterruptedException | RuntimeException | Error fault) {
       address.completeExceptionally(fault);
     }

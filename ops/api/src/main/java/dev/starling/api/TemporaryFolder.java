@@ -22,13 +22,14 @@ final class TemporaryFolder implements AutoCloseable {
     try {
       folder = new TemporaryFolder(Files.createTempDirectory("starling-training"));
     } catch (IOException fault) {
-      throw new StarlingException("no folder for a training: " + fault.getMessage(), fault);
+      throw new StarlingException(
+          "cannot create a temporary directory for training: " + fault.getMessage(), fault);
     }
     try {
       Runtime.getRuntime().addShutdownHook(folder.atExit);
     } catch (IllegalStateException ending) {
       folder.delete();
-      throw new StarlingException("this JVM is about to end", ending);
+      throw new StarlingException("the JVM is shutting down", ending);
     }
     return folder;
   }

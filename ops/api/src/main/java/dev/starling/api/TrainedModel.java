@@ -66,7 +66,7 @@ public final class TrainedModel {
     List<FeatureColumn> columns = saved.description().data().columns();
     if (features.length != columns.size()) {
       throw new IllegalArgumentException(
-          "a sample has " + columns.size() + " columns, was given " + features.length);
+          "a sample must have " + columns.size() + " columns, but has " + features.length);
     }
     Map<String, Object> cells = new LinkedHashMap<>();
     for (int column = 0; column < features.length; column++) {
@@ -114,7 +114,7 @@ public final class TrainedModel {
       Files.writeString(folder.resolve("model.json"), ModelJson.write(saved.description()));
       NpyFile.write(folder.resolve("model.npy"), saved.theta());
     } catch (IOException | UncheckedIOException fault) {
-      throw new StarlingException(folder + " takes no model: " + fault.getMessage(), fault);
+      throw new StarlingException(folder + " cannot store the model: " + fault.getMessage(), fault);
     }
   }
 }

@@ -139,7 +139,7 @@ public final class Training {
     } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {
       result.completeExceptionally(
           interruption.isRequested()
-              ? new CancellationException("the training was stopped before it had a result")
+              ? new CancellationException("training was stopped before it had a result")
               : StarlingException.of(fault));
     } finally {
       over.complete(null);
@@ -175,7 +175,9 @@ public final class Training {
         listener.accept(progress);
       } catch (RuntimeException fault) {
         listeners.remove(listener);
-        LOG.warn("A listener of a training has failed and hears no more of it", fault);
+        LOG.warn(
+            "A training listener threw an exception and will receive no more progress" + " updates",
+            fault);
       }
     }
   }
@@ -194,7 +196,7 @@ public final class Training {
    */
   void abandon() {
     result.completeExceptionally(
-        new CancellationException("the node was closed before the training was over"));
+        new CancellationException("the node was closed before training finished"));
     // Without a stop request the cluster's other nodes would keep training.
     interruption.request();
     boolean wasInterrupted = false;
@@ -249,7 +251,9 @@ public final class Training {
     } catch (InterruptedException asked) {
       Thread.currentThread().interrupt();
       throw new StarlingException(
-          "interrupted while it waited for a training, which goes on until stop()", asked);
+          "interrupted while waiting for the result; training continues until stop() is"
+              + " called",
+          asked);
     } catch (ExecutionException fault) {
       throw StarlingException.of(fault.getCause());
     }

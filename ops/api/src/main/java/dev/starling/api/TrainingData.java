@@ -45,7 +45,9 @@ public abstract sealed class TrainingData {
     ClassNames.requirePlain(classes);
     if (classes.stream().distinct().count() == 1) {
       throw new IllegalArgumentException(
-          "all samples are of class '" + classes.get(0) + "': there is nothing to tell apart");
+          "all samples are of class '"
+              + classes.get(0)
+              + "': classification needs at least two classes");
     }
     return new InMemory(features, List.copyOf(classes), "classification");
   }
@@ -82,7 +84,8 @@ public abstract sealed class TrainingData {
     for (int column = 0; column < features[0].length; column++) {
       int at = column;
       if (Arrays.stream(features).allMatch(row -> Float.isNaN(row[at]))) {
-        throw new IllegalArgumentException("feature " + column + " is a gap (NaN) in all samples");
+        throw new IllegalArgumentException(
+            "feature " + column + " is missing (NaN) in all samples");
       }
     }
   }
@@ -90,13 +93,15 @@ public abstract sealed class TrainingData {
   private static void requireRow(int sample, float[] features, int width) {
     if (features.length != width || width == 0) {
       throw new IllegalArgumentException(
-          "sample %d has %d features, and sample 0 has %d: all need the same, at least one"
+          ("sample %d has %d features, and sample 0 has %d: all samples need the same"
+                  + " number, at least one")
               .formatted(sample, features.length, width));
     }
     for (int feature = 0; feature < width; feature++) {
       if (Float.isInfinite(features[feature])) {
         throw new IllegalArgumentException(
-            "feature %d of sample %d is infinite: give a number, or NaN for a gap"
+            ("feature %d of sample %d is infinite: use a finite number, or NaN for a"
+                    + " missing value")
                 .formatted(feature, sample));
       }
     }
@@ -163,7 +168,8 @@ public abstract sealed class TrainingData {
         for (int feature = 0; feature < features[sample].length; feature++) {
           if (Float.isNaN(features[sample][feature])) {
             throw new IllegalArgumentException(
-                "feature %d of sample %d is a gap (NaN), which data.missing = refuse refuses"
+                ("feature %d of sample %d is missing (NaN), which data.missing = refuse"
+                        + " does not allow")
                     .formatted(feature, sample));
           }
         }

@@ -237,13 +237,15 @@ class StarlingNodeTest {
   void shouldRefuseSamplesThatATableWouldChange() {
     float[][] rows = {{1}, {2}};
     assertThatThrownBy(() -> TrainingData.ofClasses(rows, List.of("a", "NA")))
-        .hasMessage("the class 'NA' of sample 1 stands for a gap in tables: choose another name");
+        .hasMessage(
+            "the class 'NA' of sample 1 denotes a missing value in tables: choose"
+                + " another name");
     assertThatThrownBy(() -> TrainingData.ofClasses(rows, List.of("1.0", "2")))
-        .hasMessageContaining("write it so");
+        .hasMessageContaining("use that spelling");
     assertThatThrownBy(() -> TrainingData.ofClasses(rows, List.of("a ", "b")))
         .hasMessageContaining("blanks");
     assertThatThrownBy(() -> TrainingData.ofNumbers(new float[][] {{Float.NaN}}, new double[] {1}))
-        .hasMessageContaining("feature 0 is a gap (NaN) in all samples");
+        .hasMessageContaining("feature 0 is missing (NaN) in all samples");
   }
 
   @Test
@@ -262,6 +264,6 @@ class StarlingNodeTest {
     rows[1][0] = Float.NaN;
     TrainingPlan plan = TrainingPlan.of(TrainingData.ofClasses(rows, List.of("a", "b")));
     assertThatThrownBy(() -> node.train(plan.set("data.missing", "refuse")))
-        .hasMessageContaining("feature 0 of sample 1 is a gap");
+        .hasMessageContaining("feature 0 of sample 1 is missing");
   }
 }

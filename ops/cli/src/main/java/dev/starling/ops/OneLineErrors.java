@@ -59,7 +59,7 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
     boolean option = typed.startsWith("-");
     boolean command = !option && !fault.getCommandLine().getSubcommands().isEmpty();
     String kind =
-        option ? "unknown option " : command ? "unknown command " : "nothing is expected at ";
+        option ? "unknown option " : command ? "unknown command " : "unexpected argument ";
     String near = fault.getSuggestions().stream().findFirst().orElse("");
     if (near.isEmpty() && option) {
       near = subcommands.optionNear(typed, fault.getCommandLine());

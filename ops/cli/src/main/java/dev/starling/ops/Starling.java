@@ -32,10 +32,10 @@ import picocli.CommandLine.ScopeType;
     versionProvider = VersionLines.class,
     footer = {
       "",
-      "STARLING_JAVA_OPTS gives more options to Java, such as -Xmx4g; STARLING_CLASSPATH names"
-          + " where models of your own are (class:NAME).",
+      "STARLING_JAVA_OPTS passes options to Java, such as -Xmx4g. STARLING_CLASSPATH"
+          + " adds your own models and algorithms (class:NAME) to the class path.",
       "",
-      "Begin with: starling train"
+      "Get started with: starling train"
     })
 public final class Starling implements Runnable {
   private static final String LOG_STACK = "starling.log.stack";
@@ -47,13 +47,13 @@ public final class Starling implements Runnable {
   @Option(
       names = "--debug",
       scope = ScopeType.INHERIT,
-      description = "Shows where an error came from.")
+      description = "Prints the stack trace of an error.")
   private boolean debug;
 
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,
-      description = "Says more of what goes on, and of what came of it.")
+      description = "Prints more log messages and a more detailed summary.")
   private boolean verbose;
 
   private Starling(Console console) {

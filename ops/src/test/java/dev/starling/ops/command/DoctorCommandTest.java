@@ -21,9 +21,10 @@ class DoctorCommandTest {
           Capture.of("doctor", "--bind", "127.0.0.1", "--port", "" + taken.getLocalPort());
       assertThat(answer.exit()).isEqualTo(ExitCode.ENVIRONMENT);
       assertThat(answer.out().lines())
-          .anyMatch(line -> line.matches("fault +control port +tcp .* cannot be had: .*; .*ss -.*"))
+          .anyMatch(
+              line -> line.matches("fault +control port +tcp .* is not available: .*; .*ss -.*"))
           .anyMatch(line -> line.matches("fault +address +127.0.0.1 cannot be reached .*"))
-          .anyMatch(line -> line.matches("ok +nd4j +its native code loads.*"));
+          .anyMatch(line -> line.matches("ok +nd4j +native libraries load.*"));
     }
   }
 

@@ -38,7 +38,7 @@ class RecordedLearnerTest {
         .isEqualTo(ExitCode.OK);
     assertThat(replay.out())
         .startsWith("learner 2: ")
-        .contains("all equal, and θ and the versions bit by bit");
+        .contains("all equal; θ and the versions are bit-identical");
   }
 
   @Test
@@ -59,7 +59,7 @@ class RecordedLearnerTest {
     Files.write(recording, Arrays.copyOf(bytes, bytes.length / 2));
     Capture replay = Capture.of("replay", run.toString());
     assertThat(replay.code()).isEqualTo(1);
-    assertThat(replay.out()).contains("equal so far, but the recording breaks off there");
+    assertThat(replay.out()).contains("equal so far, but the recording is truncated");
   }
 
   private Path record(String... keys) {
@@ -73,7 +73,7 @@ class RecordedLearnerTest {
     }
     Capture train = Capture.of(arguments.toArray(String[]::new));
     assertThat(train.exit()).as(train.err()).isEqualTo(ExitCode.OK);
-    assertThat(train.err()).doesNotContain("breaks off");
+    assertThat(train.err()).doesNotContain("is truncated");
     return run;
   }
 }

@@ -28,7 +28,8 @@ class StopCommandTest {
       nodes.await(first, "ward-1", "ward-2");
       Capture unknown = stop(first, "--node", "ward-3");
       assertThat(unknown.exit()).isEqualTo(ExitCode.USAGE);
-      assertThat(unknown.err()).contains("there is no node 'ward-3'; there are: ward-1, ward-2");
+      assertThat(unknown.err())
+          .contains("there is no node 'ward-3'; the nodes are: ward-1, ward-2");
 
       Capture left = stop(second, "--node", "ward-2");
       assertThat(left.exit()).as(left.err()).isEqualTo(ExitCode.OK);
@@ -39,7 +40,7 @@ class StopCommandTest {
           .isEqualTo(NodeEnd.LEFT);
 
       assertThat(stop(first, "--node", "ward-1").out())
-          .contains("asked node ward-1 to end, the last of its cluster");
+          .contains("asked node ward-1 to shut down; it is the last node of its cluster");
       assertThat(first.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS))
           .isEqualTo(NodeEnd.LEFT);
     }

@@ -99,7 +99,7 @@ final class LanCluster implements AutoCloseable {
     node.awaitWord("submit a run with", START_SECONDS);
     nodes.put(machine, node);
     // The media driver of one that was killed here keeps the port for some seconds.
-    if (!node.log().contains(" is taken: ")) {
+    if (!node.log().contains(" is in use: ")) {
       slowestStartNs = Math.max(slowestStartNs, SystemNanoClock.INSTANCE.nanoTime() - beganNs);
     }
     return node;

@@ -51,7 +51,7 @@ public final class BenchRun {
     String head =
         String.join("\n", machine.lines())
             + String.format(
-                "%nmedian (least to most) of %d rounds of %s s, in turn%n",
+                "%nmedian (min to max) of %d interleaved rounds of %s s%n",
                 pace.rounds(), Amount.text(pace.seconds()));
     show(head, table, out);
     for (Benchmark benchmark : benchmarks) {

@@ -23,7 +23,7 @@ final class BenchTable {
               "  %-26s %-30s %s",
               line.contender(),
               line.figure().text(),
-              isFirst ? verdict(result) : "starling / it " + line.ratio().text()));
+              isFirst ? verdict(result) : "starling / this " + line.ratio().text()));
       isFirst = false;
       text.setLength(text.toString().stripTrailing().length());
       text.append(System.lineSeparator());

@@ -79,7 +79,7 @@ final class ChildJvm implements AutoCloseable {
       process.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
     } catch (IOException gone) {
-      throw new UncheckedIOException(name + " takes no orders any more" + where(), gone);
+      throw new UncheckedIOException(name + " no longer accepts commands" + where(), gone);
     }
   }
 
@@ -90,12 +90,12 @@ final class ChildJvm implements AutoCloseable {
       do {
         line = answers.readLine();
         if (line == null) {
-          throw new IllegalStateException(name + " ended before it answered" + where());
+          throw new IllegalStateException(name + " exited before it responded" + where());
         }
       } while (!line.startsWith(Orders.ANSWER));
       return line.substring(Orders.ANSWER.length());
     } catch (IOException fault) {
-      throw new UncheckedIOException(name + " does not answer" + where(), fault);
+      throw new UncheckedIOException(name + " does not respond" + where(), fault);
     }
   }
 

@@ -85,7 +85,7 @@ final class ChildStart implements Contender {
       throw new UncheckedIOException(fault);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + name + " was started", interrupted);
+      throw new IllegalStateException("interrupted while starting " + name, interrupted);
     }
   }
 
@@ -102,7 +102,7 @@ final class ChildStart implements Contender {
     }
     int code = process.waitFor();
     if (code != 0) {
-      throw new IllegalStateException(line + " ended with code " + code + ": " + last);
+      throw new IllegalStateException(line + " exited with code " + code + ": " + last);
     }
     return ((answered == 0 ? CLOCK.nanoTime() : answered) - begun) / NANOS;
   }

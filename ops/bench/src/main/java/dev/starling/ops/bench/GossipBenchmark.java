@@ -32,7 +32,7 @@ final class GossipBenchmark implements Benchmark {
             "steps/s of both, each with a push mixed",
             () -> contenders(data, hidden, pace),
             new Target.Both(new Target.ShareOf(GlooGroup.NAME, 3), new Target.ShareOf(SILENT, 0.8)),
-            "the step itself; beside it a check, a copy, a check and a mix of the whole model"));
+            "the SGD step, plus two finiteness checks, a copy and a mix of the whole" + " model"));
   }
 
   private static List<Contender> contenders(GeneratedImages.Shape data, int hidden, Pace pace) {

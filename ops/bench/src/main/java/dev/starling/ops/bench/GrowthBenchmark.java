@@ -36,7 +36,7 @@ final class GrowthBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "many learners beside few, in virtual time on one core: softmax "
+    return "scaling with the number of learners, in virtual time on one core: softmax "
         + FEATURES
         + "-"
         + CLASSES
@@ -56,7 +56,7 @@ final class GrowthBenchmark implements Benchmark {
             FLAT,
             (n, data) -> new Grown(n, data, 1, 1),
             List.of(),
-            "models and versions that no longer lie in the cache"),
+            "cache misses on models and version vectors"),
         comparison(
             ALONE,
             "pushes/s",
@@ -64,7 +64,8 @@ final class GrowthBenchmark implements Benchmark {
             FLAT,
             (n, data) -> new Grown(n, data, NEVER, 1),
             List.of(last(sizes), sizes[0]),
-            "the same, and up to 1,024 learners a version for each"),
+            "cache misses, and version vectors with one entry per learner up to 1,024"
+                + " learners"),
         comparison(
             LAW,
             "updates/s",
@@ -80,7 +81,8 @@ final class GrowthBenchmark implements Benchmark {
             0,
             (n, data) -> new HeapOfLearners(label(n), last(sizes), crowd(n, 1, 1), data),
             List.of(),
-            "versions, one for each learner up to 1,024 and for 64 beyond"),
+            "version vectors: one entry per learner up to 1,024 learners, and 64"
+                + " entries above that"),
         comparison(
             "version engine",
             "events/s",
@@ -88,7 +90,7 @@ final class GrowthBenchmark implements Benchmark {
             ENGINE_FALL,
             (n, data) -> new VersionEngine(label(n), n),
             List.of(),
-            "the rows: 256 kB in all fit the second cache, 256 MB fit none"));
+            "the version rows: 256 kB in total fit the L2 cache, 256 MB fit no cache"));
   }
 
   /** Creates a contender from a learner count and the shared data set. */

@@ -79,7 +79,7 @@ final class GrowthCurves {
 
     void axes(StringBuilder body, Iterable<Integer> sizes) {
       BenchPlot.text(
-          body, LEFT, top - HEAD / 2, "cost over that among " + fewest + " learners", "bold");
+          body, LEFT, top - HEAD / 2, "cost relative to " + fewest + " learners", "bold");
       for (int n : sizes) {
         line(body, x(n), y(0), x(n), y(highest));
         BenchPlot.text(

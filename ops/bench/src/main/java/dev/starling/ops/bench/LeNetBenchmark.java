@@ -27,7 +27,7 @@ final class LeNetBenchmark implements Benchmark {
             "samples/s",
             () -> contenders(pace),
             new Target.ShareOf(TorchSteps.NAME, 1),
-            "the products of matrices, of which DL4J makes those of the way forward twice"));
+            "matrix multiplications; DL4J computes those of the forward pass twice"));
   }
 
   private static List<Contender> contenders(Pace pace) {

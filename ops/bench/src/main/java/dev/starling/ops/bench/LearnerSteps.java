@@ -78,12 +78,12 @@ final class LearnerSteps implements Contender {
   private static final class Deaf implements LearnerEffects {
     @Override
     public void push(int peer) {
-      throw new IllegalStateException("a learner alone has no peer " + peer);
+      throw new IllegalStateException("a single learner has no peer " + peer);
     }
 
     @Override
     public void send(PeerMessage message) {
-      throw new IllegalStateException("a learner alone has nobody to send to");
+      throw new IllegalStateException("a single learner has no peer to send to");
     }
 
     @Override

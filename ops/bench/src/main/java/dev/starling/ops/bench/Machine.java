@@ -29,7 +29,7 @@ record Machine(String processor, String system, String java, String kernels, Str
         Runtime.getRuntime().availableProcessors() + " × " + processorName(),
         property("os.name") + " " + property("os.version") + " " + property("os.arch"),
         property("java.version") + " (" + property("java.vendor") + ")",
-        System.getenv().getOrDefault("OPENBLAS_CORETYPE", "of its choice"),
+        System.getenv().getOrDefault("OPENBLAS_CORETYPE", "auto-detected"),
         commitOfTree());
   }
 

@@ -34,7 +34,7 @@ final class NodeBenchmark implements Benchmark {
                     node(run, done -> done.steps() / done.seconds()),
                     new BareTraining(run, HARMONIC)),
             new Target.ShareOf(BareTraining.NAME, 0.95),
-            "the steps and mixes themselves; beside them clocks, frames, a mailbox per step"),
+            "the SGD steps and mixes, plus clocks, frames and one mailbox run per step"),
         new Comparison(
             "heap allocated by the lanes",
             "bytes/update",

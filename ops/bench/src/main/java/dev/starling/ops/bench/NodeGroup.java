@@ -121,7 +121,7 @@ final class NodeGroup implements AutoCloseable {
       rates = tryRun(order, keys, seconds);
     }
     return rates.orElseThrow(
-        () -> new IllegalStateException("each node should have one learner, and has not"));
+        () -> new IllegalStateException("expected exactly one learner on each node"));
   }
 
   /** Measures one run; returns empty unless every node had exactly one learner. */

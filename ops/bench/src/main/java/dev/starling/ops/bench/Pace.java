@@ -17,7 +17,7 @@ record Pace(int rounds, int warmups, double seconds, boolean small) {
   Pace {
     if (rounds < 1 || !(seconds > 0)) {
       throw new IllegalArgumentException(
-          "a benchmark takes at least one round of more than 0 s, was asked for "
+          "a benchmark needs at least one round of more than 0 s, but was given "
               + rounds
               + " of "
               + seconds

@@ -49,7 +49,7 @@ final class RoundsBenchmark implements Benchmark {
           return all;
         },
         new Target.ShareOf(GlooGroup.NAME, LEAD),
-        "the step itself, and turns of processes that wait for each other");
+        "the SGD step, and context switches between processes that wait for each other");
   }
 
   /** Starling's contender: learners that step as fast as the synchronous rounds allow. */

@@ -43,7 +43,7 @@ final class SgdBenchmark implements Benchmark {
         "samples/s",
         () -> contenders(hidden, batch, pace),
         target(batch),
-        "the products of matrices, which OpenBLAS computes, and the gathering of the samples");
+        "matrix multiplications in OpenBLAS, and gathering the mini-batch");
   }
 
   private static Target target(int batch) {

@@ -14,25 +14,26 @@ final class StartBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "from a command to its answer, and to the first update; with the start script";
+    return "start-up time through the launcher, until a command responds and until the first"
+        + " update";
   }
 
   @Override
   public List<Comparison> comparisons(Pace pace) {
     if (pace.small()) {
-      return List.of(comparison("a JVM", 1, ChildStart.bareJava(), "its start"));
+      return List.of(comparison("a JVM", 1, ChildStart.bareJava(), "JVM start-up"));
     }
     return List.of(
         comparison(
             "--help",
             HELP_SECONDS,
             ChildStart.help(),
-            "the steps of the start script; the build has written the text"),
+            "the launcher script; the help text is generated at build time"),
         comparison(
             "train, until each of 16 learners has made its first update",
             UPDATE_SECONDS,
             ChildStart.training(),
-            "loading Akka and BLAS, and the steps by which a node joins its cluster"));
+            "loading Akka and BLAS, and joining the cluster"));
   }
 
   private static Comparison comparison(String name, double target, ChildStart own, String limit) {

@@ -49,8 +49,9 @@ final class TorchScript implements AutoCloseable {
       }
     }
     System.err.println(
-        "SKIPPED: PyTorch is not measured beside it, since no Python here can import torch. Install it"
-            + " (Debian: python3-torch and libopenblas0-pthread), or name its Python in "
+        "SKIPPED: the PyTorch baseline, because no Python on this machine can import"
+            + " torch. Install it (Debian: python3-torch and libopenblas0-pthread), or set a"
+            + " Python that has it in "
             + PYTHON
             + ".");
     return List.of();
@@ -110,7 +111,8 @@ final class TorchScript implements AutoCloseable {
       process.getOutputStream().write((seconds + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
     } catch (IOException fault) {
-      throw new UncheckedIOException(version + " takes no orders: " + fault.getMessage(), fault);
+      throw new UncheckedIOException(
+          version + " does not accept commands: " + fault.getMessage(), fault);
     }
   }
 
@@ -118,11 +120,11 @@ final class TorchScript implements AutoCloseable {
     try {
       String answer = answers.readLine();
       if (answer == null) {
-        throw new IllegalStateException(version + " ended before it answered");
+        throw new IllegalStateException(version + " exited before it responded");
       }
       return Double.parseDouble(answer);
     } catch (IOException fault) {
-      throw new UncheckedIOException(version + " does not answer: " + fault.getMessage(), fault);
+      throw new UncheckedIOException(version + " does not respond: " + fault.getMessage(), fault);
     }
   }
 

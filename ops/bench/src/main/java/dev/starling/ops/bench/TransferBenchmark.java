@@ -15,7 +15,8 @@ final class TransferBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "models between the learners of two JVMs over IPC, mixed, both ways at once";
+    return "model throughput between two JVMs over IPC, including mixing, in both directions"
+        + " at once";
   }
 
   @Override
@@ -29,7 +30,7 @@ final class TransferBenchmark implements Benchmark {
               () -> contenders(each, pace),
               new Target.Both(
                   new Target.ShareOf(BARE, 0.85), new Target.ShareOf(PeerPair.ARTERY, 20)),
-              "the media driver, which lets a publication go on; then copy, check, scale and add"));
+              "the media driver's flow control; then copy, check, scale and add"));
     }
     return comparisons;
   }

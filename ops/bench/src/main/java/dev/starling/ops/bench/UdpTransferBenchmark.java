@@ -15,7 +15,8 @@ final class UdpTransferBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "models between the learners of two JVMs over UDP on the loopback, mixed, both ways";
+    return "model throughput between two JVMs over loopback UDP, including mixing, in both"
+        + " directions";
   }
 
   @Override

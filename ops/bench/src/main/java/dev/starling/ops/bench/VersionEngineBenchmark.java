@@ -26,11 +26,9 @@ final class VersionEngineBenchmark implements Benchmark {
         comparison(
             pace.size(FEW, 100),
             20e6,
-            "drawing clocks, sender and receiver: the rows lie in the cache"),
+            "sampling event times, senders and receivers; the rows fit in the cache"),
         comparison(
-            pace.size(MANY, 1_000),
-            3.5e6,
-            "far memory, from which each event needs two rows of 64 bytes"));
+            pace.size(MANY, 1_000), 3.5e6, "cache misses: each event reads two rows of 64 bytes"));
   }
 
   private static Comparison comparison(int learners, double target, String limit) {

@@ -13,12 +13,13 @@ import picocli.CommandLine.Parameters;
 /** {@code starling algorithms}: lists the training algorithms and their settings. */
 @Command(
     name = "algorithms",
-    header = "Lists the algorithms by which learners learn from each other.",
+    header = "Lists the training algorithms and their settings.",
     description = {
       "",
-      "For each: when learners mix, what one of them sends per update, what it needs of the graph,"
-          + " its source, and its settings with their defaults. 'starling train --algorithm NAME'"
-          + " trains with it. draco, fresh-gradient, stardust and buffered are our own rules, not"
+      "Shows for each algorithm when learners mix their models, what a learner sends"
+          + " per update, the requirements on the topology, the paper, and the settings with"
+          + " their defaults. Select one with 'starling train --algorithm NAME'. draco,"
+          + " fresh-gradient, stardust and buffered are Starling's own algorithms, not"
           + " implementations of papers.",
       ""
     },

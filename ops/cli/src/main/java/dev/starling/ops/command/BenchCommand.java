@@ -17,12 +17,13 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "bench",
-    header = "Measures how fast Starling is on this machine, beside what bounds it.",
+    header = "Benchmarks Starling on this machine against baselines.",
     description = {
       "",
-      "Every figure is measured in turn with the others of its contest (A B A B …), and what counts"
-          + " is their ratio, in the median over the rounds with its spread: absolute figures are as"
-          + " good as the machine is quiet. The names are those that \"starling bench list\" gives.",
+      "The variants of a benchmark are measured in alternation (A B A B …). The main"
+          + " result is their ratio, as the median and range over the rounds; absolute"
+          + " figures depend on the machine's load. 'starling bench list' lists the"
+          + " benchmarks.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -36,27 +37,28 @@ public final class BenchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "Benchmarks to run, or list. Default: all")
+      description = "Benchmarks to run, or 'list'. Default: all")
   private List<String> names;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "How often each is measured, beside warm-up. Default: ${DEFAULT-VALUE}",
+      description = "Measurements per variant, excluding warm-up. Default: ${DEFAULT-VALUE}",
       defaultValue = "5")
   private int rounds;
 
   @Option(
       names = "--seconds",
       paramLabel = "S",
-      description = "How long one measurement takes. Default: ${DEFAULT-VALUE}",
+      description = "Duration of one measurement in seconds. Default: ${DEFAULT-VALUE}",
       defaultValue = "1")
   private double seconds;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Where bench.txt, bench.csv and bench.svg go. Default: ${DEFAULT-VALUE}",
+      description =
+          "Output directory for bench.txt, bench.csv and bench.svg. Default:" + " ${DEFAULT-VALUE}",
       defaultValue = "bench")
   private Path out;
 

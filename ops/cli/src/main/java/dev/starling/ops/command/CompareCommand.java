@@ -35,13 +35,14 @@ import picocli.CommandLine.Spec;
 /** {@code starling compare}: compares finished runs in a table and plots. */
 @Command(
     name = "compare",
-    header = "Puts finished runs side by side: one table, and their curves in one picture.",
+    header = "Compares finished runs in a table and plots their learning curves.",
     description = {
       "",
-      "Runs of 'starling train' and 'starling simulate' may be mixed. The table goes to standard"
-          + " output. The page holds the curves of all runs over each other, against updates,"
-          + " seconds and bytes, and all their figures; the picture is its first one. Both show the"
-          + " median learner (thick), the worst one (thin) and, of up to four runs, all (band).",
+      "Runs of 'starling train' and 'starling simulate' can be mixed. The table goes to"
+          + " standard output. The HTML page overlays the curves of all runs against updates,"
+          + " seconds and bytes, and lists their metrics; its first plot is also saved as an"
+          + " image. Plots show the median learner (thick line), the worst learner (thin"
+          + " line) and, for up to four runs, the range over all learners (band).",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -70,13 +71,14 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "RUN",
       arity = "1..*",
       description =
-          "Two to eight finished runs: directories, or short names as 'starling runs' takes them.")
+          "Two to eight finished runs, as directories or as the short names of"
+              + " 'starling runs'.")
   private List<Path> typed;
 
   @Option(
       names = "--x",
       paramLabel = "updates|seconds|bytes",
-      description = "What the first picture is drawn against. Default: ${DEFAULT-VALUE}",
+      description = "X axis of the first plot. Default: ${DEFAULT-VALUE}",
       defaultValue = "updates")
   private XAxis axis;
 
@@ -84,8 +86,8 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR|FILE.html",
       description =
-          "Where page and picture (PNG and SVG) go; the page alone, when it ends in .html. Default:"
-              + " ${DEFAULT-VALUE}",
+          "Output directory for the page and the plot (PNG and SVG). If the name ends"
+              + " in .html, only the page is written. Default: ${DEFAULT-VALUE}",
       defaultValue = "comparison")
   private Path out;
 
@@ -107,7 +109,7 @@ public final class CompareCommand implements Callable<Integer> {
     if (typed.size() < RUNS_MIN || typed.size() > RUNS_MAX) {
       throw new ParameterException(
           spec.commandLine(),
-          "comparing takes "
+          "compare needs "
               + RUNS_MIN
               + " to "
               + RUNS_MAX
@@ -156,7 +158,8 @@ public final class CompareCommand implements Callable<Integer> {
       console
           .people()
           .println(
-              "starling: no picture, because this Java cannot draw ("
+              "starling: no plot was written, because this Java cannot render graphics"
+                  + " ("
                   + cannotDraw
                   + "): install fontconfig and a font");
       return;
@@ -166,7 +169,7 @@ public final class CompareCommand implements Callable<Integer> {
         .println(
             plot.isPresent()
                 ? "page        " + (alone ? out : page)
-                : "starling: no picture, because no run has a curve to show");
+                : "starling: no plot was written, because no run has a learning curve");
   }
 
   private String command() {

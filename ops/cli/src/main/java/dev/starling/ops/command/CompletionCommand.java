@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** {@code starling completion}: prints a tab-completion script for bash and zsh. */
 @Command(
     name = CompletionCommand.NAME,
-    header = "Prints a script that lets bash and zsh complete commands and options.",
+    header = "Prints a shell completion script for bash and zsh.",
     mixinStandardHelpOptions = true,
     versionProvider = VersionLines.class,
     footer = {

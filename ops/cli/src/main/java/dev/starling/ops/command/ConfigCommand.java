@@ -11,11 +11,12 @@ import picocli.CommandLine.Command;
 /** {@code starling config}: prints every key that a configuration file or {@code --set} accepts. */
 @Command(
     name = "config",
-    header = "Prints every key of a run's configuration with its default and what it does.",
+    header = "Prints every configuration key with its default and description.",
     description = {
       "",
-      "The output is a configuration file that changes nothing: copy what you want to change into a"
-          + " file of your own for 'starling train --config FILE', or name single keys with --set.",
+      "The output is a valid configuration file that contains the defaults. Copy the"
+          + " keys that you want to change to your own file for 'starling train --config"
+          + " FILE', or set single keys with --set.",
       ""
     },
     mixinStandardHelpOptions = true,

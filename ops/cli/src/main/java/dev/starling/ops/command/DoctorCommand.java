@@ -27,12 +27,12 @@ import picocli.CommandLine.Option;
 /** {@code starling doctor}: checks whether this machine can run a node. */
 @Command(
     name = "doctor",
-    header = "Checks whether this machine can run a node, and says what to do where it cannot.",
+    header = "Checks whether this machine can run a node, and suggests fixes.",
     description = {
       "",
-      "One line for each check: ok; warning, with which a node runs worse than it could; or fault,"
-          + " with which none would run or be reached. Nothing is changed. Ends with 4 when there"
-          + " is a fault.",
+      "Prints one line per check: ok, warning (a node would run less well than it"
+          + " could) or fault (a node could not start or could not be reached). Changes"
+          + " nothing. Exits with code 4 if there is a fault.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -49,14 +49,16 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--bind",
       paramLabel = "HOST",
-      description = "The address that other nodes shall reach. Default: none, all are listed")
+      description =
+          "Address at which other nodes will reach this machine. Default: list all" + " addresses")
   private String bind;
 
   @Option(
       names = "--port",
       paramLabel = "N",
       description =
-          "TCP port of the control plane; frames take the next one, over UDP. Default: "
+          "TCP port of the control plane; the data plane uses the next port, over UDP."
+              + " Default: "
               + NodePorts.DEFAULT_CONTROL,
       defaultValue = "" + NodePorts.DEFAULT_CONTROL)
   private int port;
@@ -65,13 +67,14 @@ public final class DoctorCommand implements Callable<Integer> {
       names = "--lanes",
       paramLabel = "N",
       description =
-          "Threads that run learners. Default: one per core but one, or as many as the transport has room for")
+          "Number of worker threads (lanes) that run learners. Default: cores minus"
+              + " one, or fewer if the transport buffers do not fit")
   private Integer lanes;
 
   @Option(
       names = "--aeron-directory",
       paramLabel = "DIR",
-      description = "Where the media driver keeps its files. Default: /dev/shm")
+      description = "Directory for the files of Aeron's media driver. Default: /dev/shm")
   private Path driverParent;
 
   @Option(

@@ -25,12 +25,12 @@ import picocli.CommandLine.Parameters;
 /** {@code starling evaluate}: evaluates a saved model on a data set. */
 @Command(
     name = "evaluate",
-    header = "Tells how well a saved model does on data.",
+    header = "Evaluates a saved model on a data set.",
     description = {
       "",
-      "By the samples that its run held out, or by any other data with the columns that it knows,"
-          + " in any order. They are read as those of the run were: at the same scale, with the"
-          + " same classes.",
+      "Uses the run's held-out data, or any other data that contains the model's"
+          + " columns in any order. The data is preprocessed as in training, with the same"
+          + " scaling and classes.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -48,14 +48,20 @@ public final class EvaluateCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "MODEL",
       description =
-          "A run directory, its model.npy or model.json, one of its models/, or the zip of its"
-              + " page.")
+          "A run directory, its model.npy or model.json, a file in its models/, or the"
+              + " zip file from its live page.")
   private Path file;
 
-  @Option(names = "--data", paramLabel = "SOURCE", description = "As for 'starling train'.")
+  @Option(
+      names = "--data",
+      paramLabel = "SOURCE",
+      description = "Data source, as for 'starling train'.")
   private String data;
 
-  @Option(names = "--model", paramLabel = "MODEL", description = "As for 'starling train'.")
+  @Option(
+      names = "--model",
+      paramLabel = "MODEL",
+      description = "Model architecture, as for 'starling train'.")
   private String model;
 
   @Option(names = "--seed", paramLabel = "N", description = "The seed of the run.")
@@ -64,26 +70,29 @@ public final class EvaluateCommand implements Callable<Integer> {
   @Option(
       names = "--target",
       paramLabel = "COLUMN",
-      description = "Of another file: the column to tell, where it is called otherwise there.")
+      description =
+          "For another data file: the target column, if its name differs from the one in"
+              + " training.")
   private String target = "";
 
   @Option(
       names = "--header",
       paramLabel = "yes|no",
-      description = "Of another file: whether its first row names the columns.")
+      description = "For another data file: whether its first row is a header.")
   private String header = "";
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Of another file: the encoding of its text, where letters look wrong.")
+      description = "For another data file: its character encoding, if the detected one is wrong.")
   private String encoding = "";
 
   @Option(
       names = "--part",
       paramLabel = "train|validation|test",
       description =
-          "Which part of the data. Default: test, and all rows of a file that is not the run's.")
+          "Set to evaluate on. Default: the test set, or all rows of a file that the"
+              + " run did not use.")
   private DataPart part;
 
   @Option(
@@ -97,7 +106,8 @@ public final class EvaluateCommand implements Callable<Integer> {
       names = "--step-size",
       paramLabel = "SIZE",
       description =
-          "Also tells how curved the loss is, and how many learners are worth it that add steps of this size to one model.")
+          "Also reports the curvature of the loss, and how many learners can usefully"
+              + " add steps with this learning rate to one model.")
   private Double stepSize;
 
   public EvaluateCommand(Console console) {
@@ -111,7 +121,7 @@ public final class EvaluateCommand implements Callable<Integer> {
       throw new IllegalArgumentException("--step-size must be above 0, was " + stepSize);
     }
     if (stepSize != null && format == OutputFormat.JSON) {
-      throw new IllegalArgumentException("--step-size answers in words: leave --format json out");
+      throw new IllegalArgumentException("--step-size has only text output: remove --format json");
     }
     String source =
         data == null
@@ -149,8 +159,8 @@ public final class EvaluateCommand implements Callable<Integer> {
             curvature.largest() > 0
                 ? """
                 curvature   %s
-                            where learners add whole steps of %s to one model, as with draco:
-                            more than %s of them gain nothing, and more than %s diverge
+                            if learners add full steps with learning rate %s to one model (as in draco),
+                            more than %s learners bring no gain, and more than %s diverge
                             learners that average their models have no such limit"""
                     .formatted(
                         NumberFormats.compact(curvature.largest()),
@@ -158,7 +168,7 @@ public final class EvaluateCommand implements Callable<Integer> {
                         NumberFormats.count(
                             (long) Math.max(1, curvature.maxUsefulLearners(stepSize))),
                         NumberFormats.count((long) curvature.maxStableLearners(stepSize)))
-                : "curvature   none can be measured at this model");
+                : "curvature   cannot be measured for this model");
   }
 
   private void print(String kind, DataSet samples, ModelScore score) {

@@ -61,7 +61,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     SavedModel model = SavedModel.open(wanted.file());
     if (wanted.model() != null && !wanted.model().equals(model.description().model())) {
       throw new IllegalArgumentException(
-          "--model %s, but %s is %s: leave --model out"
+          "--model is %s, but %s is %s: remove --model"
               .formatted(wanted.model(), wanted.file(), model.description().model()));
     }
     return withSamples(wanted, model, run);
@@ -81,7 +81,8 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
   private static EvaluatedModel withSamples(
       Wanted wanted, SavedModel model, Optional<Path> config) {
     if (config.isEmpty() && wanted.data() == null) {
-      throw new IllegalArgumentException(wanted.file() + " lies in no run directory: name --data");
+      throw new IllegalArgumentException(
+          wanted.file() + " is not in a run directory: specify --data");
     }
     List<String> overrides = new ArrayList<>();
     override(overrides, TrainKeyOption.MODEL, model.kind());
@@ -117,7 +118,8 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
       case TEST -> heldOut.test();
       case TRAIN ->
           throw new IllegalArgumentException(
-              "--part train: each node trained on data of its own, which are not here");
+              "--part train: each node trained on its own local data, which is not"
+                  + " available here");
     };
   }
 
@@ -126,7 +128,8 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     if (config.isEmpty() && (wanted.data() == null || wanted.model() == null)) {
       throw new IllegalArgumentException(
           wanted.file()
-              + " lies in no run directory: name --data and --model, as they were in training");
+              + " is not in a run directory: specify the --data and --model used in"
+              + " training");
     }
     List<String> overrides = new ArrayList<>();
     override(overrides, TrainKeyOption.DATA, wanted.data());

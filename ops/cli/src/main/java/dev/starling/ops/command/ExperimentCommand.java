@@ -25,12 +25,12 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "experiment",
-    header = "Runs an experiment in virtual time and holds it against theory.",
+    header = "Runs an experiment in virtual time and compares it with theory.",
     description = {
       "",
-      "An experiment is a file that states a claim, what would refute it, and what to sweep. Each"
-          + " run adds its row as it ends, so an experiment that was stopped goes on where it was"
-          + " when it is started again.",
+      "An experiment file states a claim, the criteria that would refute it, and a"
+          + " parameter sweep. Each run's result is saved when the run ends, so an"
+          + " interrupted experiment resumes when it is started again.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -54,8 +54,9 @@ public final class ExperimentCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME|FILE|list|all",
       description =
-          "A bundled experiment, a file, 'list' to see what is bundled, or 'all' to run what does"
-              + " not take hours and put the results on one page.")
+          "A bundled experiment, a file, 'list' to list the bundled experiments, or"
+              + " 'all' to run all but those that take hours and collect the results on one"
+              + " page.")
   private String name;
 
   @Option(
@@ -67,20 +68,23 @@ public final class ExperimentCommand implements Callable<Integer> {
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "Runs at every point; what the file says when it is left out.")
+      description = "Number of seeds per point of the sweep. Default: the file's setting.")
   private Integer seeds;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "Runs at a time (default: ${DEFAULT-VALUE}); results do not depend on it.",
+      description =
+          "Number of parallel runs; results do not depend on it. Default: ${DEFAULT-VALUE}",
       defaultValue = "2")
   private int jobs;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Where the results go (default: runs/NAME; of all, a directory each in runs).")
+      description =
+          "Output directory. Default: runs/NAME; with 'all', one directory per experiment"
+              + " in runs.")
   private Path out;
 
   public ExperimentCommand(Console console) {
@@ -117,7 +121,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       console.result().println();
     }
     Path page = ResultsPage.write(directory, ExperimentCatalogue.quickNames());
-    console.result().println("all on one page: " + page);
+    console.result().println("combined report: " + page);
   }
 
   private Experiment open(String nameOrFile) {

@@ -20,11 +20,12 @@ import picocli.CommandLine.Option;
 /** {@code starling local}: trains one run on a temporary cluster of JVMs on this machine. */
 @Command(
     name = "local",
-    header = "Trains on a cluster of several JVMs of this machine, which ends with the run.",
+    header = "Trains on a temporary cluster of several JVMs on this machine.",
     description = {
       "",
-      "Takes the options of starling train. Each JVM is a node as starling node starts one, with a"
-          + " log of its own in the run directory; none outlives this command.",
+      "Takes the options of 'starling train'. Each JVM is a node like those of"
+          + " 'starling node' and writes its own log to the run directory. All JVMs exit with"
+          + " this command.",
       ""
     },
     abbreviateSynopsis = true,
@@ -48,7 +49,7 @@ public final class LocalCommand implements Callable<Integer> {
       names = "--jvms",
       paramLabel = "N",
       defaultValue = "2",
-      description = "How many JVMs. Default: ${DEFAULT-VALUE}.")
+      description = "Number of JVMs. Default: ${DEFAULT-VALUE}.")
   private int jvms;
 
   public LocalCommand(Console console, Interruption interruption) {

@@ -37,13 +37,13 @@ import picocli.CommandLine.Option;
 /** {@code starling node}: runs one node of a long-running cluster until it is stopped. */
 @Command(
     name = "node",
-    header = "Starts a node of a cluster, which stays and takes part in every run.",
+    header = "Starts a long-running cluster node, which takes part in every run.",
     description = {
       "",
-      "All nodes can have the same list of nodes to --join, and may start in any order. Or the"
-          + " first has none and forms the cluster, and every other joins it by any node that is"
-          + " there. Runs are then submitted with starling train --cluster HOST:PORT, from any"
-          + " machine that the nodes can reach.",
+      "Give all nodes the same --join list and start them in any order. Alternatively,"
+          + " start the first node without --join to form the cluster, and let each other"
+          + " node join through any member. Then submit runs with 'starling train --cluster"
+          + " HOST:PORT' from any machine that the nodes can reach.",
       ""
     },
     abbreviateSynopsis = true,
@@ -59,7 +59,8 @@ import picocli.CommandLine.Option;
       "  starling node --discover lab",
       "  starling status --cluster 10.0.0.1",
       "",
-      "Ctrl-C lets the node leave: its learners go on elsewhere. Pressed again it ends at once."
+      "Ctrl-C leaves the cluster gracefully and moves the node's learners to other"
+          + " nodes. A second Ctrl-C exits immediately."
     })
 public final class NodeCommand implements Callable<Integer> {
   private final Console console;
@@ -69,23 +70,24 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--bind",
       paramLabel = "HOST[:PORT]",
       description =
-          "Address of this machine that the other nodes can reach, and perhaps what --port says."
-              + " Default: the one by which it reaches others.")
+          "Address at which other nodes reach this machine, optionally with the port of"
+              + " --port. Default: the address that this machine uses to reach others.")
   private String bind;
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       defaultValue = "" + NodePorts.DEFAULT_CONTROL,
-      description = "TCP port of the control plane; 0 takes a free one. Default: ${DEFAULT-VALUE}.")
+      description =
+          "TCP port of the control plane; 0 selects a free port. Default: ${DEFAULT-VALUE}.")
   private int port;
 
   @Option(
       names = "--data-port",
       paramLabel = "PORT",
       description =
-          "UDP port at which models of other machines arrive; 0 takes a free one. Default: the"
-              + " port after --port.")
+          "UDP port of the data plane, which receives models from other machines; 0"
+              + " selects a free port. Default: the port after --port.")
   private Integer dataPort;
 
   @Option(
@@ -93,9 +95,9 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "HOST[:PORT]",
       split = ",",
       description =
-          "Nodes of the cluster to join, with commas between them; one of them has to answer. When"
-              + " this node is in the list too, it waits for the others, and forms the cluster with"
-              + " them once more than half of the list is there.")
+          "Comma-separated seed nodes of the cluster to join; at least one must"
+              + " respond. If this node is in the list, it waits for the others and forms the"
+              + " cluster once a majority of the list is up.")
   private List<String> joins = List.of();
 
   @Option(
@@ -115,19 +117,20 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--lanes",
       paramLabel = "N",
       description =
-          "Threads that run learners. Default: one per core but one, or as many as the transport has room for.")
+          "Number of worker threads (lanes) that run learners. Default: cores minus"
+              + " one, or fewer if the transport buffers do not fit.")
   private Integer lanes;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Where this node finds data. For runs with data.placement = local: a folder with one"
-              + " labelled set (train-images-idx3-ubyte and train-labels-idx1-ubyte, or one .csv,"
-              + " .libsvm or .svm file) that only this node trains on. This trusts whoever"
-              + " submits runs: the models can reveal single rows. For all runs: where the file or folder that"
-              + " data.source names is looked for, by its own name, when it is not where the run"
-              + " says.")
+          "This node's data directory. With data.placement = local, it holds one"
+              + " labelled data set (train-images-idx3-ubyte and train-labels-idx1-ubyte, or"
+              + " one .csv, .libsvm or .svm file) that only this node trains on. You must"
+              + " trust whoever submits runs, because models can reveal individual rows. In"
+              + " any run, if the path in data.source does not exist on this node, its file"
+              + " name is looked up in this directory.")
   private Path data;
 
   @Option(
@@ -142,10 +145,10 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "stop|continue",
       defaultValue = "stop",
       description =
-          "When nodes cannot reach each other: stop lets the larger part go on (of two equal ones"
-              + " that with the lowest address) and the other wait until it can join again;"
-              + " continue lets each go on alone, until the smaller part can join the larger again."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Behaviour in a network partition (split brain). stop: the majority continues"
+              + " (in a tie, the side with the lowest address) and the other side waits until"
+              + " it can rejoin. continue: both sides continue until the smaller one can"
+              + " rejoin the larger. Default: ${DEFAULT-VALUE}.")
   private OnSplit onSplit;
 
   @Option(
@@ -153,22 +156,24 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "BYTES",
       defaultValue = "" + DataPlane.DEFAULT_UDP_MTU_BYTES,
       description =
-          "Largest packet to another machine, from 512 to 65504; more is faster where the network"
-              + " takes it (8192 with jumbo frames). Default: ${DEFAULT-VALUE}.")
+          "Maximum size of a UDP packet to another machine, from 512 to 65504. Larger"
+              + " packets are faster if the network supports them (8192 with jumbo frames)."
+              + " Default: ${DEFAULT-VALUE}.")
   private int mtu;
 
   @Option(
       names = "--aeron-directory",
       paramLabel = "DIR",
-      description = "Where the media driver keeps its files. Default: /dev/shm where there is one.")
+      description =
+          "Directory for the files of Aeron's media driver. Default: /dev/shm if it exists.")
   private Path aeronDirectory;
 
   @Option(
       names = "--discover",
       paramLabel = "NAME",
       description =
-          "Finds the other nodes that were started with this name on the same network, and is found"
-              + " by them; the name is that of the cluster.")
+          "Discovers, by multicast DNS, the nodes on the local network that were"
+              + " started with the same NAME. NAME is also the cluster name.")
   private String discover;
 
   @Mixin private TlsOptions tls;
@@ -180,7 +185,9 @@ public final class NodeCommand implements Callable<Integer> {
   @Option(
       names = "--ends-with-input",
       hidden = true,
-      description = "Ends when standard input does: so a child outlives no parent.")
+      description =
+          "Exits when standard input closes, so that a child process cannot outlive its"
+              + " parent.")
   private boolean endsWithInput;
 
   public NodeCommand(Console console, Interruption interruption) {
@@ -200,8 +207,7 @@ public final class NodeCommand implements Callable<Integer> {
       return run(settings(cluster, List.of()));
     }
     if (port == 0) {
-      throw new IllegalArgumentException(
-          "--discover needs a --port that others can be told: not 0");
+      throw new IllegalArgumentException("--discover needs a fixed --port to announce, not 0");
     }
     try (NearbyNodes nearby = NearbyNodes.find(discover, new HostPort(host(), port), console)) {
       return run(settings(discover, nearby.seeds()));
@@ -244,7 +250,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
     if (port != NodePorts.DEFAULT_CONTROL && port != typed.port()) {
       throw new IllegalArgumentException(
-          "--bind " + typed + " and --port " + port + " name two ports: leave one away");
+          "--bind " + typed + " and --port " + port + " specify different ports: remove one");
     }
     port = typed.port();
   }
@@ -255,7 +261,9 @@ public final class NodeCommand implements Callable<Integer> {
     }
     if (!LocalAddress.canBind(bind)) {
       throw new IllegalArgumentException(
-          "--bind " + bind + " is not an address of this machine: starling doctor lists those");
+          "--bind "
+              + bind
+              + " is not an address of this machine: starling doctor lists its addresses");
     }
     return bind;
   }

@@ -28,12 +28,12 @@ import picocli.CommandLine.Parameters;
 /** {@code starling predict}: runs inference with a saved model on each row of a file. */
 @Command(
     name = "predict",
-    header = "Tells what a saved model says of each row of a file.",
+    header = "Runs inference with a saved model on each row of a file.",
     description = {
       "",
-      "Writes every row with the model's prediction and, of classes, the probability of each."
-          + " Columns are matched by name, in any order; the model passes over others, and the"
-          + " column that it tells may be absent.",
+      "Writes each row with the model's prediction and, for classification, the"
+          + " probability of each class. Columns are matched by name, in any order. Extra"
+          + " columns are ignored, and the target column may be absent.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -42,8 +42,9 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  starling predict runs/20261120-071500-seed7 new.csv",
-      "  starling predict runs/20261120-071500-seed7 new.csv --out told.csv",
-      "  starling predict runs/20261120-071500-seed7 neu.csv --out told.csv --decimal comma",
+      "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv",
+      "  starling predict runs/20261120-071500-seed7 new.csv --out predictions.csv"
+          + " --decimal comma",
       "  zcat log.csv.gz | starling predict model.npy - --format json",
       "",
       "Other programs can use the run's model.onnx instead."
@@ -58,8 +59,8 @@ public final class PredictCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "MODEL",
       description =
-          "A run directory, its model.npy or model.json, one of its models/, or the zip of its"
-              + " page.")
+          "A run directory, its model.npy or model.json, a file in its models/, or the"
+              + " zip file from its live page.")
   private Path model;
 
   @Parameters(
@@ -71,13 +72,15 @@ public final class PredictCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Writes there when all rows are told, instead of on standard output.")
+      description =
+          "Writes to FILE instead of standard output; the file appears once all rows are"
+              + " predicted.")
   private Path out;
 
   @Option(
       names = "--format",
       paramLabel = "csv|json",
-      description = "json: an object for each row, one a line. Default: csv",
+      description = "json: one object per row (JSON Lines). Default: csv",
       defaultValue = "csv")
   private Predictions.Format format;
 
@@ -85,21 +88,21 @@ public final class PredictCommand implements Callable<Integer> {
       names = "--decimal",
       paramLabel = "point|comma",
       description =
-          "comma: writes decimal commas, and semicolons between columns, as many spreadsheets in"
-              + " Europe have them. Default: point",
+          "comma: writes decimal commas and semicolon-separated columns, as many"
+              + " European spreadsheets expect. Default: point",
       defaultValue = "point")
   private DecimalMark decimal;
 
   @Option(
       names = "--header",
       paramLabel = "yes|no",
-      description = "Whether the first row names the columns, where that is in doubt.")
+      description = "Whether the first row is a header. Default: detected.")
   private String header = "";
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "The encoding of the text, where letters look wrong.")
+      description = "Character encoding of the file, if the detected one is wrong.")
   private String encoding = "";
 
   public PredictCommand(Console console) {
@@ -110,7 +113,7 @@ public final class PredictCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     if (format == Predictions.Format.JSON && decimal == DecimalMark.COMMA) {
       throw new IllegalArgumentException(
-          "--decimal comma is for tables: numbers in JSON have a point");
+          "--decimal comma applies only to CSV: JSON numbers always use a decimal point");
     }
     JvmFlags.require();
     SavedModel saved = SavedModel.open(model);

@@ -37,13 +37,14 @@ final class RecordedLearner {
                 () ->
                     new IllegalArgumentException(
                         directory.root()
-                            + " is a run in real time without a recording: replay takes what"
-                            + " 'starling train --record LEARNER' or 'starling simulate' leaves"));
+                            + " is a real-time run without a recording: replay needs a"
+                            + " run of 'starling train --record LEARNER' or 'starling"
+                            + " simulate'"));
     InputReplay.Result result = replay(recording, config.describe(runId));
     console
         .result()
         .println(
-            "learner %d: %s inputs fed again, %s effects compared: %s"
+            "learner %d: %s inputs replayed, %s effects compared: %s"
                 .formatted(
                     result.learner(),
                     NumberFormats.count(result.inputs()),
@@ -68,7 +69,7 @@ final class RecordedLearner {
       return result.difference();
     }
     return result.complete()
-        ? "all equal, and θ and the versions bit by bit"
-        : "equal so far, but the recording breaks off there";
+        ? "all equal; θ and the versions are bit-identical"
+        : "equal so far, but the recording is truncated";
   }
 }

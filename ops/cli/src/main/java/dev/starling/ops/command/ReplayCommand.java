@@ -29,19 +29,19 @@ import picocli.CommandLine.Parameters;
 /** {@code starling replay}: checks that a simulated run or a recorded learner is reproducible. */
 @Command(
     name = "replay",
-    header = "Runs a simulated run, or a recorded learner, again and compares.",
+    header = "Replays a simulated run or a recorded learner and verifies the result.",
     description = {
       "",
-      "Reads the configuration in the directory of a run of 'starling simulate', runs it again"
-          + " without writing anything, and compares both hashes: that of the trace (times, peers,"
-          + " versions) must be equal on every machine, that of the parameters on the same kind of"
+      "For a run of 'starling simulate', reruns the stored configuration without"
+          + " writing files and compares two hashes. The trace hash (times, peers, versions)"
+          + " must match on every machine; the parameter hash must match on the same kind of"
           + " processor.",
       "",
-      "Of a run of 'starling train --record LEARNER' it feeds what was recorded to a fresh learner"
-          + " in virtual time, and compares every effect in its order and, bit by bit, the model at"
-          + " the end.",
+      "For a run of 'starling train --record LEARNER', feeds the recorded inputs to a"
+          + " new learner in virtual time, compares its effects in order, and checks that the"
+          + " final model is bit-identical.",
       "",
-      "Exit code 0 when all is equal, 1 when something differs.",
+      "Exits with code 0 if everything matches, and 1 otherwise.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -74,7 +74,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     Optional<RunHashes> hashes = RunHashes.read(directory);
     if (hashes.isEmpty()) {
-      throw new IllegalArgumentException(directory.versions() + " holds no hashes to compare with");
+      throw new IllegalArgumentException(
+          directory.versions() + " contains no hashes to compare with");
     }
     VirtualOutcome again = again(directory, first);
     if (interruption.isRequested()) {
@@ -102,8 +103,8 @@ public final class ReplayCommand implements Callable<Integer> {
       console
           .people()
           .println(
-              "starling: the same pushes, other models: another processor, BLAS library or model"
-                  + " code than then");
+              "starling: the trace matches but the parameters differ: the processor,"
+                  + " BLAS library or model code differs from the original run");
     }
     return trace && parameters;
   }

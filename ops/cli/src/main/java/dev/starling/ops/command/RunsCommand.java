@@ -36,12 +36,12 @@ import picocli.CommandLine.ScopeType;
 /** {@code starling runs}: lists, shows and removes stored runs. */
 @Command(
     name = "runs",
-    header = "Lists the runs that are kept here, the newest first; shows and removes them.",
+    header = "Lists, shows and removes stored runs, newest first.",
     description = {
       "",
-      "A run is called by its directory's name, or by any part of that which no other has, such as"
-          + " the time in it. 'result' is the accuracy of the learner in the middle on the test"
-          + " part, or R² where a number is predicted.",
+      "Refer to a run by its directory name or by any unique part of that name, such as"
+          + " the time. 'result' is the median learner's accuracy on the test set, or R² for"
+          + " regression.",
       ""
     },
     synopsisSubcommandLabel = "[COMMAND]",
@@ -63,14 +63,14 @@ public final class RunsCommand implements Callable<Integer> {
       names = "--in",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "The folder that holds the directories of the runs. Default: runs")
+      description = "Directory that contains the run directories. Default: runs")
   private Path folder = RunStore.DEFAULT;
 
   @Option(
       names = "--format",
       paramLabel = "text|json",
       scope = ScopeType.INHERIT,
-      description = "json: for other programs, with the keys of summary.json.")
+      description = "json: machine-readable output with the keys of summary.json.")
   private OutputFormat format = OutputFormat.TEXT;
 
   public RunsCommand(Console console, Interruption interruption) {
@@ -95,14 +95,14 @@ public final class RunsCommand implements Callable<Integer> {
   /** Prints the results of one run as they were printed at its end. */
   @Command(
       name = "show",
-      header = "Prints the results of a run again.",
+      header = "Prints the summary of a stored run.",
       mixinStandardHelpOptions = true,
       versionProvider = VersionLines.class)
   int show(
       @Parameters(
               paramLabel = "RUN",
               arity = "0..1",
-              description = "Name of the run, or a part of it. Default: the newest one.")
+              description = "Name of the run, or a unique part of it. Default: the newest run.")
           String name,
       @Mixin WebOption web)
       throws InterruptedException {
@@ -139,19 +139,20 @@ public final class RunsCommand implements Callable<Integer> {
   /** Removes the directories of runs. */
   @Command(
       name = "rm",
-      header = "Removes runs, with their models and all else in their directories.",
+      header = "Deletes runs, including their models and all other files in their directories.",
       mixinStandardHelpOptions = true,
       versionProvider = VersionLines.class)
   int remove(
       @Parameters(
               paramLabel = "RUN",
               arity = "1..*",
-              description = "Names of the runs, or parts of the time in them, such as 182433.")
+              description = "Names of the runs, or parts of their timestamps, such as 182433.")
           List<String> names,
       @Option(
               names = "--force",
               description =
-                  "Also those that have not finished: see to it that no cluster trains them.")
+                  "Also deletes unfinished runs. Make sure that no cluster is still"
+                      + " training them.")
           boolean force) {
     List<StoredRun> runs = names.stream().distinct().map(this::removable).distinct().toList();
     runs.stream().filter(StoredRun::isUnderWay).findFirst().ifPresent(this::refuseUnderWay);
@@ -178,14 +179,16 @@ public final class RunsCommand implements Callable<Integer> {
 
   private void refuseUnderWay(StoredRun run) {
     throw new IllegalArgumentException(
-        run.directory() + " is in use: a process trains or follows this run; end that first");
+        run.directory()
+            + " is in use: a process is training or following this run; stop that process"
+            + " first");
   }
 
   private void refuse(StoredRun run) {
     throw new IllegalArgumentException(
         run.directory()
-            + " has no results: a cluster may train it, or it can perhaps go on (starling train"
-            + " --resume); --force removes it all the same");
+            + " has no results: a cluster may still be training it, or it may be"
+            + " resumable (starling train --resume); use --force to remove it anyway");
   }
 
   private Path newest() {

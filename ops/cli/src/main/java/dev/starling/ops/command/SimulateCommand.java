@@ -18,17 +18,19 @@ import picocli.CommandLine.Mixin;
 /** {@code starling simulate}: runs the same training as {@code train}, but in virtual time. */
 @Command(
     name = "simulate",
-    header = "Trains as 'starling train' does, in virtual time: deterministic, with any network.",
+    header = "Trains in a deterministic discrete-event simulation, with a configurable network.",
     description = {
       "",
-      "Takes the options and the file of 'starling train' and leaves the same kind of run"
-          + " directory. The learners are the same too; only their clocks and the network between"
-          + " them are simulated, so that a run depends on its configuration alone and not on the"
-          + " machine. The same configuration gives the same trace hash everywhere, and the same"
-          + " parameter hash on the same kind of processor.",
+      "Takes the options and configuration file of 'starling train' and writes the same"
+          + " kind of run directory. The learners run the same code; only their clocks and"
+          + " the network are simulated (virtual time), so the result depends on the"
+          + " configuration and not on the machine. The same configuration gives the same"
+          + " trace hash everywhere, and the same parameter hash on the same kind of"
+          + " processor.",
       "",
-      "The keys virtual.* and network.* say what only a simulated run can be asked for, such as"
-          + " latency, bandwidth and loss; churn.mean-up lets learners come and go at random.",
+      "The keys virtual.* and network.* apply only to simulations and set, for example,"
+          + " latency, bandwidth and packet loss. churn.mean-up makes learners leave and"
+          + " return at random.",
       ""
     },
     abbreviateSynopsis = true,
@@ -42,8 +44,8 @@ import picocli.CommandLine.Mixin;
       "  starling simulate --set network.latency=exponential:0.02 --set network.loss=0.1",
       "  starling simulate --seconds 60 --set churn.mean-up=20s --set churn.mean-down=5s",
       "",
-      "Ctrl-C ends training and writes the results; pressed again it ends everything.",
-      "All keys of a configuration: starling config"
+      "Ctrl-C stops training and writes the results. A second Ctrl-C exits immediately.",
+      "List all configuration keys with: starling config"
     })
 public final class SimulateCommand implements Callable<Integer> {
   private final Console console;
@@ -60,7 +62,8 @@ public final class SimulateCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (options.isResume()) {
       throw new IllegalArgumentException(
-          "--resume is for starling train; a simulated run can be had again: starling replay");
+          "--resume applies only to starling train; to repeat a simulated run, use"
+              + " starling replay");
     }
     TrainRequest request = options.request(console);
     request
@@ -71,7 +74,9 @@ public final class SimulateCommand implements Callable<Integer> {
     if (request.config().recordedLearner().isPresent()) {
       console
           .people()
-          .println("starling: record.learner has no effect: a simulated run is replayed whole");
+          .println(
+              "starling: record.learner has no effect: a simulated run is replayed in full"
+                  + " from its configuration");
     }
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
     return new TrainingRun(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code starling status}: shows the state of a long-running cluster and its current run. */
 @Command(
     name = "status",
-    header = "Shows the nodes of a cluster and how their run stands.",
+    header = "Shows the nodes of a cluster and the progress of its run.",
     abbreviateSynopsis = true,
     mixinStandardHelpOptions = true,
     versionProvider = VersionLines.class)
@@ -32,13 +32,13 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Mixin private ClusterOption cluster;
 
-  @Option(names = "--watch", description = "Shows it again every second, until Ctrl-C.")
+  @Option(names = "--watch", description = "Refreshes every second until Ctrl-C.")
   private boolean watch;
 
   @Option(
       names = "--format",
       paramLabel = "text|json",
-      description = "json: for other programs; with --watch a line each second.",
+      description = "json: machine-readable output; with --watch, one line per second.",
       defaultValue = "text")
   private OutputFormat format;
 

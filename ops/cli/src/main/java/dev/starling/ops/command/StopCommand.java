@@ -19,11 +19,12 @@ import picocli.CommandLine.Option;
 /** {@code starling stop}: stops the run or the nodes of a long-running cluster. */
 @Command(
     name = "stop",
-    header = "Ends the run of a cluster, or its nodes.",
+    header = "Stops a cluster's run, or shuts down its nodes.",
     description = {
       "",
-      "Without options the run that is under way ends as if its time were up, with its results."
-          + " With --node or --all-nodes nodes leave, and their processes end.",
+      "Without options, stops the current run as if it had reached its time limit; the"
+          + " run still produces results. With --node or --all-nodes, nodes leave the cluster"
+          + " and their processes exit.",
       ""
     },
     abbreviateSynopsis = true,
@@ -40,10 +41,12 @@ public final class StopCommand implements Callable<Integer> {
     @Option(
         names = "--node",
         paramLabel = "NAME",
-        description = "Lets this node leave, and waits until it has; the run goes on without it.")
+        description =
+            "Removes this node gracefully and waits until it has left; the run continues"
+                + " without it.")
     private String node = "";
 
-    @Option(names = "--all-nodes", description = "Ends the whole cluster, and a run with it.")
+    @Option(names = "--all-nodes", description = "Shuts down the whole cluster and stops its run.")
     private boolean allNodes;
   }
 
@@ -62,15 +65,15 @@ public final class StopCommand implements Callable<Integer> {
         say(
             "asked "
                 + (status.nodes().size() == 1 ? "the node" : status.nodes().size() + " nodes")
-                + " to end"
+                + " to shut down"
                 + (status.runId().isEmpty() ? "" : ", with the results of run " + status.runId()));
       } else if (!what.node.isEmpty()) {
         letLeave(nodeCalled(what.node, status), status, client);
       } else if (status.runId().isEmpty()) {
-        say("no run is under way");
+        say("no run is in progress");
       } else {
         client.endRun(status.runId());
-        say("asked run " + status.runId() + " to end");
+        say("asked run " + status.runId() + " to stop");
       }
       return ExitCode.OK.number();
     }
@@ -83,7 +86,7 @@ public final class StopCommand implements Callable<Integer> {
             .findFirst();
     client.stopNodes(leaving.address());
     if (other.isEmpty()) {
-      say("asked node " + leaving.name() + " to end, the last of its cluster");
+      say("asked node " + leaving.name() + " to shut down; it is the last node of its cluster");
       return;
     }
     say("asked node " + leaving.name() + " to leave");
@@ -103,7 +106,7 @@ public final class StopCommand implements Callable<Integer> {
                 new IllegalArgumentException(
                     "there is no node '"
                         + name
-                        + "'; there are: "
+                        + "'; the nodes are: "
                         + String.join(
                             ", ", status.nodes().stream().map(NodeStatus::name).toList())));
   }

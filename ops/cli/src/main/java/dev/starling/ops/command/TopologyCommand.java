@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
 /** {@code starling topology}: lists the communication graphs, or analyzes how one of them mixes. */
 @Command(
     name = "topology",
-    header = "Lists the graphs over which learners gossip, or tells how one of them mixes.",
+    header = "Lists the gossip topologies, or analyses how fast one of them mixes.",
     description = {
       "",
-      "With the name of a graph: how many neighbours learners have, whether edges have a direction,"
-          + " how fast repeated averaging brings all models to one mean, and after how many rounds"
-          + " it is exact. 'starling train --topology GRAPH' trains on it.",
+      "Given a graph, shows its degrees, whether it is directed, how fast repeated"
+          + " averaging converges to the mean, and after how many rounds the mean is exact."
+          + " Train on it with 'starling train --topology GRAPH'.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -50,26 +50,29 @@ import picocli.CommandLine.Parameters;
 public final class TopologyCommand implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(arity = "0..1", paramLabel = "GRAPH", description = "As for 'starling train'.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "GRAPH",
+      description = "Topology, as for 'starling train --topology'.")
   private String name;
 
   @Option(
       names = "--learners",
       paramLabel = "N",
-      description = "How many learners it is for. Default: as in a run")
+      description = "Number of learners. Default: as for 'starling train'")
   private Integer learners;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "The seed of the run, by which some graphs are drawn. Default: as in a run")
+      description = "Seed for random graphs. Default: as for 'starling train'")
   private Long seed;
 
   @Option(
       names = "--exact",
       description =
-          "Refuses a graph that never meets the mean exactly, and names the nearest number of"
-              + " learners with which it does.")
+          "Fails if the graph never reaches the exact mean, and suggests the nearest"
+              + " number of learners for which it does.")
   private boolean mustBeExact;
 
   @Option(
@@ -83,7 +86,9 @@ public final class TopologyCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "FILE",
       description =
-          "Draws it, for up to " + GraphPlot.MOST_LEARNERS + " learners: FILE.svg or FILE.png.")
+          "Draws the graph, for up to "
+              + GraphPlot.MOST_LEARNERS
+              + " learners: FILE.svg or FILE.png.")
   private Path out;
 
   public TopologyCommand(Console console) {
@@ -140,6 +145,6 @@ public final class TopologyCommand implements Callable<Integer> {
     } catch (IOException fault) {
       throw new UncheckedIOException("cannot write " + out + ": " + fault.getMessage(), fault);
     }
-    console.people().println("picture     " + out);
+    console.people().println("plot        " + out);
   }
 }

@@ -33,13 +33,14 @@ import picocli.CommandLine.Option;
 /** {@code starling train}: runs training in this JVM or on a long-running cluster. */
 @Command(
     name = "train",
-    header = "Trains gossiping learners on real data and shows what came of it.",
+    header = "Trains a model with gossiping learners and reports the results.",
     description = {
       "",
-      "Each learner has its own model and its own part of the data, trains on its own clock, and"
-          + " pushes its model to a random peer, which mixes it in. There is no server and no"
-          + " barrier. Without options, 16 learners with very different data train a small network"
-          + " on fashion-mini, which is built in; it takes less than a minute.",
+      "Each learner has its own model and its own partition of the data. It trains"
+          + " asynchronously and pushes its model to a random peer, which mixes that model"
+          + " into its own. There is no server and no barrier. Without options, 16 learners"
+          + " with strongly non-IID data train a small network on the built-in fashion-mini"
+          + " data set, in less than a minute.",
       ""
     },
     abbreviateSynopsis = true,
@@ -61,8 +62,8 @@ import picocli.CommandLine.Option;
       "  starling train --seconds 3600 --set checkpoint.dir=checkpoints --out long",
       "  starling train --resume long",
       "",
-      "Ctrl-C ends training and writes the results; pressed again it ends everything.",
-      "All keys of a configuration: starling config"
+      "Ctrl-C stops training and writes the results. A second Ctrl-C exits immediately.",
+      "List all configuration keys with: starling config"
     })
 public final class TrainCommand implements Callable<Integer> {
   private final Console console;
@@ -83,7 +84,9 @@ public final class TrainCommand implements Callable<Integer> {
         names = "--cluster",
         paramLabel = "HOST[:PORT]",
         required = true,
-        description = "Trains on the standing cluster of this node, and fetches the results.")
+        description =
+            "Submits the run to the long-running cluster of this node, and downloads the"
+                + " results.")
     private String node;
 
     @Option(
@@ -100,9 +103,9 @@ public final class TrainCommand implements Callable<Integer> {
         names = "--seal",
         paramLabel = "on|off",
         description =
-            "Whether models are encrypted and signed on their way between machines. Default: on"
-                + " where the cluster has certificates. off is faster, for a network that you"
-                + " trust.")
+            "Authenticated encryption of models sent between machines. Default: on if"
+                + " the cluster uses TLS certificates. off is faster; use it only on a"
+                + " trusted network.")
     private Seal seal;
 
     ClusterClient connect(RunConfig config) {
@@ -110,8 +113,8 @@ public final class TrainCommand implements Callable<Integer> {
           tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
       if (seal == Seal.ON && identity.isEmpty()) {
         throw new IllegalArgumentException(
-            "--seal on needs a cluster with certificates: --tls-key, --tls-certificate and"
-                + " --tls-authority name yours");
+            "--seal on needs a cluster with TLS certificates: specify --tls-key,"
+                + " --tls-certificate and --tls-authority");
       }
       ClusterClient client =
           ClusterClient.connect(
@@ -170,11 +173,12 @@ public final class TrainCommand implements Callable<Integer> {
       RunEvent answer = trainer.takeUp();
       if (answer instanceof RunEvent.Unknown) {
         String unknown =
-            run + " is neither under way on this cluster nor the last one that ended there, and ";
+            run + " is neither the current nor the most recent run of this cluster, and ";
         return goOn(request, cluster, unknown);
       }
       if (answer instanceof RunEvent.Failed broken && request.run().checkpoints().isOn()) {
-        return goOn(request, cluster, run + " broke off there (" + broken.cause() + "), and ");
+        return goOn(
+            request, cluster, run + " failed on the cluster (" + broken.cause() + "), and ");
       }
       console
           .people()
@@ -183,8 +187,8 @@ public final class TrainCommand implements Callable<Integer> {
                   .formatted(
                       run,
                       answer instanceof RunEvent.Following
-                          ? "is under way: following it"
-                          : "has ended: fetching what came of it"));
+                          ? "is in progress: following it"
+                          : "has ended: downloading its results"));
       return train(request, trainer);
     }
   }
@@ -228,18 +232,19 @@ public final class TrainCommand implements Callable<Integer> {
     RunConfig config = request.config();
     if (request.timeline().isPresent()) {
       throw new IllegalArgumentException(
-          "--timeline is about the threads that run learners, and those are on the cluster's nodes:"
-              + " start one of them with --timeline");
+          "--timeline traces the worker threads, which run on the cluster's nodes:"
+              + " start one of the nodes with --timeline instead");
     }
     if (config.recordedLearner().isPresent()) {
       throw new IllegalArgumentException(
-          "--record writes down what a learner of this process hears: leave --cluster out");
+          "--record records only a learner of this process: remove --cluster");
     }
     Checkpoints saved = config.describe().checkpoints();
     if (saved.isOn() && !Path.of(saved.directory()).isAbsolute()) {
       throw new IllegalArgumentException(
-          ("checkpoint.dir = %s lies in the run directory, which is on this machine alone: with"
-                  + " --cluster name an absolute directory that all nodes see")
+          ("checkpoint.dir = %s is relative to the run directory, which exists only on"
+                  + " this machine: with --cluster, specify an absolute directory that all nodes"
+                  + " share")
               .formatted(saved.directory()));
     }
   }

@@ -56,22 +56,22 @@ final class Doctor {
                   .map(name -> "--add-opens=java.base/" + name + "=ALL-UNNAMED")
                   .collect(Collectors.joining(" ")));
     }
-    return Finding.ok("java", java.version() + ", with the flags that it needs");
+    return Finding.ok("java", java.version() + ", with the required flags");
   }
 
   private static Finding natives(Natives natives) {
     if (natives.blasThreads().isEmpty()) {
       return Finding.fault(
-          "nd4j", "its native code does not load: " + natives.fault(), natives.cache().remedy());
+          "nd4j", "the native libraries do not load: " + natives.fault(), natives.cache().remedy());
     }
     int threads = natives.blasThreads().getAsInt();
     return threads == 1
         ? Finding.ok(
             "nd4j",
-            "its native code loads from " + natives.cache().directory() + ", BLAS has 1 thread")
+            "native libraries load from " + natives.cache().directory() + ", BLAS has 1 thread")
         : Finding.warning(
             "nd4j",
-            "BLAS has " + threads + " threads, which take time from the lanes",
+            "BLAS has " + threads + " threads, which compete with the lanes for CPU time",
             "start it with bin/starling, which sets OPENBLAS_NUM_THREADS=1");
   }
 
@@ -82,7 +82,7 @@ final class Doctor {
           "processors",
           String.format(
               Locale.ROOT,
-              "%d, of which a control group allows %.2f: lanes beyond that are held up",
+              "%d, but the cgroup CPU limit is %.2f: additional lanes are throttled",
               processors.available(),
               limit),
           "give the container whole processors, or use --lanes " + Math.max(1, (int) limit));
@@ -90,14 +90,14 @@ final class Doctor {
     return processors.available() == 1
         ? Finding.warning(
             "processors",
-            "1: the lane shares it with all else, which leaves learners stale",
+            "1: the lane shares it with all other threads, which increases staleness",
             "use a machine or a container with 2 or more")
         : Finding.ok(
             "processors",
             processors.available()
-                + ": for up to "
+                + ": enough for "
                 + lanes(processors.available() - 1)
-                + " and the rest of the machine");
+                + " plus the rest of the system");
   }
 
   private static String lanes(int count) {
@@ -106,18 +106,18 @@ final class Doctor {
 
   private static Finding memory(Memory memory) {
     String sizes =
-        "%s, %s of it free; the Java heap may take %s"
+        "%s, %s free; maximum Java heap %s"
             .formatted(bytes(memory.total()), bytes(memory.available()), bytes(memory.maxHeap()));
     if (memory.maxHeap() > MAX_HEAP_SHARE * memory.total()) {
       return Finding.warning(
           "memory",
-          sizes + ", and models lie beside it",
+          sizes + ", and models need off-heap memory in addition",
           "give the heap half of the memory: STARLING_JAVA_OPTS=-Xmx"
               + Math.max(1, (memory.total() >> 20) / 2)
               + "m");
     }
     return memory.available() < MIN_AVAILABLE_BYTES
-        ? Finding.warning("memory", sizes, "end other programs, or use fewer learners")
+        ? Finding.warning("memory", sizes, "close other programs, or use fewer learners")
         : Finding.ok("memory", sizes);
   }
 
@@ -127,7 +127,8 @@ final class Doctor {
       return Finding.fault(
           subject,
           driver.parent() + ": " + driver.problem(),
-          "make it and let this user write to it, or name another with --aeron-directory");
+          "create it and make it writable for this user, or choose another with"
+              + " --aeron-directory");
     }
     TransportBudget budget = new TransportBudget(driver.available());
     LaneCount byDefault = LaneCount.of(budget, NODES, Math.max(1, processors.available() - 1));
@@ -139,10 +140,11 @@ final class Doctor {
           subject,
           "%s, a node of %s needs at least %d MiB".formatted(free, lanes(lanes), minimumMib(lanes)),
           (maxLanes == 0 ? "" : "use --lanes " + maxLanes + " or less, ")
-              + "enlarge it, or name another with --aeron-directory");
+              + "enlarge it, or choose another with --aeron-directory");
     }
     String plan =
-        "%s: a node runs %s with terms of %s, and %d such nodes here take %s"
+        ("%s: a node runs %s with term buffers of %s, and %d such nodes on this machine"
+                + " use %s")
             .formatted(
                 free,
                 lanes(lanes),
@@ -164,11 +166,11 @@ final class Doctor {
 
   private static Finding leftovers(Driver driver) {
     if (driver.leftovers().isEmpty()) {
-      return Finding.ok("leftovers", "none of drivers that have died");
+      return Finding.ok("leftovers", "no directories of dead media drivers");
     }
     return Finding.warning(
         "leftovers",
-        driver.leftovers().size() + " of drivers that have died take memory",
+        driver.leftovers().size() + " left by dead media drivers, still using memory",
         "rm -r "
             + driver.leftovers().stream().map(Object::toString).collect(Collectors.joining(" ")));
   }
@@ -179,14 +181,14 @@ final class Doctor {
     if (size.isEmpty()) {
       return Finding.warning(
           subject,
-          "there is no /dev/shm, so that the logs lie on a disk",
+          "there is no /dev/shm, so Aeron's log buffers are on disk",
           "mount -t tmpfs tmpfs /dev/shm");
     }
     int lanes = driver.lanes().orElse(1);
     return size.getAsLong() < TransportBudget.minimumBytes(NODES, lanes)
         ? Finding.warning(
             subject,
-            "/dev/shm is " + bytes(size.getAsLong()) + ", which the logs do not fit in",
+            "/dev/shm is " + bytes(size.getAsLong()) + ", too small for Aeron's log buffers",
             "start the container with --shm-size=" + minimumMib(lanes) + "m or more")
         : Finding.ok(subject, "/dev/shm is " + bytes(size.getAsLong()));
   }
@@ -195,17 +197,17 @@ final class Doctor {
     return driver.isRemovedAtLogout()
         ? Finding.warning(
             "logout",
-            "your last logout removes your files in /dev/shm from under a node that goes on",
-            "loginctl enable-linger, or name another directory with --aeron-directory")
-        : Finding.ok("logout", "leaves the driver's files alone");
+            "your last logout deletes your files in /dev/shm, even while a node is" + " using them",
+            "loginctl enable-linger, or choose another directory with --aeron-directory")
+        : Finding.ok("logout", "does not delete the media driver's files");
   }
 
   private static Finding clock(Optional<Boolean> synchronised) {
     String remedy =
-        "install chrony or systemd-timesyncd, since the exact staleness is off by the difference"
-            + " between clocks times the update rate";
+        "install chrony or systemd-timesyncd: the error of the exact staleness is the"
+            + " clock offset times the update rate";
     if (synchronised.isEmpty()) {
-      return Finding.warning("clock", "nothing here says whether it is synchronised", remedy);
+      return Finding.warning("clock", "synchronisation status unknown", remedy);
     }
     return synchronised.get()
         ? Finding.ok("clock", "synchronised")
@@ -214,12 +216,12 @@ final class Doctor {
 
   private static Finding openFiles(OptionalLong limit) {
     if (limit.isEmpty()) {
-      return Finding.ok("open files", "as many as there are");
+      return Finding.ok("open files", "unlimited");
     }
     return limit.getAsLong() < MIN_OPEN_FILES
         ? Finding.warning(
             "open files",
-            limit.getAsLong() + " at most, which many nodes may exceed",
+            limit.getAsLong() + " at most, which a large cluster may exceed",
             "ulimit -n 65536, or LimitNOFILE=65536 in the unit")
         : Finding.ok("open files", limit.getAsLong() + " at most");
   }

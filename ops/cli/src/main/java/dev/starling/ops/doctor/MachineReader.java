@@ -114,7 +114,7 @@ public final class MachineReader {
       }
       return new Driver(
           parent,
-          Files.isWritable(parent) ? "" : "this user must not write there",
+          Files.isWritable(parent) ? "" : "not writable by this user",
           wanted
               .bind()
               .map(host -> TransportBudget.ofSharedDriver(parent, wanted.cluster(), host))

@@ -28,7 +28,8 @@ final class NetworkChecks {
   }
 
   private static Finding buffer(String key, OptionalLong max, long needed) {
-    String remedy = "sysctl -w " + key + "=" + GOOD_BUFFER_BYTES + ", and a line in /etc/sysctl.d";
+    String remedy =
+        "sysctl -w " + key + "=" + GOOD_BUFFER_BYTES + ", and add the setting to /etc/sysctl.d";
     if (max.isEmpty()) {
       return Finding.warning(
           key, "cannot be read in this network namespace", "on the host: " + remedy);
@@ -48,8 +49,9 @@ final class NetworkChecks {
     }
     return Finding.fault(
         subject,
-        "%s %d cannot be had: %s".formatted(protocol, port, problem),
-        "choose another with --port (frames take the one after it); who has it: ss -lnp%s 'sport ="
+        "%s %d is not available: %s".formatted(protocol, port, problem),
+        ("choose another with --port (the data plane uses the next port); to find its"
+                    + " owner: ss -lnp%s 'sport =")
                 .formatted(protocol.charAt(0))
             + " :%d'".formatted(port));
   }
@@ -60,7 +62,7 @@ final class NetworkChecks {
         network.addresses().stream().filter(address -> !address.loopback()).toList();
     String others =
         reachable.isEmpty()
-            ? "this machine has no other: connect it to a network"
+            ? "this machine has no other address: connect it to a network"
             : "use "
                 + reachable.stream()
                     .map(address -> "--bind " + address.text() + " (" + address.device() + ")")
@@ -68,19 +70,21 @@ final class NetworkChecks {
     if (network.bind().isEmpty()) {
       return switch (reachable.size()) {
         case 0 ->
-            Finding.warning(subject, "only this machine reaches itself", "connect it to a network");
+            Finding.warning(
+                subject, "this machine has only loopback addresses", "connect it to a network");
         case 1 -> new Finding(Finding.Level.OK, subject, "others can reach this machine", others);
         default ->
             new Finding(
                 Finding.Level.OK,
                 subject,
-                reachable.size() + " addresses, of which the one of the nodes' network is right",
+                reachable.size() + " addresses; choose the one on the nodes' network",
                 others);
       };
     }
     String asked = network.bind().get();
     if (network.bindAddress().isEmpty()) {
-      return Finding.fault(subject, asked + " is no address and no name that is known", others);
+      return Finding.fault(
+          subject, asked + " is neither an IP address nor a known host name", others);
     }
     String bound = network.bindAddress().get();
     String name = bound.equals(asked) ? asked : asked + " (" + bound + ")";
@@ -89,7 +93,7 @@ final class NetworkChecks {
     }
     boolean here = network.addresses().stream().anyMatch(each -> each.text().equals(bound));
     return here
-        ? Finding.ok(subject, name + " is this machine's")
+        ? Finding.ok(subject, name + " is an address of this machine")
         : Finding.fault(subject, name + " is not an address of this machine", others);
   }
 
@@ -99,7 +103,7 @@ final class NetworkChecks {
       return new Finding(
           Finding.Level.OK,
           "firewall",
-          "neither ufw nor firewalld is at work",
+          "neither ufw nor firewalld is active",
           ("if nft filters input: nft add rule inet filter input tcp dport %d accept"
                   + " && nft add rule inet filter input udp dport %d accept")
               .formatted(controlPort, dataPort));
@@ -108,12 +112,12 @@ final class NetworkChecks {
       case UFW ->
           Finding.warning(
               "firewall",
-              "ufw is at work and may keep other nodes out",
+              "ufw is active and may block other nodes",
               "ufw allow %d/tcp && ufw allow %d/udp".formatted(controlPort, dataPort));
       case FIREWALLD ->
           Finding.warning(
               "firewall",
-              "firewalld is at work and may keep other nodes out",
+              "firewalld is active and may block other nodes",
               ("firewall-cmd --permanent --add-port=%d/tcp --add-port=%d/udp"
                       + " && firewall-cmd --reload")
                   .formatted(controlPort, dataPort));

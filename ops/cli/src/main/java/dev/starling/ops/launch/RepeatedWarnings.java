@@ -83,7 +83,7 @@ public final class RepeatedWarnings extends TurboFilter {
     logger
         .getLoggerContext()
         .getLogger(RepeatedWarnings.class)
-        .warn("came {} times by now: {}", said.times(), text);
+        .warn("repeated {} times so far: {}", said.times(), text);
     return FilterReply.DENY;
   }
 

@@ -70,8 +70,8 @@ public final class LocalCluster implements AutoCloseable {
       notes.add(
           String.format(
               Locale.ROOT,
-              "%d JVMs with %d %s each: up to %,d MB of heap each, and models and transport logs"
-                  + " beside it",
+              "%d JVMs with %d %s each: up to %,d MB of heap each, plus off-heap models"
+                  + " and transport buffers",
               jvms,
               each,
               each == 1 ? "lane" : "lanes",
@@ -84,11 +84,14 @@ public final class LocalCluster implements AutoCloseable {
             jvms * each
                 + " lanes on "
                 + cores
-                + " processors take time from each other: learners will be slower and staler than"
-                + " on machines of their own");
+                + " processors compete for CPU time: learners will be slower and staler"
+                + " than on separate machines");
       }
       if (jvms > learners) {
-        notes.add((jvms - learners) + " JVMs will host no learner: there are " + learners);
+        notes.add(
+            (jvms - learners)
+                + " JVMs will host no learner: the number of learners is "
+                + learners);
       }
       return new Plan(jvms, each, heapBytes, driverParent.toAbsolutePath(), notes);
     }

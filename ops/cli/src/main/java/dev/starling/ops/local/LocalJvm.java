@@ -75,10 +75,10 @@ public final class LocalJvm {
         }
       }
     } catch (IOException broken) {
-      into.println("its output broke off: " + broken.getMessage());
+      into.println("cannot read the node's output: " + broken.getMessage());
     } finally {
       ready.completeExceptionally(
-          new NodeException(name + " ended before it was ready: see " + log, null));
+          new NodeException(name + " exited before it was ready: see " + log, null));
     }
   }
 

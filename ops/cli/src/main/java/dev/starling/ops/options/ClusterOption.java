@@ -17,8 +17,8 @@ public final class ClusterOption {
 
   /** Message printed while a command waits for the coordinator. */
   public static final String WAITING =
-      "starling: the node that keeps the cluster's runs does not answer: waiting for it, or for the"
-          + " one that takes its place";
+      "starling: the cluster's coordinator is not responding: waiting for it or for its"
+          + " replacement";
 
   @Option(
       names = "--cluster",
@@ -31,7 +31,7 @@ public final class ClusterOption {
       names = "--cluster-name",
       paramLabel = "NAME",
       defaultValue = DEFAULT_NAME,
-      description = "Name that its nodes were started with. Default: ${DEFAULT-VALUE}.")
+      description = "Name that the cluster's nodes were started with. Default: ${DEFAULT-VALUE}.")
   private String name;
 
   @Mixin private TlsOptions tls;

@@ -58,7 +58,7 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
     for (int i = 0; i < plain.size(); i++) {
       String name = plain.get(i);
       String schedule = schedules.get(i);
-      names.add(alike || schedule.isEmpty() ? name : name + " (" + schedule + " step)");
+      names.add(alike || schedule.isEmpty() ? name : name + " (" + schedule + " schedule)");
     }
     return names;
   }

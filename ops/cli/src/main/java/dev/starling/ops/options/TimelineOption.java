@@ -12,9 +12,9 @@ public final class TimelineOption {
       fallbackValue = "",
       paramLabel = "FILE",
       description =
-          "Writes down who stepped, mixed, sent and waited when, as a trace that"
-              + " https://ui.perfetto.dev opens. Without FILE it is timeline.json, beside the other"
-              + " results where there are some.")
+          "Writes a trace of each learner's steps, mixes, sends and waits, for"
+              + " https://ui.perfetto.dev. Without FILE, writes timeline.json, in the run"
+              + " directory if there is one.")
   private String typed;
 
   /**

@@ -17,7 +17,7 @@ public final class TlsOptions {
         names = "--tls-key",
         paramLabel = "FILE",
         required = true,
-        description = "This side's private key (PEM): puts the control plane on mutual TLS.")
+        description = "Private key of this process (PEM). Enables mutual TLS on the control plane.")
     private Path key;
 
     @Option(
@@ -31,7 +31,7 @@ public final class TlsOptions {
         names = "--tls-authority",
         paramLabel = "FILE",
         required = true,
-        description = "The certificates of one or more trusted authorities (PEM).")
+        description = "Certificates of one or more trusted certificate authorities (PEM).")
     private Path authority;
 
     public TlsSettings settings() {

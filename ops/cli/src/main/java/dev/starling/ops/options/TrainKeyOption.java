@@ -77,9 +77,9 @@ public enum TrainKeyOption {
   /** Headings of the help text, in display order. */
   enum Group {
     PLACE("Where"),
-    TRAINED("What is trained"),
-    LENGTH("How long"),
-    STEPS("SGD steps"),
+    TRAINED("Data and model"),
+    LENGTH("Stopping criteria"),
+    STEPS("Optimizer"),
     GOSSIP("Clocks and gossip"),
     MACHINE("This machine"),
     RESULTS("Results"),
@@ -162,8 +162,8 @@ public enum TrainKeyOption {
     Map<String, String> implied = new LinkedHashMap<>();
     if (given.containsKey(GOSSIP_RATE) && given.containsKey(STALENESS_TARGET)) {
       throw new IllegalArgumentException(
-          "--gossip-rate and --staleness-target exclude each other: the one fixes what the other"
-              + " lets the law decide");
+          "--gossip-rate and --staleness-target are mutually exclusive: the first fixes"
+              + " the gossip rate, and the second derives it from the staleness law");
     }
     if (given.containsKey(UPDATE_RATE) && !given.containsKey(CLOCK)) {
       implied.put(CLOCK.key(), "paced");

@@ -50,10 +50,10 @@ public final class TrainOptions {
       names = "--resume",
       paramLabel = "RUN_DIR",
       description =
-          "Goes on with a run that was stopped, by whatever, from its learners' checkpoints. With"
-              + " --cluster it follows, into RUN_DIR, the run that was submitted from there, when"
-              + " that is under way or was the last to end. Takes no option that changes the run;"
-              + " train only.")
+          "Resumes an interrupted run from its learners' checkpoints. With --cluster,"
+              + " reattaches to the run that was submitted from RUN_DIR, if that is the"
+              + " cluster's current or most recent run. Cannot be combined with options that"
+              + " change the run. Only for 'starling train'.")
   private Path resumed;
 
   @Option(
@@ -75,7 +75,7 @@ public final class TrainOptions {
       names = "--compare",
       paramLabel = "RUN",
       description =
-          "An earlier run to draw beside this one, by its directory or short name; may be"
+          "An earlier run to plot beside this one, by directory or short name; may be"
               + " repeated.")
   private List<Path> compared = List.of();
 
@@ -143,9 +143,9 @@ public final class TrainOptions {
             option -> {
               throw new IllegalArgumentException(
                   option
-                      + " cannot go with --resume: the run goes on as "
-                      + begun.directory().config()
-                      + " has it");
+                      + " cannot be combined with --resume: the run continues with the"
+                      + " settings in "
+                      + begun.directory().config());
             });
     return request(begun.config(), begun.run(), begun.directory().root(), begun);
   }

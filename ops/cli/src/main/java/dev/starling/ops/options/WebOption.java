@@ -18,9 +18,9 @@ public final class WebOption {
       fallbackValue = "0",
       paramLabel = "[HOST:]PORT",
       description =
-          "Shows on a page how learners come along, and prints its address: a run can be watched"
-              + " and stopped there, and its model fetched. For browsers of this machine; with its"
-              + " HOST for others too. Without a port it takes a free one.")
+          "Serves a live page and prints its address. On the page you can watch the"
+              + " run, stop it and download its model. Listens on localhost unless HOST is"
+              + " given. Without PORT, selects a free port.")
   private String typed;
 
   /**

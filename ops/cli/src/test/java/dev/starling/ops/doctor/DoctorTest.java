@@ -75,7 +75,7 @@ class DoctorTest {
   void shouldKnowTheLimitOfAControlGroup() {
     processors = new Processors(4, OptionalDouble.of(2.5));
     assertThat(found("processors").level()).isEqualTo(Level.WARNING);
-    assertThat(found("processors").text()).contains("4, of which a control group allows 2.50");
+    assertThat(found("processors").text()).contains("4, but the cgroup CPU limit is 2.50");
     assertThat(found("processors").remedy()).contains("--lanes 2");
     processors = new Processors(1, OptionalDouble.empty());
     assertThat(found("processors").level()).isEqualTo(Level.WARNING);
@@ -87,7 +87,7 @@ class DoctorTest {
     assertThat(found("memory").remedy()).contains("-Xmx2048m");
     memory = new Memory(4096 * MIB, 300 * MIB, 1024 * MIB);
     assertThat(found("memory").level()).isEqualTo(Level.WARNING);
-    assertThat(found("memory").text()).contains("300 MiB of it free");
+    assertThat(found("memory").text()).contains("300 MiB free");
   }
 
   @Test

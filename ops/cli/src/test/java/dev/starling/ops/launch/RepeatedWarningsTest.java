@@ -38,8 +38,8 @@ class RepeatedWarningsTest {
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
             "dropped, for other",
-            "came 10 times by now: dropped, for other",
-            "came 100 times by now: dropped, for other",
+            "repeated 10 times so far: dropped, for other",
+            "repeated 100 times so far: dropped, for other",
             "dropped, for another");
   }
 
@@ -54,7 +54,7 @@ class RepeatedWarningsTest {
     akka.warn("dropped");
     assertThat(shown.list)
         .extracting(ILoggingEvent::getFormattedMessage)
-        .containsExactly("dropped", "came 3 times by now: dropped");
+        .containsExactly("dropped", "repeated 3 times so far: dropped");
   }
 
   @Test

@@ -112,7 +112,7 @@ class TrainKeyOptionTest {
             () ->
                 describe(
                     Map.of(TrainKeyOption.GOSSIP_RATE, "1", TrainKeyOption.STALENESS_TARGET, "1")))
-        .withMessageContaining("exclude each other");
+        .withMessageContaining("are mutually exclusive");
   }
 
   private static RunDescription describe(Map<TrainKeyOption, String> given) {

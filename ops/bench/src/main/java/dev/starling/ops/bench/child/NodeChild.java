@@ -84,7 +84,7 @@ public final class NodeChild {
       case "run-sealed" -> begin(words.subList(1, words.size()), true);
       case "read" -> read();
       case "end" -> end();
-      default -> throw new IllegalArgumentException("there is no order " + words);
+      default -> throw new IllegalArgumentException("unknown command " + words);
     };
   }
 
@@ -116,8 +116,8 @@ public final class NodeChild {
     double whole = totals.get(LaneCounter.LANE_NS) / PERCENT;
     return String.format(
         Locale.ROOT,
-        "lanes: mixing %.0f %%, sending %.0f %%, steps %.0f %%, chores %.0f %%, held back %.0f %%,"
-            + " idle %.0f %% of their time",
+        "lanes: mixing %.0f %%, sending %.0f %%, steps %.0f %%, housekeeping %.0f %%,"
+            + " back-pressure %.0f %%, idle %.0f %% of their time",
         totals.get(LaneCounter.POLL_NS) / whole,
         totals.get(LaneCounter.SEND_NS) / whole,
         totals.get(LaneCounter.STEP_NS) / whole,
@@ -132,7 +132,7 @@ public final class NodeChild {
       event = events.poll(MAX_MINUTES, TimeUnit.MINUTES);
     } while (event != null && !wanted.isInstance(event) && !event.isLast());
     if (!wanted.isInstance(event)) {
-      throw new IllegalStateException(run + " did not go on: " + event);
+      throw new IllegalStateException(run + " did not continue: " + event);
     }
     return wanted.cast(event);
   }
