@@ -75,7 +75,7 @@ class FollowAgainEndToEndTest {
         ClusterClient client = clientOf(node)) {
       kill(submit(node, out), out);
       assertThat(Capture.of("train", "--resume", out.toString()).err())
-          .contains("it was submitted to a cluster: follow it there with --cluster HOST");
+          .contains("it was submitted to a cluster: reattach with --cluster HOST");
       client.endRun("");
       await("the end of the run", () -> client.status().runId().isEmpty());
 

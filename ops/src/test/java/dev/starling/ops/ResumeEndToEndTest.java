@@ -64,7 +64,7 @@ class ResumeEndToEndTest {
         .isSortedAccordingTo(Comparator.comparingDouble(MetricsRow::seconds));
 
     assertThat(Capture.of("train", "--resume", out.toString()).err())
-        .contains("cannot be resumed: its run has ended by itself (updates)");
+        .contains("cannot be resumed: the run has already finished (updates)");
   }
 
   @Test
@@ -89,8 +89,7 @@ class ResumeEndToEndTest {
     Capture refused = Capture.of("train", "--resume", out.toString());
     assertThat(refused.exit()).isEqualTo(ExitCode.USAGE);
     assertThat(refused.err())
-        .contains(
-            "holds no checkpoint that is whole", "0-0.checkpoint: not a checkpoint of format");
+        .contains("holds no intact checkpoint", "0-0.checkpoint: not a checkpoint of format");
   }
 
   /**

@@ -41,7 +41,7 @@ class RunDiagnosisTest {
     assertThat(summary.classes().rows())
         .extracting(ClassScore::name)
         .containsExactlyInAnyOrder("no <b>", "yes");
-    assertThat(results.report()).content().contains("<h1>It did not work</h1>");
+    assertThat(results.report()).content().contains("<h1>Training failed</h1>");
     assertThat(results.split()).content().contains(" no <b> ", "  yes");
   }
 
@@ -55,7 +55,7 @@ class RunDiagnosisTest {
 
     Capture run = train(table, "--learners", "1", "--updates", "1500", "--model", "linear");
 
-    assertThat(run.out()).contains("rmse        min ", "  in the unit of price\nR²          ");
+    assertThat(run.out()).contains("rmse        min ", "  in units of price\nR²          ");
     RunSummary summary = RunDirectory.open(folder.resolve("run")).readSummary();
     assertThat(summary.problems()).isNull();
     assertThat(summary.accuracy()).isNull();

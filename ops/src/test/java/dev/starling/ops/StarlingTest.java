@@ -38,7 +38,7 @@ class StarlingTest {
         "train --model mpl:3 | USAGE | no model is called 'mpl:3' (did you mean mlp?)",
         "train --topology stars | USAGE | choose complete, ring",
         "train --topology rnig | USAGE | there is no topology 'rnig' (did you mean ring?)",
-        "train --data synthetic:sine --model mlp:4 --until accuracy:0.9 | USAGE | not classes",
+        "train --data synthetic:sine --model mlp:4 --until accuracy:0.9 | USAGE | regression",
         "train --data synthetic:sin --model mlp:4 | USAGE | did you mean sine?",
         "train --data digits --out /proc/nope | ENVIRONMENT | nope: no such file or directory",
         "train --data digits --model linear | USAGE | use softmax or mlp",

@@ -33,15 +33,16 @@ class TopologyCommandTest {
             """
             graph       torus, 16 learners
             neighbours  4 each
-            edges       both ways, with the same weight; the mean of all models stays where it is
-            rounds      all alike
+            edges       undirected, with symmetric weights; doubly stochastic (preserves the mean model)
+            rounds      static graph
             exact mean  never
-            spread      at most 60.0 % is left after a round (spectral gap 0.40); a millionth after about 28
+            spread      at most 60.0 % remains after a round (spectral gap 0.40); a millionth after about 28
             """);
     assertThat(Capture.of("topology", "base-graph", "--learners", "7").out())
-        .contains("0 to 1 each in a round, 2 to 3 on clocks of their own", "after 5 rounds\n");
+        .contains(
+            "0 to 1 each per synchronous round, 2 to 3 when asynchronous", "after 5 rounds\n");
     assertThat(Capture.of("topology", "ceca", "--learners", "7").out())
-        .contains("one way;", "after 3 rounds, with two vectors at each learner");
+        .contains("edges       directed;", "after 3 rounds, with two vectors per learner");
   }
 
   @Test
@@ -72,7 +73,7 @@ class TopologyCommandTest {
         "torsu | there is no topology 'torsu' (did you mean torus?); choose complete",
         "ring --learners 0 | a topology needs at least 1 learner, was 0",
         "ring --out ring.gif | --out must end in .svg or .png, was ring.gif",
-        "ring --learners 300 --out ring.svg | a picture shows at most 256 learners, not 300"
+        "ring --learners 300 --out ring.svg | a plot shows at most 256 learners, not 300"
       })
   void shouldSayWhatWouldWorkInstead(String line, String part) {
     Capture answer = Capture.of(("topology " + line).split(" "));

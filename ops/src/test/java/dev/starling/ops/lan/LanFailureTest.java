@@ -168,7 +168,7 @@ class LanFailureTest {
     assertThat(gone.recoverySeconds()).isBetween(0.0, MAX_RECOVERY_SECONDS);
     assertThat(gone.learners()).isPositive();
     assertThat(gone.fromPush()).isEqualTo(gone.learners());
-    assertThat(run.printed()).contains("departed    node n" + victim + " was lost: noticed after");
+    assertThat(run.printed()).contains("departed    node n" + victim + " was lost: detected after");
     assertThat(coordinator.news()).contains("node n" + victim + " was lost");
     assertThat(status).contains("departed    node n" + victim + " was lost");
     assertThat(fresh.isAlive()).isTrue();
@@ -228,7 +228,7 @@ class LanFailureTest {
     node.freeze();
     cluster.node(cluster.oldest()).awaitWord("live again", 60);
     node.thaw();
-    node.awaitWord("starting anew", 60);
+    node.awaitWord("restarting", 60);
     assertReturnOf(machine, run, updates);
   }
 

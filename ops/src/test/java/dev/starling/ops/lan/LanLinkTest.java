@@ -44,11 +44,11 @@ class LanLinkTest {
       RunSummary summary = run.awaitEnd(120);
 
       String told = cluster + "\n" + SummaryJson.write(summary);
-      assertThat(run.printed()).as(told).containsPattern("clamped.* to .*: S≈");
-      assertThat(run.printed()).as(told).contains("held back by link or lane for");
+      assertThat(run.printed()).as(told).containsPattern("limited.* to .*: S≈");
+      assertThat(run.printed()).as(told).contains("back-pressure from the link or lane for");
       assertThat(run.printed())
           .as(told)
-          .containsPattern("news is .* ms old, .* ms of it on the way");
+          .containsPattern("age of information .* ms, of which .* ms in transit");
       assertThat(summary.gossip().clamp().share()).as(told).isGreaterThan(0.8);
       assertThat(summary.gossip().rate())
           .as(told)

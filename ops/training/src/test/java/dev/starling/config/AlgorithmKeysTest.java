@@ -65,7 +65,8 @@ class AlgorithmKeysTest {
   @Test
   void shouldMarkOurOwnRules() {
     for (String name : List.of("draco", "fresh-gradient", "stardust", "buffered")) {
-      assertThat(AlgorithmsText.list()).containsPattern("(?m)^" + name + " .*\n.*\n +Our own rule");
+      assertThat(AlgorithmsText.list())
+          .containsPattern("(?m)^" + name + " .*\n.*\n +Starling's own variant");
     }
   }
 

@@ -62,7 +62,7 @@ public class GossipEventBenchmark {
     counters.events += engine.gossipEvents() - before;
   }
 
-  /** What JMH shows beside the invocations. */
+  /** Auxiliary counters that JMH reports with the invocations. */
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.OPERATIONS)
   public static class Counters {

@@ -135,7 +135,7 @@ public final class ExperimentFile {
       ConfigUtil.splitPath(key);
       return config.withValue(key, OverrideValue.of(set.substring(equals + 1)));
     } catch (ConfigException.BadPath e) {
-      throw new RunConfigException("cannot set '" + key + "': no key looks like that", e);
+      throw new RunConfigException("cannot set '" + key + "': not a valid key", e);
     }
   }
 
@@ -184,7 +184,7 @@ public final class ExperimentFile {
   private List<SweptFigure> figures(SweepEngine engine) {
     ConfigValue measure = file.needed("measure");
     if (ExperimentText.entries(measure).isEmpty()) {
-      throw file.refused(measure, "measure", "name at least one figure");
+      throw file.refused(measure, "measure", "name at least one metric");
     }
     List<SweptFigure> figures = new ArrayList<>();
     for (ConfigValue value : ExperimentText.entries(measure)) {

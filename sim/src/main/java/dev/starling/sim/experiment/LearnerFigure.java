@@ -10,10 +10,10 @@ import java.util.Locale;
  */
 public enum LearnerFigure implements SweptFigure {
   STALENESS("mean staleness E[S] (updates)"),
-  LOCAL_STALENESS("mean of the learners' own samples of staleness (updates)"),
+  LOCAL_STALENESS("mean of the learners' local staleness estimates (updates)"),
   GOSSIP_RATIO("gossip rate over r·H(n−1)/S* (ratio)"),
-  SETTLING("from the change until within 10 % of the target again (s)"),
-  OVERSHOOT("peak of staleness over its target less 1, after the change"),
+  SETTLING("settling time to within 10 % of the staleness target (s)"),
+  OVERSHOOT("staleness overshoot after the change, peak/target − 1"),
   SILENCE("longest time since a learner last received, E max (s)"),
   PULL("share of its own optimum in a learner's model, E[y·s]/E[s²]"),
   POWER("mean square of the models, A = E[y²]"),
@@ -22,17 +22,17 @@ public enum LearnerFigure implements SweptFigure {
   RMS_DISTANCE("distance to the optimum, root mean square over the learners"),
   WORST_DISTANCE("distance of the worst learner to the optimum, E max|y|"),
   DECAY("rate κ at which disagreement decays (1/s)"),
-  MEAN_LOSS("loss on the test part at the end, mean over the learners"),
-  WORST_LOSS("loss on the test part at the end, worst learner"),
-  DISAGREEMENT("rms distance of the models to their mean at the end"),
-  MEGABYTES("sent by all learners together (MB)"),
-  WORST_ACCURACY("accuracy on the test part at the end, worst learner (%)"),
+  MEAN_LOSS("final test loss, mean over the learners"),
+  WORST_LOSS("final test loss, worst learner"),
+  DISAGREEMENT("final consensus distance (rms)"),
+  MEGABYTES("total traffic (MB)"),
+  WORST_ACCURACY("final test accuracy, worst learner (%)"),
   SECONDS("virtual time (s)"),
   STRAGGLER_SECONDS("virtual time with learner 0 ten times slower (s)"),
-  TARGET_SECONDS("virtual time until the worst has 80 % (s)"),
-  TARGET_MEGABYTES("sent until then by all learners together (MB)"),
-  STEP_SIZE("step size at the start"),
-  UPDATES("updates of a learner, in the mean");
+  TARGET_SECONDS("virtual time until the worst learner reaches 80 % (s)"),
+  TARGET_MEGABYTES("traffic until the worst learner reaches 80 % (MB)"),
+  STEP_SIZE("initial learning rate"),
+  UPDATES("mean updates per learner");
 
   private final String title;
 
@@ -66,6 +66,28 @@ public enum LearnerFigure implements SweptFigure {
   @Override
   public double scale(double theory) {
     return this == MEAN_MODEL ? 1 : Math.abs(theory);
+  }
+
+  @Override
+  public String unit() {
+    return switch (this) {
+      case WORST_ACCURACY -> "%";
+      case SETTLING, SILENCE -> "s";
+      default -> "";
+    };
+  }
+
+  @Override
+  public double minimum() {
+    return switch (this) {
+      case OVERSHOOT, PULL, MEAN_MODEL, DECAY -> Double.NEGATIVE_INFINITY;
+      default -> 0;
+    };
+  }
+
+  @Override
+  public double maximum() {
+    return this == WORST_ACCURACY ? 100 : Double.POSITIVE_INFINITY;
   }
 
   @Override

@@ -32,10 +32,10 @@ final class LearnerSweep implements SweepEngine {
   private static final Map<String, String> OWN =
       Map.of(
           METHOD, "gossip, isolated, centralised or synchronous",
-          BURN_IN, "seconds before averages over time begin",
-          REPEATS, "runs whose mean is the result of one seed",
-          STEP_SIZES, "step sizes, of which the best on the validation part counts",
-          CONDITION, "what runs are put to, with the step size that is best without it");
+          BURN_IN, "seconds excluded from time averages",
+          REPEATS, "runs averaged per seed",
+          STEP_SIZES, "candidate learning rates; the best on the validation set is used",
+          CONDITION, "fault or load scenario; the learning rate is tuned without it");
 
   private final TrialHost host;
 

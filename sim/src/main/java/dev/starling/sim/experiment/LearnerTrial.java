@@ -64,7 +64,7 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
                       + plan.method().key()
                       + " has no "
                       + figure.key()
-                      + ": only gossip has");
+                      + ": it is defined for gossip only");
             });
   }
 

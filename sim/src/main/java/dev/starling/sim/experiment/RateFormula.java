@@ -37,7 +37,7 @@ final class RateFormula {
       case "H(n-1)" -> StalenessLaw.harmonic(learners - 1L);
       case "lambda", "λ" -> {
         if (Double.isNaN(lambda)) {
-          throw new IllegalArgumentException("\"" + text + "\" cannot be told from one λ");
+          throw new IllegalArgumentException("\"" + text + "\" needs a single gossip rate λ");
         }
         yield lambda;
       }
@@ -45,7 +45,7 @@ final class RateFormula {
         try {
           yield Double.parseDouble(name);
         } catch (NumberFormatException e) {
-          throw new IllegalArgumentException("\"" + text + "\" is no number" + FORMS, e);
+          throw new IllegalArgumentException("\"" + text + "\" is not a number" + FORMS, e);
         }
       }
     };

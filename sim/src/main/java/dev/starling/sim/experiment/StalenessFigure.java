@@ -43,4 +43,9 @@ public enum StalenessFigure implements SweptFigure {
   boolean needsAges() {
     return this == AGE || this == AGE_VARIANCE;
   }
+
+  @Override
+  public double maximum() {
+    return this == FRESH ? 1 : Double.POSITIVE_INFINITY;
+  }
 }

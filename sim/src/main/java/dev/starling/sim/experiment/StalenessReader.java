@@ -97,7 +97,7 @@ final class StalenessReader {
     if (message.contains("hop delay")) {
       return StalenessKey.HOP_DELAY;
     }
-    if (message.contains("ticks of single learners")) {
+    if (message.contains("per-learner clocks")) {
       return StalenessKey.GOSSIP_SHIFT;
     }
     if (message.contains("shift")) {

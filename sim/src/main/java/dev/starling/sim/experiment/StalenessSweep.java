@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 final class StalenessSweep implements SweepEngine {
   private static final List<SweepCheck> CHECKS =
       List.of(
-          new SweepCheck("coverage", "share of pairs in which the holder had heard of the origin"),
+          new SweepCheck(
+              "coverage", "fraction of pairs in which the holder has an update of the origin"),
           new SweepCheck("first_half", "mean staleness in the first half of the window (updates)"),
-          new SweepCheck("second_half", "the same in the second: equal if the burn-in sufficed"),
+          new SweepCheck(
+              "second_half",
+              "mean staleness in the second half; equals first_half if the burn-in was long enough"),
           new SweepCheck("gossip_events", "ticks of the gossip clocks, burn-in included"));
 
   @Override

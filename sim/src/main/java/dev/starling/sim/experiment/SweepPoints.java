@@ -113,7 +113,7 @@ final class SweepPoints {
       if (!rule.containsKey(engine.learnersKey())) {
         throw new RunConfigException(
             file.place(block.origin())
-                + "from: say from how many learners on, such as "
+                + "from: give the learner count from which the block applies, such as "
                 + engine.learnersKey()
                 + " = 100000");
       }

@@ -27,6 +27,21 @@ public interface SweptFigure {
     return Math.abs(theory);
   }
 
+  /** Returns the unit to print with a value; empty if there is none or the key names it. */
+  default String unit() {
+    return "";
+  }
+
+  /** Returns the lowest possible value, at which confidence intervals are clipped. */
+  default double minimum() {
+    return 0;
+  }
+
+  /** Returns the highest possible value, at which confidence intervals are clipped. */
+  default double maximum() {
+    return Double.POSITIVE_INFINITY;
+  }
+
   /** Returns whether higher values are better. */
   default boolean isBetterLarge() {
     return false;

@@ -69,7 +69,7 @@ final class DelayedTransmission implements Transmission {
     int larger = (int) Math.min(3L * capacity / 2, VersionMatrix.LARGEST / width);
     if (larger <= capacity) {
       throw new IllegalStateException(
-          "more than " + capacity + " models are under way with a hop delay of " + delay);
+          "more than " + capacity + " models are in flight with a hop delay of " + delay);
     }
     double[] moreArrivals = new double[larger];
     int[] moreTargets = new int[larger];

@@ -23,7 +23,8 @@ public final class HopDelayLaw {
    */
   public static double lambertW(double x) {
     if (!(x >= 0) || Double.isInfinite(x)) {
-      throw new IllegalArgumentException("Lambert's W is taken of numbers from 0 on, not of " + x);
+      throw new IllegalArgumentException(
+          "the argument of Lambert's W must be at least 0, was " + x);
     }
     double w = StrictMath.log1p(x);
     for (int i = 0; i < MOST_ITERATIONS; i++) {

@@ -52,7 +52,7 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
     double halves = Math.ceil(duration / interval / 2);
     if (halves > (1 << 29)) {
       throw new IllegalArgumentException(
-          "an interval of " + interval + " cuts a duration of " + duration + " too finely");
+          "an interval of " + interval + " is too small for a duration of " + duration);
     }
     return 2 * (int) Math.max(1, halves);
   }

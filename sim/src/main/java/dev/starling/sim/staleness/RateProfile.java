@@ -55,9 +55,10 @@ public record RateProfile(Form form, double first, double second) {
         return between(Form.UNIFORM, parts);
       }
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("\"" + text + "\" holds what is no number" + FORMS, e);
+      throw new IllegalArgumentException(
+          "\"" + text + "\" contains a value that is not a number" + FORMS, e);
     }
-    throw new IllegalArgumentException("\"" + text + "\" is no rate" + FORMS);
+    throw new IllegalArgumentException("\"" + text + "\" is not a rate" + FORMS);
   }
 
   /** Returns whether all learners have the same rate. */

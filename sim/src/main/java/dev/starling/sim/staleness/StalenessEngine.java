@@ -16,8 +16,7 @@ import java.util.Arrays;
  * tick: draw the time, sender and receiver, then merge one row of the version matrix into another
  * by element-wise maximum.
  *
- * <p>Deterministic: equal experiments give equal outcomes on every machine. Not thread-safe; {@link
- * SeedSweep} runs several seeds in parallel.
+ * <p>Deterministic: equal experiments give equal outcomes on every machine. Not thread-safe.
  */
 public final class StalenessEngine {
   private final StalenessExperiment experiment;

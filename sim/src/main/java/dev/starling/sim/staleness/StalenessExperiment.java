@@ -97,23 +97,23 @@ public record StalenessExperiment(
       String topology, Scheme scheme, RenewalLaw gossip, double hopDelay, MeasuringWindow window) {
     if (scheme.isOpportunistic() && gossip.shift() > 0) {
       throw new IllegalArgumentException(
-          "scheme " + scheme + " has no ticks of single learners to shift; the shift must be 0");
+          "scheme " + scheme + " has no per-learner clocks to shift; the shift must be 0");
     }
     if (scheme.isOpportunistic() && hopDelay > 0) {
       throw new IllegalArgumentException(
-          "scheme " + scheme + " is defined without a hop delay only; it must be 0");
+          "scheme " + scheme + " does not support a hop delay; it must be 0");
     }
     if (topology.equals(COMPLETE)) {
       return;
     }
     if (scheme == Scheme.OWN_MODEL) {
       throw new IllegalArgumentException(
-          "scheme own-model reaches neighbours alone, so it needs the complete graph, not "
+          "scheme own-model only reaches direct neighbours, so it needs the complete graph, not "
               + topology);
     }
     if (Double.isNaN(window.burnIn()) || Double.isNaN(window.interval())) {
       throw new IllegalArgumentException(
-          "on topology " + topology + " no theory gives burn-in and interval; set both");
+          "on topology " + topology + " burn-in and interval cannot be derived; set both");
     }
   }
 

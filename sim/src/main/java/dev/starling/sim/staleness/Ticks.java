@@ -15,7 +15,7 @@ interface Ticks {
 
         @Override
         public int slot() {
-          throw new IllegalStateException("no clock ticks");
+          throw new IllegalStateException("no clock is running");
         }
 
         @Override

@@ -16,9 +16,6 @@
  *     StalenessExperiment.push(1_000_000, StrictMath.log(1_000_000))
  *         .withWindow(new MeasuringWindow(5, 20, MeasuringWindow.DERIVED));
  * StalenessOutcome outcome = StalenessEngine.run(experiment);
- * SeedSweep sweep = SeedSweep.run(experiment.withSeed(1), 20, 2);
- * Estimate mean = sweep.measured(StalenessFigures::mean);
- * Estimate.Agreement agreement = mean.agreementWith(sweep.theory(StalenessFigures::mean));
  * }</pre>
  *
  * <p>The parameters are the gossip {@link dev.starling.sim.staleness.Scheme} (three uniform and
@@ -29,10 +26,9 @@
  * {@link dev.starling.sim.staleness.StalenessFigures}.
  *
  * <p>The predictions come from {@link dev.starling.gossiprate.StalenessLaw} for uniform gossip,
- * {@link dev.starling.sim.staleness.OpportunisticLaw}, {@link
- * dev.starling.sim.staleness.HopDelayLaw}, and {@link dev.starling.sim.staleness.ExactSampler},
- * which samples the distribution of one pair without simulation. {@link
- * dev.starling.sim.staleness.StalenessTheory} selects those that apply to an experiment.
+ * {@link dev.starling.sim.staleness.OpportunisticLaw} and {@link
+ * dev.starling.sim.staleness.HopDelayLaw}. {@link dev.starling.sim.staleness.StalenessTheory}
+ * selects those that apply to an experiment.
  *
  * <p>Times and rates use one arbitrary time unit. Memory is n rows of m bytes each: 2·m once an
  * origin has made 128 updates, 4·m from 32,768 updates on, and 8·m with ages. A hop delay δ adds a

@@ -8,6 +8,7 @@ import dev.starling.sim.staleness.Estimate;
 import dev.starling.sim.staleness.StalenessTheory;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.math3.distribution.TDistribution;
 
 /**
  * One metric at one sweep point: the estimate over seeds and the theoretical prediction. Immutable.
@@ -69,9 +70,35 @@ public record SweepResult(
     return Double.isNaN(theory) ? StalenessTheory.Kind.NONE : figure.kind(ofTheRun);
   }
 
-  /** Returns the half-width of the 95 % confidence interval; NaN with fewer than two runs. */
+  /** Returns the half-width of the 95 % Student's t interval; NaN with fewer than two runs. */
   public double halfWidth() {
-    return StudentT.halfWidth(measured.runs()) * measured.standardError();
+    if (measured.runs() < 2) {
+      return Double.NaN;
+    }
+    // No random generator: the distribution is never sampled.
+    TDistribution t = new TDistribution(null, measured.runs() - 1.0);
+    return t.inverseCumulativeProbability(0.975) * measured.standardError();
+  }
+
+  /** Returns the interval's lower end, clipped to the metric's range; NaN without an interval. */
+  public double low() {
+    return Math.max(figure.minimum(), measured.mean() - halfWidth());
+  }
+
+  /** Returns the interval's upper end, clipped to the metric's range; NaN without an interval. */
+  public double high() {
+    return Math.min(figure.maximum(), measured.mean() + halfWidth());
+  }
+
+  /** Returns whether the metric's range cuts off part of the interval. */
+  public boolean isClipped() {
+    double half = halfWidth();
+    return measured.mean() - half < figure.minimum() || measured.mean() + half > figure.maximum();
+  }
+
+  /** Returns whether there is an analytical prediction to compare with. */
+  public boolean hasPrediction() {
+    return !Double.isNaN(theory) && kind != StalenessTheory.Kind.NONE;
   }
 
   /**
@@ -82,12 +109,12 @@ public record SweepResult(
     return (measured.mean() - theory) / figure.scale(theory);
   }
 
-  /** Returns the outcome of the comparison with theory, as the tables print it. */
+  /** Returns the outcome of the comparison with theory, as {@code summary.csv} stores it. */
   public String verdict() {
     if (measured.runs() == 0) {
       return "CLOSED FORM";
     }
-    if (Double.isNaN(theory) || kind == StalenessTheory.Kind.NONE) {
+    if (!hasPrediction()) {
       return "NO THEORY";
     }
     if (kind == StalenessTheory.Kind.ESTIMATE) {

@@ -61,14 +61,15 @@ record SweepRow(
   /** Returns the name and description of each column. */
   static List<List<String>> dictionary(Experiment experiment) {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(List.of("arm", "curve that the run belongs to"));
+    lines.add(List.of("arm", "experiment arm (one curve of the plot)"));
     experiment.keys().forEach(key -> lines.add(List.of(key.column(), key.meaning())));
-    lines.add(List.of("seed", "decides everything random; arms share their seeds"));
+    lines.add(List.of("seed", "random seed; all arms use the same seeds"));
     lines.add(List.of("theory_kind", "exact, estimate, upper_bound or none"));
     experiment.engine().checks().forEach(each -> lines.add(List.of(each.column(), each.meaning())));
     for (SweptFigure figure : experiment.engine().figures()) {
-      lines.add(List.of(figure.column(), figure.title() + ", measured; empty when it was not"));
-      lines.add(List.of(figure.column() + "_theory", "what theory gives; empty without one"));
+      lines.add(List.of(figure.column(), figure.title() + "; empty if not measured"));
+      lines.add(
+          List.of(figure.column() + "_theory", "analytical prediction; empty if there is none"));
     }
     return lines;
   }

@@ -23,20 +23,21 @@ public final class SweepSummary {
     }
     for (List<String> line :
         List.of(
-            List.of("figure", "which figure the line is about; the settings are as in rows.csv"),
-            List.of("runs", "seeds; 0 when theory alone was asked"),
-            List.of("mean", "over the seeds"),
-            List.of("standard_error", "of that mean"),
-            List.of("low95", "lower end of its 95 % interval over the seeds (Student's t)"),
-            List.of("high95", "upper end"),
-            List.of("theory", "what theory gives; empty without one"),
+            List.of("figure", "name of the metric; the settings are as in rows.csv"),
+            List.of("runs", "number of seeds; 0 for a prediction that was not simulated"),
+            List.of("mean", "mean over the seeds"),
+            List.of("standard_error", "standard error of the mean"),
+            List.of(
+                "low95",
+                "lower end of the 95 % confidence interval (Student's t), clipped to the metric's range"),
+            List.of("high95", "upper end of the same interval"),
+            List.of("theory", "analytical prediction; empty if there is none"),
             List.of("theory_kind", "exact, estimate, upper_bound or none"),
             List.of("deviation", "(mean - theory)/theory"),
             List.of(
                 "verdict",
                 "MET: within 3 % or four standard errors; TOO COARSE: fewer than 20 seeds, or a"
-                    + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: theory"
-                    + " is not exact here, nothing is judged"))) {
+                    + " standard error above 1 % (10 % of a theory below 0.001); ESTIMATE: the prediction is approximate and is not tested; NO THEORY: measured only, as there is no prediction; CLOSED FORM: predicted only"))) {
       text.append(CommaLine.of(List.of("summary.csv", line.get(0), line.get(1)))).append('\n');
     }
     return text.toString();
@@ -70,8 +71,8 @@ public final class SweepSummary {
     cells.add(Integer.toString(result.measured().runs()));
     cells.add(SweepRow.cell(mean));
     cells.add(SweepRow.cell(result.measured().standardError()));
-    cells.add(SweepRow.cell(mean - result.halfWidth()));
-    cells.add(SweepRow.cell(mean + result.halfWidth()));
+    cells.add(SweepRow.cell(result.low()));
+    cells.add(SweepRow.cell(result.high()));
     cells.add(SweepRow.cell(result.theory()));
     cells.add(SweepRow.kindName(result.kind()));
     cells.add(SweepRow.cell(result.deviation()));

@@ -13,11 +13,26 @@ import java.util.Map;
 public final class SweepTable {
   private static final String ABSENT = "–";
 
+  private static final String MEASURED_ONLY = "MEASURED ONLY";
+
   private final List<SweepKey> varied;
+  private final boolean hasPredictions;
+  private final List<String> notes = new ArrayList<>();
   private final List<List<String>> cells = new ArrayList<>();
 
   public SweepTable(Experiment experiment, List<SweepResult> results) {
     varied = settings(experiment, results);
+    hasPredictions = results.stream().anyMatch(SweepResult::hasPrediction);
+    if (!hasPredictions) {
+      notes.add(
+          "These metrics have no analytical prediction, so the claim is not tested automatically."
+              + " Compare the arms by their confidence intervals.");
+    } else if (results.stream().anyMatch(SweepTable::isMeasuredOnly)) {
+      notes.add(MEASURED_ONLY + ": the metric has no analytical prediction for these settings.");
+    }
+    if (results.stream().anyMatch(SweepResult::isClipped)) {
+      notes.add("Some intervals are clipped to the metric's range; more --seeds narrow them.");
+    }
     cells.add(header());
     results.forEach(result -> cells.add(row(result)));
   }
@@ -42,6 +57,16 @@ public final class SweepTable {
     return cells;
   }
 
+  /** Returns whether the table has the prediction columns, the last of which is the verdict. */
+  public boolean hasPredictions() {
+    return hasPredictions;
+  }
+
+  /** Returns the sentences to print below the table; empty if the table needs no explanation. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
   /** Renders the table for a terminal, with padded columns and right-aligned numbers. */
   public List<String> lines() {
     int columns = cells.get(0).size();
@@ -56,7 +81,7 @@ public final class SweepTable {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < columns; i++) {
         String gap = " ".repeat(widths[i] - row.get(i).length());
-        boolean left = i == 0 || i == columns - 1;
+        boolean left = i == 0 || (hasPredictions && i == columns - 1);
         line.append(left ? row.get(i) + gap : gap + row.get(i)).append("  ");
       }
       lines.add(line.toString().stripTrailing());
@@ -83,8 +108,10 @@ public final class SweepTable {
     List<String> header = new ArrayList<>();
     header.add("arm");
     varied.forEach(key -> header.add(key.key()));
-    header.addAll(
-        List.of("figure", "runs", "measured", "95 % interval", "theory", "kind", "off", "verdict"));
+    header.addAll(List.of("metric", "runs", "measured", "95 % interval"));
+    if (hasPredictions) {
+      header.addAll(List.of("predicted", "kind", "deviation", "verdict"));
+    }
     return header;
   }
 
@@ -94,18 +121,27 @@ public final class SweepTable {
     for (SweepKey key : varied) {
       row.add(setting(result.point(), key));
     }
-    double mean = result.measured().mean();
-    double half = result.halfWidth();
+    String unit = result.figure().unit();
     row.add(result.figure().key());
     row.add(Integer.toString(result.measured().runs()));
-    row.add(figure(mean));
-    row.add(Double.isNaN(half) ? ABSENT : figure(mean - half) + " … " + figure(mean + half));
-    row.add(figure(result.theory()));
+    row.add(figure(result.measured().mean(), unit));
+    row.add(
+        Double.isNaN(result.low())
+            ? ABSENT
+            : figure(result.low()) + " … " + figure(result.high(), unit));
+    if (!hasPredictions) {
+      return row;
+    }
+    row.add(figure(result.theory(), unit));
     row.add(SweepRow.kindName(result.kind()).replace('_', ' '));
     double off = result.deviation();
     row.add(Double.isNaN(off) ? ABSENT : String.format(Locale.ROOT, "%+.1f %%", 100 * off));
-    row.add(result.verdict());
+    row.add(isMeasuredOnly(result) ? MEASURED_ONLY : result.verdict());
     return row;
+  }
+
+  private static boolean isMeasuredOnly(SweepResult result) {
+    return result.measured().runs() > 0 && !result.hasPrediction();
   }
 
   /** Formats a setting: integers without decimals, other numbers with four. */
@@ -114,6 +150,10 @@ public final class SweepTable {
       return String.format(Locale.ROOT, "%,d", (long) value);
     }
     return String.format(Locale.ROOT, "%.4f", value);
+  }
+
+  private static String figure(double value, String unit) {
+    return unit.isEmpty() || Double.isNaN(value) ? figure(value) : figure(value) + " " + unit;
   }
 
   private static String figure(double value) {

@@ -32,9 +32,9 @@ public final class VirtualTrials implements TrialHost {
     if (plan.figures().contains(LearnerFigure.DECAY) && options.churn().takesLearnersAway()) {
       throw new IllegalArgumentException(
           (run.churn().events().isEmpty() ? "churn.mean-up" : "churn.events")
-              + " must take no learner away to measure "
+              + " must not remove learners to measure "
               + LearnerFigure.DECAY.key()
-              + ", which is of all models at once");
+              + ", which needs all models");
     }
     boolean isQuadratic = run.model().equals("linear") && run.data().source().startsWith(TWO_MEANS);
     for (LearnerFigure figure : plan.figures()) {
@@ -62,7 +62,7 @@ public final class VirtualTrials implements TrialHost {
             || plan.stepSizes().isEmpty()
             || !plan.figures().contains(LearnerFigure.SECONDS))) {
       throw new IllegalArgumentException(
-          "clock.kind must be paced, and trial.step-sizes and seconds be there, to measure "
+          "clock.kind must be paced, with trial.step-sizes set and seconds among the metrics, to measure "
               + LearnerFigure.STRAGGLER_SECONDS.key());
     }
     if (run.limits().seconds() > 0 && plan.burnInSeconds() >= run.limits().seconds()) {

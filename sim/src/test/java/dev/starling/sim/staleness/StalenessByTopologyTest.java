@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a graph with fewer edges costs in staleness, when learners push as often as before. */
+/** Tests how staleness grows on sparser graphs at the same gossip rate. */
 class StalenessByTopologyTest {
   private static final int LEARNERS = 100;
   private static final int SEEDS = 10;

@@ -149,9 +149,9 @@ class StalenessEngineTest {
   }
 
   /**
-   * Closed form: news reaches a learner k places on by k pushes one way or n − k the other, each at
-   * rate λ/2, so with p(a, b) the chance to be a and b places on, E[T] = Σ p(a, b)/λ over a < k and
-   * b < n − k, mean over k.
+   * Closed form: an update reaches a learner k places on by k pushes one way or n − k the other,
+   * each at rate λ/2, so with p(a, b) the chance to be a and b places on, E[T] = Σ p(a, b)/λ over a
+   * < k and b < n − k, mean over k.
    */
   private static double ringAge(int n, double lambda) {
     double sum = 0;

@@ -56,11 +56,11 @@ public final class ComparisonPage {
                 Plots.comparison(series, accuracy, axis)
                     .ifPresent(plot -> page.figure(plot, HALF_WIDTH, HALF_HEIGHT)));
     page.close("div").close("section").line();
-    page.open("section").element("h2", "Figures").line();
+    page.open("section").element("h2", "Metrics").line();
     table(page, summaries, series);
     page.close("section").line();
     if (command != null) {
-      page.open("section").element("h2", "Where this comes from").element("pre", command);
+      page.open("section").element("h2", "Reproducing this result").element("pre", command);
       page.close("section").line();
     }
     return page.close("main").close("body").close("html").line().toString();

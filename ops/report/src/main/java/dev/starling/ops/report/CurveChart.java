@@ -263,7 +263,7 @@ final class CurveChart {
         switch (axis) {
           case SECONDS -> "run time (s)";
           case UPDATES -> "updates per learner";
-          case BYTES -> "moved by pushes, all learners (" + scale.unit() + ")";
+          case BYTES -> "total gossip traffic (" + scale.unit() + ")";
         };
     chart.setXAxisTitle(title);
     return new Plot(

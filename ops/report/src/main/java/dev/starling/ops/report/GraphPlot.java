@@ -29,7 +29,7 @@ public final class GraphPlot {
     int size = topology.size();
     if (size > MOST_LEARNERS) {
       throw new IllegalArgumentException(
-          "a picture shows at most " + MOST_LEARNERS + " learners, not " + size);
+          "a plot shows at most " + MOST_LEARNERS + " learners, not " + size);
     }
     MixingRounds rounds = topology.rounds();
     int shown = rounds.period() == 0 ? DRAWN_ROUNDS : Math.min(MOST_ROUNDS, rounds.period());
@@ -50,7 +50,7 @@ public final class GraphPlot {
   }
 
   private static String told(int period) {
-    return period == 0 ? "ever new ones" : Integer.toString(period);
+    return period == 0 ? "a random sequence" : Integer.toString(period);
   }
 
   /** Lays out the rounds as a grid of the largest square panels that fit. */

@@ -106,12 +106,12 @@ public final class HtmlReport {
       tile(
           "staleness, mean",
           NumberFormats.fixed(summary.staleness().mean(), 2),
-          law == null ? "updates" : "updates; law " + NumberFormats.fixed(law, 2),
+          law == null ? "updates" : "updates; predicted " + NumberFormats.fixed(law, 2),
           "");
     }
     if (summary.gossip() != null) {
       tile(
-          "moved",
+          "traffic",
           NumberFormats.bytes(summary.gossip().bytes()),
           NumberFormats.count(summary.gossip().mixed()) + " pushes mixed",
           "");
@@ -149,20 +149,20 @@ public final class HtmlReport {
       tile("worst learner", words.apply(worst), "median " + words.apply(median), "gossip");
     }
     if (bounds != null && bounds.isolated() != null) {
-      tile("isolated, median", boundWords.apply(bounds.isolated().median()), score, "isolated");
+      tile("local-only, median", boundWords.apply(bounds.isolated().median()), score, "isolated");
     }
     if (summary.classes() != null) {
       tile(
-          "largest class",
+          "majority class",
           NumberFormats.share(summary.classes().largestShare()),
-          "always answering " + TextCell.cut(summary.classes().largest(), NAME_COLUMNS_MAX),
+          "always predicting " + TextCell.cut(summary.classes().largest(), NAME_COLUMNS_MAX),
           "");
     }
     if (summary.r2() != null) {
       tile(
           "R², worst learner",
           NumberFormats.fixed(summary.r2().min(), 3),
-          "0 is what the mean gets",
+          "predicting the mean scores 0",
           "gossip");
     }
   }
@@ -194,8 +194,7 @@ public final class HtmlReport {
     if (classes != null && classes.rows() != null) {
       section("Classes");
       paragraph(
-          "How model.npy tells the test part: the model of the learner in the middle. Its balanced"
-              + " accuracy, the mean over the classes of the share told right, is "
+          "Test-set results of model.npy, the median learner's model. Its balanced accuracy (mean recall per class) is "
               + NumberFormats.share(classes.balancedAccuracy())
               + ".");
       LearnerTables.classes(page, classes.rows());
@@ -216,7 +215,7 @@ public final class HtmlReport {
 
   private void comparison() {
     if (plots.containsKey("comparison-updates")) {
-      section("Beside other runs");
+      section("Comparison with other runs");
       figure("comparison-updates", Size.WIDE);
       table(
           Stream.concat(Stream.of(input.metrics()), input.others().stream())
@@ -242,7 +241,7 @@ public final class HtmlReport {
         last.accuracy() == null ? NumberFormats::precise : NumberFormats::share;
     return new Line(
         run.name(),
-        "%s · %s · %s  smallest, median, largest on the validation part at %s s%s"
+        "%s · %s · %s  min, median, max on the validation set at %s s%s"
             .formatted(
                 words.apply(spread.min()),
                 words.apply(spread.median()),
@@ -258,7 +257,7 @@ public final class HtmlReport {
     if (summary.staleness() == null) {
       return;
     }
-    section("Staleness and the law");
+    section("Measured and predicted staleness");
     paragraph(
         "The staleness of an origin at a holder is the number of the origin's updates that the"
             + " holder has not mixed yet. With n learners that update at rate r and push at rate λ,"
@@ -266,8 +265,7 @@ public final class HtmlReport {
     if (Boolean.TRUE.equals(summary.staleness().tooShort())) {
       page.element(
           "p",
-          "Too short: fewer than 500 updates per learner were measured after the burn-in, so the"
-              + " mean says little.",
+          "Too short: fewer than 500 updates per learner were measured after the burn-in, so the mean is unreliable.",
           "class",
           "warning");
     }
@@ -294,8 +292,8 @@ public final class HtmlReport {
 
   private void data() {
     if (!input.dataNotes().isEmpty()) {
-      section("The data");
-      paragraph("What was guessed of them and done to them:");
+      section("Data");
+      paragraph("Inferred schema and preprocessing:");
       page.open("ul").line();
       input.dataNotes().forEach(note -> page.element("li", note).line());
       page.close("ul").close("section").line();
@@ -307,7 +305,7 @@ public final class HtmlReport {
     if (split == null) {
       return;
     }
-    section("The split");
+    section("Data partitioning");
     paragraph("Training samples of each class at each learner, split " + split.spec() + ".");
     if (split.learners() > SPLIT_ROWS_MAX || split.classes().size() > SPLIT_CLASSES_MAX) {
       figure("split", Size.WIDE);
@@ -328,7 +326,7 @@ public final class HtmlReport {
   private void membershipEvents(RunSummary summary) {
     List<Line> lines = SummaryText.membershipEvents(summary);
     if (!lines.isEmpty()) {
-      section("Who came and went");
+      section("Membership changes");
       table(lines);
       if (summary.returns() != null && !summary.returns().learners().isEmpty()) {
         LearnerTables.returns(page, summary.returns().learners());
@@ -339,9 +337,7 @@ public final class HtmlReport {
 
   private void summaryTable(RunSummary summary) {
     section("Summary");
-    paragraph(
-        "All figures of the run, unrounded, are in summary.json; the rows behind the curves are in"
-            + " metrics.csv.");
+    paragraph("summary.json has the unrounded results; metrics.csv has the data of the curves.");
     table(
         Stream.of(SummaryText.quality(summary), SummaryText.lifecycle(summary))
             .flatMap(List::stream)
@@ -350,7 +346,7 @@ public final class HtmlReport {
   }
 
   private void origin() {
-    section("Where this comes from");
+    section("Reproducing this result");
     if (input.command() != null) {
       paragraph("The command that repeats this run:");
       page.element("pre", input.command());

@@ -106,7 +106,7 @@ final class LearnerTables {
             .formatted(
                 stalest.size(),
                 NumberFormats.count(links.links()),
-                links.isOfAllOrigins() ? "" : ", those of tracked origins",
+                links.isOfAllOrigins() ? "" : " from tracked origins",
                 links.rows().size() == links.links()
                     ? "all of them"
                     : "the " + NumberFormats.count(links.rows().size()) + " stalest"));
@@ -142,10 +142,10 @@ final class LearnerTables {
               .toList();
       page.element(
           "p",
-          "The %d told worst of %s classes."
+          "Showing the %d with the lowest recall of %s classes."
               .formatted(shown.size(), NumberFormats.count(classes.size())));
     }
-    page.openTable("classes", "class", "test samples", "told right", "precision");
+    page.openTable("classes", "class", "test samples", "recall", "precision");
     for (ClassScore row : shown) {
       page.open("tr");
       name(page, row.name(), "name");
@@ -160,9 +160,7 @@ final class LearnerTables {
   static void returns(Markup page, List<ReturnedLearner> all) {
     page.element(
             "p",
-            "A version is the incarnation and the updates. The accuracy after is that of the model"
-                + " with which the learner goes on, before its first step or mixing; that before is"
-                + " as old as is told."
+            "A version is written incarnation.updates. 'Accuracy before' is the last evaluation before the event, with its age in the next column. 'Accuracy after' is that of the restored model, before its first step or mixing."
                 + (all.size() > ROWS_MAX ? " These are the first %d.".formatted(ROWS_MAX) : ""))
         .line();
     page.openTable(
@@ -175,9 +173,9 @@ final class LearnerTables {
         "version after",
         "model",
         "accuracy before",
-        "its age (s)",
+        "age (s)",
         "accuracy after",
-        "live after (s)");
+        "recovery time (s)");
     for (ReturnedLearner each : all.subList(0, Math.min(ROWS_MAX, all.size()))) {
       page.row(
           Integer.toString(each.learner()),
@@ -186,7 +184,7 @@ final class LearnerTables {
           each.to(),
           each.incarnationBefore() + "." + each.updatesBefore(),
           each.incarnationAfter() + "." + each.updatesAfter(),
-          each.giver() == null ? each.origin() : "pushes, the last of learner " + each.giver(),
+          each.giver() == null ? each.origin() : "pushes, the last from learner " + each.giver(),
           NumberFormats.share(each.accuracyBefore()),
           NumberFormats.fixed(each.accuracyAgeSeconds(), 1),
           NumberFormats.share(each.accuracyAfter()),

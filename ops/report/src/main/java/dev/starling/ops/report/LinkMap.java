@@ -54,8 +54,7 @@ final class LinkMap {
     return Optional.of(
         new Plot(
             "links",
-            "Mean staleness of each learner as a holder about each other one as an origin. A dark"
-                + " column is a learner that hears too little, a dark row one that is not heard;"
+            "Mean staleness for each pair of origin (row) and holder (column). A dark column is a learner that receives too few updates, a dark row one whose updates spread slowly;"
                 + " all links are in links.csv.",
             (graphics, width, height) -> {
               int plotHeight = height - legend.height(width);

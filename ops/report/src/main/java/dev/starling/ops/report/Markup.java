@@ -64,10 +64,19 @@ public final class Markup {
     return close("tbody").close("table").line();
   }
 
+  /** Adds a plot at its own size, with its caption below. */
+  public Markup figure(Plot plot) {
+    return figure(plot, plot.toSvg());
+  }
+
   /** Adds a plot of the given size, with its caption below. */
   public Markup figure(Plot plot, int width, int height) {
+    return figure(plot, plot.toSvg(width, height));
+  }
+
+  private Markup figure(Plot plot, String svg) {
     open("figure").open("div", "role", "img", "aria-label", plot.caption());
-    raw(plot.toSvg(width, height)).close("div");
+    raw(svg).close("div");
     return element("figcaption", plot.caption()).close("figure").line();
   }
 

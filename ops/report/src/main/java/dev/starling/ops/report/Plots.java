@@ -77,7 +77,7 @@ public final class Plots {
                 Palette.INK,
                 Pen.THIN)
             .level("centralised SGD" + value(centralised), centralised, Palette.GREEN, Pen.DASHED)
-            .level("isolated, median" + value(isolated), isolated, Palette.VERMILLION, Pen.DOTTED)
+            .level("local-only, median" + value(isolated), isolated, Palette.VERMILLION, Pen.DOTTED)
             .range(0, 100);
     return plot(
         chart,
@@ -85,8 +85,8 @@ public final class Plots {
         axis == XAxis.SECONDS
             ? "Validation accuracy against seconds: the band spans all learners, each with its own"
                 + " model. Numbers are the last values"
-                + (bounds == null ? "." : "; the bounds are of the test part.")
-            : "The same against " + axis.words() + ".");
+                + (bounds == null ? "." : "; the baselines are measured on the test set.")
+            : "Validation accuracy against " + axis.words() + ".");
   }
 
   /** Plots the learners' validation loss. */
@@ -101,7 +101,7 @@ public final class Plots {
       BaselineSummary bounds = input.summary().bounds();
       chart
           .level("centralised SGD", centralised(bounds), Palette.GREEN, Pen.DASHED)
-          .level("isolated, median", isolated(bounds), Palette.VERMILLION, Pen.DOTTED);
+          .level("local-only, median", isolated(bounds), Palette.VERMILLION, Pen.DOTTED);
     }
     return plot(
         chart.fromZero(),
@@ -151,9 +151,8 @@ public final class Plots {
         new CurveChart(axis, "staleness (updates)", rows)
             .line("mean over pairs", rows, staleness(Plots::steadiest), Palette.BLUE, Pen.BOLD)
             .line("99th percentile", rows, staleness(Staleness::p99), Palette.PURPLE, Pen.THIN)
-            .line(
-                "learners' own samples", rows, staleness(Staleness::local), Palette.GREEN, Pen.THIN)
-            .line("law", rows, staleness(Staleness::law), Palette.VERMILLION, Pen.DASHED)
+            .line("local estimate", rows, staleness(Staleness::local), Palette.GREEN, Pen.THIN)
+            .line("predicted", rows, staleness(Staleness::law), Palette.VERMILLION, Pen.DASHED)
             .level("target", target, Palette.QUIET, Pen.DOTTED);
     Settling settling = input.summary().settling();
     if (settling == null || axis != XAxis.SECONDS) {
@@ -167,9 +166,7 @@ public final class Plots {
     return plot(
         chart,
         "staleness-" + name(axis),
-        "How many updates of another learner a learner has not seen, measured exactly, beside what"
-            + " the learners themselves saw as pushes came, and what the law r·H(n−1)/λ gives for"
-            + " the rates achieved.");
+        "Number of a peer's updates that a learner has not yet mixed: the exact value, the learners' local estimate from received pushes, and the prediction r·H(n−1)/λ for the achieved rates.");
   }
 
   /** Plots the achieved gossip rate with the rate that the staleness target requires. */
@@ -179,7 +176,7 @@ public final class Plots {
         new CurveChart(axis, "gossip rate λ (pushes/s per learner)", rows)
             .line("achieved", rows, gossip(Gossip::rate), Palette.BLUE, Pen.BOLD)
             .line(
-                "required by the law",
+                "required for the target",
                 rows,
                 gossip(Gossip::required),
                 Palette.VERMILLION,
@@ -188,8 +185,7 @@ public final class Plots {
     return plot(
         chart,
         "gossip-rate-" + name(axis),
-        "Pushes mixed whole per second of one learner, beside the rate that the law asks for the"
-            + " staleness target.");
+        "Completely mixed pushes per second and per learner, and the rate required for the staleness target.");
   }
 
   /** Plots the consensus distance on a logarithmic axis, omitting rows where it is 0. */
@@ -213,8 +209,7 @@ public final class Plots {
     return plot(
         chart,
         "consensus-" + name(axis),
-        "Root mean square distance of the learners' parameters to the mean model: how far they are"
-            + " from agreeing.");
+        "Root mean square distance of the learners' parameters to the mean model; 0 means full consensus.");
   }
 
   /** Plots the sample counts by learner and class as a heat map. */

@@ -36,15 +36,14 @@ final class ShareChart {
     legend.area("measured", Palette.faint(Palette.BLUE));
     if (detail.law().length > 0) {
       dots(chart, detail.law());
-      legend.line("law, for Poisson updates", Palette.VERMILLION, Pen.THIN.stroke());
+      legend.line("predicted for Poisson updates", Palette.VERMILLION, Pen.THIN.stroke());
     }
     return Optional.of(
         plot(
             chart,
             legend,
             "staleness-shares",
-            "How many updates of an origin its holders lack: share of all pairs and instants after"
-                + " the burn-in. The last bar takes all above."));
+            "Distribution of staleness over all pairs and sampling times after the burn-in. The last bar includes all larger values."));
   }
 
   /** Plots the distribution of the age of the latest update that a holder has from an origin. */
@@ -63,18 +62,16 @@ final class ShareChart {
             chart,
             legend,
             "age-shares",
-            "How long ago the newest update was made that a holder knows of an origin, "
+            "Age of the newest update that a holder has from an origin, "
                 + NumberFormats.precise(age.mean())
-                + " ms in the mean: "
+                + " ms on average: "
                 + NumberFormats.precise(age.atOrigin())
                 + " ms at the origin itself, and "
                 + NumberFormats.precise(age.travelled())
-                + " ms on its way"
+                + " ms in transit"
                 + (age.law() == null
                     ? "."
-                    : ", where the law H(n−1)/λ says "
-                        + NumberFormats.precise(age.law())
-                        + " ms.")));
+                    : ", where H(n−1)/λ predicts " + NumberFormats.precise(age.law()) + " ms.")));
   }
 
   private static XYChart chart(String xTitle, double xMin, double xMax, double highest) {

@@ -25,8 +25,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
   /** Maximum relative excess of the worst learner's loss over that of centralised SGD. */
   static final double LOSS_MARGIN = 0.05;
 
-  private static final String NO_BOUNDS =
-      "It was not compared with one model on all data (--no-bounds, or skipped).";
+  private static final String NO_BOUNDS = "No baselines were trained (--no-bounds, or skipped).";
 
   /** The result of the comparison with the baselines. */
   enum Outcome {
@@ -51,7 +50,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
     if (diverged > 0) {
       return new Verdict(
           Outcome.FAILED,
-          "It diverged: %s of %s ended without a usable model"
+          "Training diverged: %s of %s ended without a usable model"
               .formatted(
                   NumberFormats.count(diverged),
                   NumberFormats.count(summary.run().learners())
@@ -59,7 +58,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
           verdict.detail);
     }
     if (summary.problems() != null) {
-      verdict = new Verdict(Outcome.FAILED, "It did not work", verdict.detail);
+      verdict = new Verdict(Outcome.FAILED, "Training failed", verdict.detail);
     }
     return summary.run().isInterrupted()
         ? new Verdict(verdict.outcome, "Interrupted. " + verdict.headline, verdict.detail)
@@ -75,7 +74,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
       return "";
     }
     Clamp clamp = gossip.clamp();
-    return "Link or lane held the gossip back for %s of the learners' time: %s pushes per second%s."
+    return "Back-pressure from the link or lane limited gossip for %s of the learners' time: %s pushes per second%s."
         .formatted(
             NumberFormats.share(clamp.share()),
             NumberFormats.precise(clamp.carriedRate()),
@@ -104,8 +103,8 @@ record Verdict(Outcome outcome, String headline, String detail) {
     return new Verdict(
         outcome,
         headline(outcome),
-        ("The worst learner has %s of the test samples right, %s points %s centralised SGD (%s)."
-                + " Training alone, the median learner has %s.")
+        ("The worst learner's test accuracy is %s, %s points %s centralised SGD (%s)."
+                + " The median of the local-only baseline is %s.")
             .formatted(
                 NumberFormats.share(accuracy.min()),
                 NumberFormats.percent(Math.abs(gap)),
@@ -121,7 +120,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
         outcome,
         headline(outcome),
         ("The worst learner's test loss is %s; centralised SGD's is %s."
-                + " Training alone, the median learner's is %s.")
+                + " The median of the local-only baseline is %s.")
             .formatted(
                 NumberFormats.precise(loss.max()),
                 NumberFormats.precise(bounds.centralised()),
@@ -132,7 +131,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
     return new Verdict(
         Outcome.UNKNOWN,
         "Worst learner: " + NumberFormats.share(accuracy.min()),
-        ("The median learner has %s of the test samples right. " + NO_BOUNDS)
+        ("The median learner's test accuracy is %s. " + NO_BOUNDS)
             .formatted(NumberFormats.share(accuracy.median())));
   }
 
@@ -153,10 +152,10 @@ record Verdict(Outcome outcome, String headline, String detail) {
 
   private static String headline(Outcome outcome) {
     return switch (outcome) {
-      case WORKED -> "It worked: every learner is close to centralised SGD";
-      case NOT_NEEDED -> "Close to centralised SGD, but so is training alone";
-      case HELPED -> "Gossip helped, but not all the way to centralised SGD";
-      case FAILED -> "It did not work: some learner is no better than alone";
+      case WORKED -> "Every learner is close to centralised SGD";
+      case NOT_NEEDED -> "Close to centralised SGD, but so is local-only training";
+      case HELPED -> "Better than local-only training, but worse than centralised SGD";
+      case FAILED -> "Training failed: at least one learner is no better than local-only training";
       case UNKNOWN -> "";
     };
   }

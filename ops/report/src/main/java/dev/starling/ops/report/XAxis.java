@@ -9,7 +9,7 @@ public enum XAxis {
   /** Updates per learner, mean over learners. */
   UPDATES("updates per learner"),
   /** Cumulative bytes sent by all pushes; 0 for a row without gossip metrics. */
-  BYTES("bytes moved");
+  BYTES("bytes transferred");
 
   private final String words;
 

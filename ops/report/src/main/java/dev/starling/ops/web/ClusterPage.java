@@ -22,7 +22,7 @@ import org.agrona.concurrent.SystemEpochClock;
  * thread.
  */
 public final class ClusterPage implements AutoCloseable {
-  private static final String NO_RUN = "no run is under way";
+  private static final String NO_RUN = "no run is active";
 
   private final String cluster;
   private final RunBoard board;

@@ -40,7 +40,7 @@ final class PrometheusText {
         .progress()
         .ifPresent(
             now -> {
-              text.gauge("starling_learners", "Learners that are there.", now.learners());
+              text.gauge("starling_learners", "Learners currently online.", now.learners());
               if (reading.isTraining()) {
                 text.gauge(
                     "starling_learners_diverged",
@@ -68,24 +68,26 @@ final class PrometheusText {
 
   private void add(MetricsRow row, int learners) {
     gauge("starling_run_seconds", "Run time so far.", row.seconds());
-    counter("starling_updates", "Updates of all learners.", row.updates().mean() * learners);
-    spread("starling_accuracy_ratio", "Share of the validation part told right.", row.accuracy());
-    spread("starling_loss", "Mean loss on the validation part.", row.loss());
+    counter("starling_updates", "Total updates of all learners.", row.updates().mean() * learners);
+    spread("starling_accuracy_ratio", "Validation accuracy, from 0 to 1.", row.accuracy());
+    spread("starling_loss", "Mean validation loss.", row.loss());
     if (row.staleness() != null) {
       gauge(
           "starling_staleness_updates",
-          "Updates that learners lack of each other, in the mean.",
+          "Mean staleness: updates of a peer that a learner has not yet mixed.",
           row.staleness().recent());
       gauge(
           "starling_staleness_law_updates",
-          "What the law gives for the rates achieved.",
+          "Predicted mean staleness for the achieved update and gossip rates.",
           row.staleness().law());
     }
     if (row.gossip() != null) {
       counter("starling_models_sent", "Models sent.", row.gossip().sent());
-      counter("starling_models_mixed", "Models that arrived whole.", row.gossip().mixed());
+      counter(
+          "starling_models_mixed", "Models received completely and mixed.", row.gossip().mixed());
       counter("starling_sent_bytes", "Bytes sent with models.", row.gossip().bytes());
-      counter("starling_frames_dropped", "Parts of models dropped.", row.gossip().dropped());
+      counter(
+          "starling_frames_dropped", "Frames (model fragments) dropped.", row.gossip().dropped());
     }
   }
 
@@ -104,7 +106,7 @@ final class PrometheusText {
 
   private void addNodes(ClusterStatus cluster) {
     GaugeSnapshot.Builder up =
-        GaugeSnapshot.builder().name("starling_node_up").help("1 while the node answers.");
+        GaugeSnapshot.builder().name("starling_node_up").help("1 if the node is reachable.");
     Map<Labels, Integer> known = new LinkedHashMap<>();
     // A restarted node is listed twice until the run has dropped its old incarnation.
     cluster.nodes().forEach(node -> known.merge(labels(node), node.answers() ? 1 : 0, Math::max));

@@ -32,7 +32,7 @@ public final class RunBoard {
   private final Deque<Event> events = new ArrayDeque<>();
   private final List<WatchedFile> files = new ArrayList<>();
   private RunFacts facts;
-  private String phase = "getting ready";
+  private String phase = "starting";
   private boolean isTraining;
   private String stopText = "";
   private double shareDone = Double.NaN;

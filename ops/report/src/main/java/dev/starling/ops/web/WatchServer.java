@@ -87,7 +87,7 @@ public final class WatchServer implements AutoCloseable {
       return server;
     } catch (BindException taken) {
       throw new IllegalArgumentException(
-          "--web %s:%d: %s; --web alone takes a free port of this machine"
+          "--web %s:%d: %s; --web without a value picks a free local port"
               .formatted(address.getHostString(), address.getPort(), taken.getMessage()),
           taken);
     } catch (IOException fault) {
@@ -164,9 +164,9 @@ public final class WatchServer implements AutoCloseable {
         exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
         if (!allowed.contains(exchange.getRequestMethod())) {
           exchange.getResponseHeaders().set("Allow", String.join(", ", allowed));
-          send(exchange, 405, "this address takes " + method);
+          send(exchange, 405, "this endpoint only accepts " + method);
         } else if (isSecret && !hasToken(exchange)) {
-          send(exchange, 403, "the address lacks its token: take the one that Starling printed");
+          send(exchange, 403, "missing or wrong token: use the full URL that Starling printed");
         } else {
           if (isSecret) {
             threads.liftTimeLimit();
@@ -220,7 +220,7 @@ public final class WatchServer implements AutoCloseable {
     }
     try (Viewers.Viewer viewer = viewers.add()) {
       if (viewers.count() > MAX_VIEWERS) {
-        send(exchange, 503, MAX_VIEWERS + " browsers watch this run already");
+        send(exchange, 503, MAX_VIEWERS + " browsers are already connected to this run");
         return;
       }
       exchange.sendResponseHeaders(200, 0);

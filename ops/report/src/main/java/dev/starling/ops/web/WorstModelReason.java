@@ -25,14 +25,14 @@ final class WorstModelReason {
    */
   static String of(WorstModel worst, double[] staleness, RunFacts facts) {
     if (worst.isDiverged()) {
-      return "diverged: its steps were too large, and its model is of no use";
+      return "diverged: the learning rate is probably too high, and the model is unusable";
     }
     if (worst.isByChance()) {
       return "none stands out; " + within(worst);
     }
     String behind = behind(worst);
     if (worst.updates() < (1 - SLOW) * worst.medianUpdates()) {
-      return "%s; slow: it has made %s updates, and the learner in the middle %s"
+      return "%s; slow: it has made %s updates, and the median learner %s"
           .formatted(
               behind,
               NumberFormats.count(worst.updates()),
@@ -41,7 +41,7 @@ final class WorstModelReason {
     double own = worst.learner() < staleness.length ? staleness[worst.learner()] : Double.NaN;
     double mean = Arrays.stream(staleness).filter(Double::isFinite).average().orElse(Double.NaN);
     if (own > STALE * mean) {
-      return "%s; stale: it lacks %s updates of each other learner, where %s are usual"
+      return "%s; stale: its staleness is %s updates, against a mean of %s"
           .formatted(behind, NumberFormats.compact(own), NumberFormats.compact(mean));
     }
     return behind + "; " + data(facts, worst.learner());
@@ -49,7 +49,7 @@ final class WorstModelReason {
 
   private static String within(WorstModel worst) {
     return worst.isOfClasses()
-        ? "the last one is within %s points of the others, and %s samples tell no less"
+        ? "the worst is within %s points of the others, the sampling error for %s samples"
             .formatted(NumberFormats.percent(worst.chance()), NumberFormats.count(worst.samples()))
         : "the highest loss is within %s of the others"
             .formatted(NumberFormats.share(worst.chance()));
@@ -64,10 +64,10 @@ final class WorstModelReason {
   private static String data(RunFacts facts, int learner) {
     String own = facts.dataOf(learner);
     if (own.isEmpty()) {
-      return "neither slow nor stale, so its own data may differ";
+      return "neither slow nor stale, so its local data may differ";
     }
     return facts.hasUnusualData(learner)
-        ? "its own data differ: " + own
-        : "neither slow nor stale, and its data are like those of the others";
+        ? "its local data differ: " + own
+        : "neither slow nor stale, and its class distribution is typical";
   }
 }

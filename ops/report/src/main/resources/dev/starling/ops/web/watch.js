@@ -39,8 +39,8 @@
   const charts = {
     accuracy: {title: 'Accuracy', spread: 'accuracy', best: 'max', worst: 'min', format: percent},
     loss: {title: 'Loss', spread: 'loss', best: 'min', worst: 'max', format: round},
-    staleness: {title: 'Staleness, in updates', lines: [['staleness', 'measured'], ['law', 'by the law']], format: round},
-    bytes: {title: 'Models sent', lines: [['bytes', 'in all']], format: bytes},
+    staleness: {title: 'Staleness, in updates', lines: [['staleness', 'measured'], ['law', 'predicted']], format: round},
+    bytes: {title: 'Gossip traffic', lines: [['bytes', 'total']], format: bytes},
   };
   const drawn = {};
 
@@ -95,13 +95,13 @@
       tiles.push(['Loss, median', round(of(curves.loss, 'median')), 'worst learner ' + round(of(curves.loss, 'max'))]);
     }
     if (curves.seconds.length) {
-      tiles.push(['Updates of a learner', count(last(curves.updates)), 'after ' + clock(last(curves.seconds))]);
+      tiles.push(['Updates per learner', count(last(curves.updates)), 'after ' + clock(last(curves.seconds))]);
     }
     if (last(curves.staleness) !== null) {
       const law = last(curves.law);
-      tiles.push(['Staleness', round(last(curves.staleness)), law === null ? 'updates behind each other' : 'the law says ' + round(law)]);
+      tiles.push(['Staleness', round(last(curves.staleness)), law === null ? 'updates' : 'predicted ' + round(law)]);
     }
-    if (last(curves.bytes) !== null) tiles.push(['Models sent', bytes(last(curves.bytes)), 'in all']);
+    if (last(curves.bytes) !== null) tiles.push(['Gossip traffic', bytes(last(curves.bytes)), 'total']);
     if (isNumber(state.there)) {
       tiles.push(['Learners', count(state.there), state.diverged ? count(state.diverged) + ' diverged' : 'none diverged']);
     }
@@ -232,7 +232,7 @@
       }));
     }
     show('#notice', state.notice !== '');
-    $('#notice').textContent = 'Overfitted: ' + state.notice;
+    $('#notice').textContent = 'Overfitting: ' + state.notice;
     drawTiles(state);
     fill('#behind', (state.behind || []).map(behindText));
     drawCharts(state.curves);
@@ -265,8 +265,8 @@
   source.onmessage = (event) => { state = JSON.parse(event.data); draw(); };
   source.onerror = () => {
     $('#phase').className = 'lost';
-    $('#phase').textContent = state ? 'Starling has ended, or cannot be reached: this is how it stood'
-      : 'Nothing to see: Starling has ended, or this is not the whole address that it printed';
+    $('#phase').textContent = state ? 'Starling has exited or is unreachable; showing the last known state'
+      : 'No data: Starling has exited, or the URL is incomplete';
     show('#stop', false);
   };
 })();

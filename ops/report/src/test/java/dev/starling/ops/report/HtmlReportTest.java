@@ -43,8 +43,8 @@ class HtmlReportTest {
   @Test
   void shouldTellTheResultInWords() {
     assertThat(render(SampleRun.input()))
-        .contains("It worked")
-        .contains("The worst learner has 84.5 % of the test samples right")
+        .contains("Every learner is close to centralised SGD")
+        .contains("test accuracy is 84.5 %")
         .contains("1.2 points below centralised SGD")
         .contains("16 learners · fashion-mini · dirichlet:0.1 · mlp:64 · 2,000 updates each")
         .contains("starling train --seed 7")
@@ -109,10 +109,10 @@ class HtmlReportTest {
 
     assertThat(render(input))
         .contains(
-            "<h2>The data</h2>",
+            "<h2>Data</h2>",
             "<li>9 rows are left out that lack the target</li>",
             "<li>2 in column &#39;&lt;b&gt;&#39;</li>");
-    assertThat(render(sample)).doesNotContain("<h2>The data</h2>");
+    assertThat(render(sample)).doesNotContain("<h2>Data</h2>");
   }
 
   @Test
@@ -138,7 +138,7 @@ class HtmlReportTest {
     assertThat(render(input))
         .doesNotContain("<b>")
         .containsSubsequence(
-            "<h1>It did not work</h1>", "Always answering", "Likely, few. Try more.")
+            "<h1>Training failed</h1>", "Always answering", "Likely, few. Try more.")
         .contains("<th class=\"name\" title=\"&lt;b&gt;&quot;&amp;&#39; 運動靴 with a name")
         .contains("headi…</th><td>4</td><td>50.0 %</td><td>–</td>");
   }
@@ -188,14 +188,15 @@ class HtmlReportTest {
             sample.command());
 
     assertThat(render(input))
-        .contains("node b was lost: noticed after 6.1 s, decided after 6.2 s more (at 9.0 s)")
-        .contains("node d at 20.0 s, its clocks ran 1.5 s later; 2 learners moved there")
+        .contains("node b was lost: detected after 6.1 s, removed after 6.2 s more (at 9.0 s)")
+        .contains("node d at 20.0 s, started training 1.5 s later; 2 learners moved there")
         .contains("node c: 2 of its media driver, 3.4 s in all")
         .contains("2 departures, 1 arrivals, outages of 0 nodes")
         .contains(
-            "Who came and went", "<td>0.70</td><td>1.70</td><td>pushes, the last of learner 5</td>")
+            "Membership changes",
+            "<td>0.70</td><td>1.70</td><td>pushes, the last from learner 5</td>")
         .contains("<td>82.0 %</td><td>0.9</td><td>79.0 %</td><td>1.3</td>");
-    assertThat(render(sample)).doesNotContain("Who came and went");
+    assertThat(render(sample)).doesNotContain("Membership changes");
   }
 
   @Test

@@ -51,7 +51,7 @@ class SettlingTest {
   }
 
   @Test
-  void shouldJudgeEachChangeUntilTheNext() {
+  void shouldAnalyseEachChangeUntilTheNext() {
     Settling settling =
         of("10s leave 1; 15s leave 2; 19s leave 3", seconds -> seconds > 15 ? 3 : 1);
     assertThat(settling.changes().get(0).settlingSeconds()).isZero();

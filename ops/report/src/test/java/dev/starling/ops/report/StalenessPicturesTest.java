@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run leaves of its staleness beside the means. */
+/** Tests the staleness plots and tables of the report. */
 class StalenessPicturesTest {
   private static final double[] SHARES = {0.4, 0.35, 0.15, 0.1};
   private static final double[] LAW = {0.38, 0.36, 0.17, 0.09};
@@ -39,8 +39,9 @@ class StalenessPicturesTest {
     ReportInput input = input(detail(3, LAW));
     assertThat(HtmlReport.render(input, Plots.all(input)))
         .contains("The 6 stalest of 6 links; links.csv holds all of them")
-        .contains("<th>2 → 1</th>", "never directly", "of the pairs have never heard of each other")
-        .contains("learner 2", "link: 31.0 % of its gossip ticks found the last push unsent");
+        .contains("<th>2 → 1</th>", "never directly", "learner pairs have seen none of each other")
+        .contains(
+            "learner 2", "link: 31.0 % of its gossip ticks found the previous push still queued");
   }
 
   @Test

@@ -45,7 +45,7 @@ class VerdictTest {
   }
 
   @Test
-  void shouldNotJudgeWithoutBounds() {
+  void shouldGiveNoVerdictWithoutBaselines() {
     assertThat(ofWorst(0.845, null).outcome()).isEqualTo(Outcome.UNKNOWN);
   }
 
@@ -60,13 +60,13 @@ class VerdictTest {
 
     assertThat(Verdict.of(held).detail())
         .endsWith(
-            "Link or lane held the gossip back for 95.0 % of the learners' time: 41.0 pushes per"
+            "Back-pressure from the link or lane limited gossip for 95.0 % of the learners' time: 41.0 pushes per"
                 + " second, which gives a staleness of 2.40.");
     assertThat(Verdict.of(sample).detail()).doesNotContain("held");
   }
 
   @Test
-  void shouldJudgeRegressionByItsLoss() {
+  void shouldEvaluateRegressionByItsLoss() {
     BaselineSummary bounds = BaselineSummary.of(false, 1.0, new Spread(2, 3, 4));
 
     assertThat(ofLoss(1.04, bounds).outcome()).isEqualTo(Outcome.WORKED);
@@ -85,7 +85,7 @@ class VerdictTest {
             .build();
 
     assertThat(Verdict.of(diverged).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(Verdict.of(diverged).headline()).startsWith("It diverged: 3 of 16 learners");
+    assertThat(Verdict.of(diverged).headline()).startsWith("Training diverged: 3 of 16 learners");
     assertThat(SummaryJson.read(SummaryJson.write(diverged))).isEqualTo(diverged);
   }
 
@@ -97,7 +97,7 @@ class VerdictTest {
             .build();
 
     assertThat(Verdict.of(useless).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(Verdict.of(useless).headline()).isEqualTo("It did not work");
+    assertThat(Verdict.of(useless).headline()).isEqualTo("Training failed");
   }
 
   private static Verdict ofWorst(double worst, BaselineSummary bounds) {

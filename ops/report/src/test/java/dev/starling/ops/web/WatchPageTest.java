@@ -86,7 +86,7 @@ class WatchPageTest {
       browser.await("document.querySelector('#phase').textContent === 'stopping'");
       assertThat(stopped).hasValue(1);
       server.close();
-      browser.await("document.querySelector('#phase').textContent.includes('has ended')");
+      browser.await("document.querySelector('#phase').textContent.includes('has exited')");
     }
   }
 

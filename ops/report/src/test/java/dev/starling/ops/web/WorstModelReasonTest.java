@@ -27,12 +27,12 @@ class WorstModelReasonTest {
         .contains("within 2.4 points of the others", "600 samples");
     assertThat(why(found(0, 0.1, 50), FRESH))
         .isEqualTo(
-            "10.0 points behind the others; slow: it has made 50 updates, and the learner in the"
-                + " middle 100");
-    assertThat(why(found(0, 0.1, 100), new double[] {4, 1, 1})).contains("stale: it lacks 4");
+            "10.0 points behind the others; slow: it has made 50 updates, and the median learner 100");
+    assertThat(why(found(0, 0.1, 100), new double[] {4, 1, 1}))
+        .contains("stale: its staleness is 4");
     assertThat(why(found(2, 0.1, 100), FRESH))
-        .endsWith("its own data differ: it has 180 samples of 1 of 2 classes");
-    assertThat(why(found(1, 0.1, 100), FRESH)).endsWith("its data are like those of the others");
+        .endsWith("its local data differ: it has 180 samples of 1 of 2 classes");
+    assertThat(why(found(1, 0.1, 100), FRESH)).endsWith("its class distribution is typical");
   }
 
   @Test

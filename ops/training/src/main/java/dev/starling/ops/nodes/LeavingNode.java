@@ -44,7 +44,7 @@ public final class LeavingNode {
   public String awaitEnd() {
     ClusterStatus now = await(this::isGone, MAX_LEAVING_NS);
     if (!isGone(now)) {
-      return "node %s has not left within %d s: look at its log"
+      return "node %s has not left within %d s: check its log"
           .formatted(node.name(), TimeUnit.NANOSECONDS.toSeconds(MAX_LEAVING_NS));
     }
     return "node " + node.name() + " has left" + learners(await(this::isSettled, MAX_MOVING_NS));
@@ -87,9 +87,13 @@ public final class LeavingNode {
     String all = NumberFormats.learners(gone.learners());
     if (gone.live() == gone.learners()) {
       return gone.learners() == 0
-          ? "; the learners that it had were handed over before"
-          : "; its " + all + " " + (gone.learners() == 1 ? "goes" : "go") + " on elsewhere";
+          ? "; its learners had already been handed over"
+          : "; its "
+              + all
+              + " "
+              + (gone.learners() == 1 ? "continues" : "continue")
+              + " on other nodes";
     }
-    return "; of its %s %d can be seen elsewhere so far".formatted(all, gone.live());
+    return "; of its %s %d have resumed on other nodes so far".formatted(all, gone.live());
   }
 }

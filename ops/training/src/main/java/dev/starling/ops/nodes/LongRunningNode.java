@@ -86,7 +86,7 @@ public final class LongRunningNode {
       throw known;
     }
     if (event.fault() != null) {
-      throw new RunFailedException("the node broke down: " + event.fault(), event.fault());
+      throw new RunFailedException("the node failed: " + event.fault(), event.fault());
     }
     return switch (event.end()) {
       case LEFT, TAKEN_FOR_DEAD, GAVE_WAY -> ExitCode.OK;
@@ -103,14 +103,14 @@ public final class LongRunningNode {
     List<HostPort> ways = end == NodeEnd.TAKEN_FOR_DEAD ? rejoinList.entries() : others;
     sayOnce(
         (end == NodeEnd.TAKEN_FOR_DEAD
-                ? "the others took this node for dead"
-                : "another part of the cluster can be reached")
-            + ": starting anew"
+                ? "the cluster marked this node as down"
+                : "another partition of the cluster is reachable")
+            + ": restarting"
             + (others.isEmpty() ? "" : ", joining " + ways));
     try {
       return runOnce(settings.joining(ways));
     } catch (NodeException unreachable) {
-      sayOnce("cannot come back yet, and tries again: " + unreachable.getMessage());
+      sayOnce("cannot rejoin yet, retrying: " + unreachable.getMessage());
       return new Event(NodeEnd.TAKEN_FOR_DEAD, null);
     }
   }
@@ -123,7 +123,7 @@ public final class LongRunningNode {
         if (interruption.isRequested() || !settings.mayBeListed()) {
           throw downed;
         }
-        sayOnce(downed.getMessage() + ": starting anew");
+        sayOnce(downed.getMessage() + ": restarting");
       }
     }
   }
@@ -181,7 +181,7 @@ public final class LongRunningNode {
                 node.dataAddress(),
                 settings.lanes(),
                 settings.lanes() == 1 ? "lane" : "lanes"));
-    say("others join it with: starling node --join " + node.address() + nameOption());
+    say("add nodes with: starling node --join " + node.address() + nameOption());
     say(
         "submit a run with: starling train --cluster "
             + node.address()

@@ -24,7 +24,7 @@ public final class NearbyNodes implements AutoCloseable {
   /** Announces {@code self} until the result is closed, and listens for other nodes for 3 s. */
   public static NearbyNodes find(String name, HostPort self, Console console)
       throws InterruptedException {
-    console.result().println("starling: looking for nodes called " + name);
+    console.result().println("starling: looking for nodes of cluster " + name);
     console.result().flush();
     LanDiscovery discovery = LanDiscovery.open(name, self.host(), SystemNanoClock.INSTANCE);
     try {
@@ -38,9 +38,8 @@ public final class NearbyNodes implements AutoCloseable {
           .result()
           .println(
               seeds.size() == 1
-                  ? "starling: found no other yet. If there are some, this network carries no"
-                      + " multicast between machines, as in most clouds: use --join"
-                  : "starling: found " + (seeds.size() - 1) + " beside this one");
+                  ? "starling: found no other node yet. If others are running, this network blocks multicast, as most clouds do: use --join"
+                  : "starling: found " + (seeds.size() - 1) + " besides this node");
       return new NearbyNodes(discovery, seeds);
     } catch (RuntimeException | InterruptedException fault) {
       discovery.close();

@@ -36,14 +36,14 @@ public final class StatusText {
     status.nodes().forEach(node -> text.append(row(node)));
     text.append(System.lineSeparator());
     if (!status.isOfCoordinator()) {
-      return text.append("the coordinator of runs does not answer; so node ")
+      return text.append("the run coordinator does not respond; this is how node ")
           .append(status.seenBy())
-          .append(" sees the cluster. A run, if one is under way, goes on")
+          .append(" sees the cluster. An active run is not affected")
           .append(System.lineSeparator())
           .toString();
     }
     if (status.runId().isEmpty()) {
-      return text.append("no run is under way").append(System.lineSeparator()).toString();
+      return text.append("no run is active").append(System.lineSeparator()).toString();
     }
     text.append("run         ").append(status.runId()).append(": ");
     text.append(NumberFormats.learners(status.learners())).append(", ");
@@ -95,7 +95,7 @@ public final class StatusText {
   private static String live(ClusterStatus status) {
     int unheard = status.learnersUnheard();
     String live = "%,d learners live".formatted(status.learnersLive());
-    return unheard == 0 ? live : live + ", %,d on nodes that do not answer".formatted(unheard);
+    return unheard == 0 ? live : live + ", %,d on unreachable nodes".formatted(unheard);
   }
 
   private static List<String> lines(RunProgress now, ClusterStatus status) {
@@ -110,13 +110,13 @@ public final class StatusText {
                 NumberFormats.percent(now.accuracyMedian()),
                 NumberFormats.percent(now.accuracyMax())));
     lines.add(
-        "gossip      λ %s per second and learner (the law asks %s), r %s"
+        "gossip      λ %s pushes/s per learner (required %s), r %s"
             .formatted(
                 NumberFormats.compact(now.gossipRate()),
                 NumberFormats.compact(now.gossipRateRequired()),
                 NumberFormats.compact(now.updateRate())));
     lines.add(
-        "staleness   %s updates (the law says %s, target %s)"
+        "staleness   %s updates (predicted %s, target %s)"
             .formatted(
                 NumberFormats.compact(now.stalenessRecent()),
                 NumberFormats.compact(now.stalenessLaw()),

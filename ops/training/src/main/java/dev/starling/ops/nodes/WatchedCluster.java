@@ -52,7 +52,7 @@ public final class WatchedCluster implements AutoCloseable {
       client.close();
       try {
         client = connect.apply(node.address());
-        people.accept("that node does not answer any more: asking node " + node.name());
+        people.accept("the node stopped responding: switching to node " + node.name());
         return client.status();
       } catch (NodeException alsoSilent) {
         silent.addSuppressed(alsoSilent);

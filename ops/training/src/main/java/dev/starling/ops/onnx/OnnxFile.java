@@ -25,12 +25,13 @@ public final class OnnxFile {
   /** Returns why {@code model} cannot be exported; empty if it can. */
   public static Optional<String> obstacle(ModelDescription model) {
     if (model.layers().isEmpty()) {
-      return Optional.of(model.model() + " alone knows what its numbers mean");
+      return Optional.of(
+          model.model() + " is a custom model whose computation Starling cannot export");
     }
     return model.parameters() <= MAX_PARAMETERS
         ? Optional.empty()
         : Optional.of(
-            "%,d parameters are above the %,d that such a file holds"
+            "%,d parameters exceed the ONNX export limit of %,d"
                 .formatted(model.parameters(), MAX_PARAMETERS));
   }
 

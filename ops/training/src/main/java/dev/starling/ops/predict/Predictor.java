@@ -50,7 +50,7 @@ public final class Predictor implements AutoCloseable {
       int told = model.outputs();
       model.close();
       throw new DataException(
-          "%s tells %d classes apart, its data have %d"
+          "%s predicts %d classes, but its data have %d"
               .formatted(description.model(), told, classes.size()));
     }
   }

@@ -18,7 +18,7 @@ public final class ResultStream extends OutputStream {
     private static final long serialVersionUID = 1L;
 
     ReaderLeftException() {
-      super("nobody reads standard output any more");
+      super("standard output was closed");
     }
   }
 
@@ -42,7 +42,7 @@ public final class ResultStream extends OutputStream {
       if (hasReader.getAsBoolean()) {
         throw new ReaderLeftException();
       }
-      throw new IOException("standard output takes no more");
+      throw new IOException("cannot write to standard output");
     }
   }
 }

@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 
 /** The exit codes of the process; scripts rely on the numbers. */
 public enum ExitCode {
-  OK(0, "it worked"),
-  FAILED(1, "the run broke off, a replay differs, or something unforeseen happened"),
-  USAGE(2, "a command, option, key or value that does not exist or does not fit"),
-  DATA(3, "the data or the model file cannot be read, or do not fit"),
-  ENVIRONMENT(4, "this machine does not allow it: memory for the driver, a port, JVM flags, disk"),
-  DIVERGED(5, "a learner ended with a model that had diverged; the results are written"),
+  OK(0, "success"),
+  FAILED(1, "the run failed, a replay differs, or an unexpected error occurred"),
+  USAGE(2, "unknown or invalid command, option, key or value"),
+  DATA(3, "the data or the model file is unreadable or incompatible"),
+  ENVIRONMENT(4, "environment error: memory for the media driver, a port, JVM flags or disk"),
+  DIVERGED(5, "a learner's model diverged; the results are written"),
   INTERRUPTED(
-      130, "stopped by Ctrl-C or a signal; the results are written when training had begun");
+      130, "stopped by Ctrl-C or a signal; the results are written if training had started");
 
   private static final Map<Integer, ExitCode> BY_NUMBER =
       Arrays.stream(values()).collect(Collectors.toMap(ExitCode::number, Function.identity()));

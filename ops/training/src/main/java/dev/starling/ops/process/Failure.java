@@ -41,7 +41,9 @@ public record Failure(ExitCode code, String line) {
     ExitCode code = code(fault);
     String message = fault.getMessage();
     return code == null || message == null || message.isBlank()
-        ? new Failure(ExitCode.FAILED, oneLine("unforeseen: " + fault + " (--debug shows where)"))
+        ? new Failure(
+            ExitCode.FAILED,
+            oneLine("unexpected error: " + fault + " (--debug prints the stack trace)"))
         : new Failure(code, oneLine(message));
   }
 

@@ -31,7 +31,7 @@ public record NativeCache(String directory, boolean isNoexec, long freeBytes) {
   /** Returns the likeliest reason why the libraries did not load, and what to do about it. */
   public String remedy() {
     String move =
-        "name another directory with STARLING_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=DIR";
+        "choose another directory with STARLING_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=DIR";
     if (directory.isEmpty()) {
       return "no directory for native libraries can be created: " + move;
     }

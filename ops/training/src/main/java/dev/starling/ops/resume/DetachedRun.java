@@ -49,7 +49,8 @@ public final class DetachedRun {
             note.resumed(),
             rows.isEmpty()
                 ? List.of()
-                : List.of(String.format(Locale.ROOT, "its curves are here up to %.1f s", seconds)),
+                : List.of(
+                    String.format(Locale.ROOT, "local metrics cover the first %.1f s", seconds)),
             true));
   }
 

@@ -42,7 +42,7 @@ public final class StoppedRun {
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {
       throw new IllegalArgumentException(
-          folder + " cannot be resumed: its learners come and go by churn.events or churn.trace");
+          folder + " cannot be resumed: it uses churn.events or churn.trace");
     }
     Checkpoints checkpoints = inside(directory, first.checkpoints());
     CheckpointFiles store =
@@ -56,7 +56,7 @@ public final class StoppedRun {
               + store.directory()
               + (damaged.isEmpty()
                   ? " holds no checkpoint of run " + first.id()
-                  : " holds no checkpoint that is whole: " + damaged.get(0)));
+                  : " holds no intact checkpoint: " + damaged.get(0)));
     }
     double seconds = found.stream().mapToLong(Saved::runNs).max().orElseThrow() / NANOS;
     List<MetricsRow> rows =
@@ -98,7 +98,7 @@ public final class StoppedRun {
       RunDescription run, ResumeSummary summary, List<String> damaged, RunConfig config) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "run %s goes on at %.1f s: %d of %d learners from their checkpoints%s; %d updates lost"
+        "run %s resumes at %.1f s: %d of %d learners from their checkpoints%s; %d updates lost"
             .formatted(
                 run.id(),
                 summary.atSeconds(),
@@ -108,15 +108,12 @@ public final class StoppedRun {
                     ? ""
                     : ", " + summary.fromPush() + " from the first pushes that reach them",
                 summary.updatesLost()));
-    damaged.stream()
-        .limit(REASONS_SHOWN)
-        .map(reason -> "passed over " + reason)
-        .forEach(lines::add);
+    damaged.stream().limit(REASONS_SHOWN).map(reason -> "skipped " + reason).forEach(lines::add);
     if (config.recordedLearner().isPresent()) {
-      lines.add("record.learner has no effect: a recording has to begin with its learner");
+      lines.add("record.learner has no effect: a recording cannot start in a resumed run");
     }
     if (damaged.size() > REASONS_SHOWN) {
-      lines.add("passed over " + (damaged.size() - REASONS_SHOWN) + " more damaged checkpoints");
+      lines.add("skipped " + (damaged.size() - REASONS_SHOWN) + " more damaged checkpoints");
     }
     return lines;
   }
@@ -151,7 +148,7 @@ public final class StoppedRun {
   private static void requireUnfinished(RunDirectory directory) {
     if (directory.hasSummary() && !directory.readSummary().run().isInterrupted()) {
       throw new IllegalArgumentException(
-          "%s cannot be resumed: its run has ended by itself (%s)"
+          "%s cannot be resumed: the run has already finished (%s)"
               .formatted(directory.root(), directory.readSummary().run().exit()));
     }
   }
@@ -167,7 +164,7 @@ public final class StoppedRun {
               + " cannot be resumed: its run saved no checkpoints (checkpoint.dir)"
               + (directory.hasSummary()
                   ? ""
-                  : "; it was submitted to a cluster: follow it there with --cluster HOST"));
+                  : "; it was submitted to a cluster: reattach with --cluster HOST"));
     }
   }
 

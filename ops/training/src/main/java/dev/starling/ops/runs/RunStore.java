@@ -70,7 +70,7 @@ public final class RunStore {
     return find(
         name,
         run -> RunId.timeText(run).contains(name),
-        "a run is removed by its whole name, or by a part of the time in it");
+        "to remove a run, give its full name or part of its timestamp");
   }
 
   private Path find(String name, Predicate<String> isMeant, String hint) {
@@ -87,7 +87,7 @@ public final class RunStore {
     }
     if (meant.size() > 1) {
       throw new IllegalArgumentException(
-          "'%s' may mean %d runs: %s".formatted(name, meant.size(), names(meant)));
+          "'%s' matches %d runs: %s".formatted(name, meant.size(), names(meant)));
     }
     return meant.get(0);
   }

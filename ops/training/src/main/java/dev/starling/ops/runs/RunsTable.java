@@ -22,7 +22,7 @@ public final class RunsTable {
   /** Returns the table as newline-terminated lines. */
   public static String of(List<StoredRun> runs) {
     AlignedTable table = new AlignedTable(WORDS);
-    table.add(List.of("run", "begun", "data", "algorithm", "learners", "result", "size"));
+    table.add(List.of("run", "started", "data", "algorithm", "learners", "result", "size"));
     for (StoredRun run : runs) {
       table.add(
           run.summary()

@@ -61,7 +61,7 @@ public final class AlgorithmsText {
       List<String> lines = settingLines(spec);
       if (!lines.isEmpty()) {
         text.append("\n# With algorithm.name = ").append(spec.name());
-        text.append(spec.isOwnRule() ? " (our own rule):\n" : ":\n");
+        text.append(spec.isOwnRule() ? " (Starling's own variant):\n" : ":\n");
         lines.forEach(line -> text.append("#   ").append(line).append('\n'));
       }
     }
@@ -73,7 +73,7 @@ public final class AlgorithmsText {
         switch (spec.timing()) {
           case GOSSIP -> "at random times";
           case ASYNCHRONOUS -> "asynchronously";
-          case SYNCHRONOUS -> "in rounds";
+          case SYNCHRONOUS -> "synchronously";
         };
     return List.of(
         spec.name(), timing, spec.traffic(), "" + spec.meanPreservation(), "" + spec.graph());
@@ -83,7 +83,7 @@ public final class AlgorithmsText {
     List<String> lines = new ArrayList<>();
     lines.add(spec.summary());
     if (spec.isOwnRule()) {
-      lines.add("Our own rule, made from " + spec.source() + ".");
+      lines.add("Starling's own variant, based on " + spec.source() + ".");
     } else if (!spec.source().isEmpty()) {
       lines.add("Source: " + spec.source() + ".");
     }

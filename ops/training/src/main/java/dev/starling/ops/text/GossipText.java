@@ -25,17 +25,17 @@ final class GossipText {
   }
 
   private void gossip(GossipSummary gossip, UpdateSummary updates) {
-    lines.detail("gossip", "λ %s per second and learner%s", figure(gossip.rate()), asked(gossip));
+    lines.detail("gossip", "λ %s pushes/s per learner%s", figure(gossip.rate()), asked(gossip));
     if (gossip.required() != null && updates != null) {
       lines.detail(
           "",
-          "λ/r %s, by the law %s",
+          "λ/r %s, required for the target %s",
           NumberFormats.fixed(gossip.rate() / updates.rate(), 2),
           NumberFormats.fixed(gossip.required() / updates.rate(), 2));
     }
     lines.detail(
         "",
-        "%s pushes mixed, %s partial, %s lost, %s busy; %s moved",
+        "%s pushes mixed, %s partial, %s lost, %s busy; %s transferred",
         NumberFormats.count(gossip.mixed()),
         NumberFormats.count(gossip.partial()),
         NumberFormats.count(gossip.lost()),
@@ -44,7 +44,7 @@ final class GossipText {
     if (gossip.isHeldBack()) {
       lines.add(
           "",
-          "held back by link or lane for %s %% of the time: λ %s%s",
+          "back-pressure from the link or lane for %s %% of the time: λ %s%s",
           NumberFormats.percent(gossip.clamp().share()),
           figure(gossip.clamp().carriedRate()),
           gossip.clamp().predictedStaleness() == null
@@ -56,7 +56,7 @@ final class GossipText {
         double keepable = updates.rate() * gossip.rate() / gossip.required();
         lines.add(
             "",
-            "so much gossip keeps the staleness target of learners that make %s updates per second",
+            "this gossip rate meets the staleness target at up to %s updates/s per learner",
             figure(keepable));
       }
     }
@@ -67,8 +67,7 @@ final class GossipText {
           .forEach((reason, n) -> reasons.append("  ").append(reason).append(' ').append(n));
       lines.detail("", "frames dropped:%s", reasons);
       if (gossip.dropped().containsKey("unheld")) {
-        lines.add(
-            "", "faults.delay held more than 64 MiB back in a lane: what did not fit was lost");
+        lines.add("", "faults.delay filled a lane's 64 MiB delay buffer; the overflow was dropped");
       }
     }
     if (gossip.lateMs() != null) {
@@ -81,15 +80,15 @@ final class GossipText {
 
   private void packing(GossipSummary gossip) {
     lines.add(
-        "packing",
-        "%s of %s models left compressed; one took %s in the mean",
+        "compression",
+        "%s of %s models were sent compressed; mean size %s",
         NumberFormats.count(gossip.packing().pushes()),
         NumberFormats.count(gossip.sent()),
         NumberFormats.bytes(gossip.bytes() / Math.max(1, gossip.sent())));
     if (gossip.packing().updatesSlowed() > 0) {
       lines.add(
           "",
-          "%s updates waited, since links were too slow even for the smallest pushes",
+          "%s updates were delayed: the links were too slow even at maximum compression",
           NumberFormats.count(gossip.packing().updatesSlowed()));
     }
   }
@@ -98,6 +97,6 @@ final class GossipText {
     if (gossip.configuredRate() != null) {
       return " (configured " + figure(gossip.configuredRate()) + ")";
     }
-    return gossip.required() == null ? "" : " (the law asks " + figure(gossip.required()) + ")";
+    return gossip.required() == null ? "" : " (required " + figure(gossip.required()) + ")";
   }
 }

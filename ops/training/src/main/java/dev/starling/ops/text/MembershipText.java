@@ -34,16 +34,16 @@ final class MembershipText {
 
   private static void departure(DepartureSummary gone, SummaryLines lines) {
     if (gone.cause().equals("failed")) {
-      lines.add("departed", "node %s could not do its part, and left", gone.node());
+      lines.add("departed", "node %s failed and left the run", gone.node());
       return;
     }
     if (!gone.cause().equals("lost")) {
-      lines.add("departed", "node %s %s in good order", gone.node(), gone.cause());
+      lines.add("departed", "node %s %s gracefully", gone.node(), gone.cause());
       return;
     }
     lines.add(
         "departed",
-        "node %s was lost: noticed after %s s, decided after %s s more (at %s s), its %s %s",
+        "node %s was lost: detected after %s s, removed after %s s more (at %s s), its %s %s",
         gone.node(),
         seconds(gone.detectionSeconds()),
         seconds(gone.decisionSeconds()),
@@ -60,7 +60,7 @@ final class MembershipText {
   private static void arrival(ArrivalSummary come, SummaryLines lines) {
     lines.add(
         "joined",
-        "node %s at %s s, its clocks ran %s s later; %s moved there%s",
+        "node %s at %s s, started training %s s later; %s moved there%s",
         come.node(),
         seconds(come.atSeconds()),
         seconds(come.beginSeconds()),
@@ -88,32 +88,32 @@ final class MembershipText {
 
   private static String recovery(Double seconds) {
     return seconds == null
-        ? "are not all live again"
-        : "live again " + seconds(seconds) + " s later";
+        ? "have not all recovered"
+        : "recovered " + seconds(seconds) + " s later";
   }
 
   private static void returns(ReturnsSummary returns, SummaryLines lines) {
     if (returns.live() == 0) {
       lines.add(
           "returned",
-          "none of %s that were lost or moved",
+          "none of %s that were lost or migrated",
           NumberFormats.learners(returns.missing()));
       return;
     }
     lines.add(
         "returned",
-        "%s of learners that were lost or moved, within %s s each (%s)%s",
+        "%s of lost or migrated learners, within %s s each (%s)%s",
         NumberFormats.count(returns.live()) + (returns.live() == 1 ? " return" : " returns"),
         seconds(returns.slowestSeconds()),
         origins(returns),
         returns.missing() == 0
             ? ""
-            : "; " + NumberFormats.count(returns.missing()) + " are not live again");
+            : "; " + NumberFormats.count(returns.missing()) + " not recovered");
     if (returns.worstAccuracyChange() != null) {
       double points = 100 * returns.worstAccuracyChange();
       lines.add(
           "",
-          "first accuracy of each %s its last before",
+          "accuracy on return was %s the last value before",
           points < 0
               ? "at worst " + NumberFormats.fixed(-points, 1) + " points below"
               : "at least " + NumberFormats.fixed(points, 1) + " points above");
@@ -123,7 +123,7 @@ final class MembershipText {
   private static String origins(ReturnsSummary returns) {
     List<String> origins = new ArrayList<>();
     addOrigin(returns.fromCheckpoint(), "from a checkpoint", origins);
-    addOrigin(returns.handedOver(), "as handed over", origins);
+    addOrigin(returns.handedOver(), "by handover", origins);
     addOrigin(returns.fromPush(), "from a peer's push", origins);
     addOrigin(returns.fresh(), "fresh", origins);
     return String.join(", ", origins);

@@ -34,16 +34,16 @@ final class QualityText {
       text.bounds(summary.bounds(), summary.bounds().areAccuracies(summary.accuracy()));
     }
     model.ifPresent(
-        file -> lines.add("model", "%s  the learner in the middle; models/ has all", file));
+        file -> lines.add("model", "%s  median learner; all models are in models/", file));
   }
 
   static String overfitted(FitSummary fit) {
     boolean isOfClasses = fit.measure().equals("accuracy");
-    return "%s on samples that it has trained on, %s on others: more data, fewer --updates or a smaller --model may help"
+    return "%s on the training set but %s on the test set: try more data, fewer --updates or a smaller --model"
         .formatted(
             isOfClasses
-                ? "the model has " + NumberFormats.share(fit.training()) + " right"
-                : "R² of the model is " + NumberFormats.fixed(fit.training(), 3),
+                ? "accuracy is " + NumberFormats.share(fit.training())
+                : "R² is " + NumberFormats.fixed(fit.training(), 3),
             isOfClasses ? NumberFormats.share(fit.test()) : NumberFormats.fixed(fit.test(), 3));
   }
 
@@ -52,16 +52,14 @@ final class QualityText {
       return;
     }
     lines.add(
-        "accuracy",
-        "%s  of each learner's own model, test part",
-        shares(summary.accuracy().spread()));
+        "accuracy", "%s  across learners, on the test set", shares(summary.accuracy().spread()));
     if (summary.classes() != null) {
       lines.add("", "%s", ScoreText.largest(summary.classes()));
     }
     Double seconds = summary.accuracy().worstSecondsTo80();
     lines.detail(
         "",
-        "worst learner at 80 %% on the validation part: %s",
+        "worst learner reached 80 %% validation accuracy: %s",
         seconds == null ? "never" : "after " + NumberFormats.fixed(seconds, 1) + " s");
   }
 
@@ -75,7 +73,7 @@ final class QualityText {
         compacts(summary.rmse()),
         ScoreText.unit(summary.target() == null ? "" : summary.target()));
     if (summary.r2() == null) {
-      lines.add("R²", "none: all test samples have the same target");
+      lines.add("R²", "undefined: all test samples have the same target");
     } else {
       lines.add(
           "R²",
@@ -88,22 +86,22 @@ final class QualityText {
   }
 
   private void loss(Spread loss) {
-    lines.add("loss", "%s", loss == null ? "none is finite" : compacts(loss));
+    lines.add("loss", "%s", loss == null ? "not finite for any learner" : compacts(loss));
   }
 
   private void bounds(BaselineSummary bounds, boolean accuracy) {
     if (bounds.centralised() != null) {
       lines.add(
           "centralised",
-          "%s  one model, trained on all data in one place",
+          "%s  baseline: one model trained on the pooled data",
           accuracy
               ? NumberFormats.percent(bounds.centralised()) + " %"
               : "loss " + NumberFormats.compact(bounds.centralised()));
     }
     if (bounds.isolated() != null) {
       lines.add(
-          "alone",
-          "%s  the same learners without gossip",
+          "local-only",
+          "%s  baseline: the same learners, no gossip",
           accuracy ? shares(bounds.isolated()) : "loss " + compacts(bounds.isolated()));
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
  * column names are truncated to fit.
  */
 public final class ScoreText {
-  static final String R2_MEANING = "1 is perfect, 0 no better than always answering the mean";
+  static final String R2_MEANING = "1 is perfect, 0 no better than predicting the mean";
   private static final int CLASS_ROWS_MAX = 20;
   private static final int NAME_COLUMNS_MAX = 32;
   private static final String CLASS = "class";
@@ -59,12 +59,12 @@ public final class ScoreText {
 
   /** Returns the phrase that names the target's unit; "" if the target column has no name. */
   static String unit(String target) {
-    return target.isEmpty() ? "" : "  in the unit of " + name(target);
+    return target.isEmpty() ? "" : "  in units of " + name(target);
   }
 
   /** Describes the majority-class baseline. */
   static String largest(ClassesSummary classes) {
-    return "always answering %s, the largest class, would have %s %%"
+    return "majority-class baseline (always predict %s): %s %%"
         .formatted(name(classes.largest()), NumberFormats.percent(classes.largestShare()));
   }
 
@@ -79,7 +79,7 @@ public final class ScoreText {
     if (classes.balancedAccuracy() != null) {
       lines.add(
           "balanced",
-          "%s %%  of this model: mean over the classes of the share told right",
+          "%s %%  balanced accuracy of this model (mean recall per class)",
           NumberFormats.percent(classes.balancedAccuracy()));
     }
     List<ClassScore> rows = shown(classes.rows());
@@ -87,7 +87,7 @@ public final class ScoreText {
         rows.stream()
             .mapToInt(row -> TextCell.width(name(row.name())))
             .reduce(CLASS.length(), Math::max);
-    lines.add("", "%s  samples  told right  precision", TextCell.left(CLASS, columns));
+    lines.add("", "%s  samples      recall  precision", TextCell.left(CLASS, columns));
     for (ClassScore row : rows) {
       lines.add(
           "",
@@ -100,7 +100,7 @@ public final class ScoreText {
     if (rows.size() < classes.rows().size()) {
       lines.add(
           "",
-          "the %d told worst of %s classes",
+          "showing the %d with the lowest recall of %s classes",
           rows.size(),
           NumberFormats.count(classes.rows().size()));
     }

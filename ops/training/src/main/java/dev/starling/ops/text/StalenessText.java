@@ -38,10 +38,10 @@ final class StalenessText {
         NumberFormats.fixed(staleness.mean(), 3),
         staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
         law(staleness),
-        staleness.tooShort() == null ? "" : "; too short a run to say much");
+        staleness.tooShort() == null ? "" : "; run too short for a reliable estimate");
     lines.detail(
         "",
-        "median %s, p99 %s, max %s, worst holder %s, learners' own samples %s",
+        "median %s, p99 %s, max %s, highest learner mean %s, learners' local estimate %s",
         figure(staleness.p50()),
         figure(staleness.p99()),
         figure(staleness.max()),
@@ -50,7 +50,7 @@ final class StalenessText {
     if (staleness.neverHeard() != null && staleness.neverHeard() > 0) {
       lines.detail(
           "",
-          "%s of the pairs have never heard of each other's updates: coverage %s %%",
+          "%s learner pairs have seen none of each other's updates: coverage %s %%",
           NumberFormats.count(staleness.neverHeard()),
           NumberFormats.percent(staleness.coverage()));
     }
@@ -68,10 +68,10 @@ final class StalenessText {
   private void age(InformationAge age) {
     lines.detail(
         "",
-        "news is %s ms old, %s ms of it on the way%s",
+        "age of information %s ms, of which %s ms in transit%s",
         figure(age.mean()),
         figure(age.travelled()),
-        age.law() == null ? "" : " (the law says " + figure(age.law()) + ")");
+        age.law() == null ? "" : " (predicted " + figure(age.law()) + ")");
   }
 
   private static String law(MeasuredStaleness staleness) {
@@ -81,8 +81,8 @@ final class StalenessText {
             : "%s %s"
                 .formatted(
                     Boolean.TRUE.equals(staleness.lawIsBound())
-                        ? "the law allows at most"
-                        : "the law says",
+                        ? "predicted upper bound"
+                        : "predicted",
                     NumberFormats.fixed(staleness.law(), 3));
     String target =
         staleness.target() == null ? "" : "target " + NumberFormats.compact(staleness.target());
@@ -93,17 +93,17 @@ final class StalenessText {
   private void settling(Settling settling) {
     lines.add(
         "settling",
-        "within ±%.0f %% of the target, by means over %s s",
+        "within ±%.0f %% of the target, moving average over %s s",
         100 * settling.band(),
         NumberFormats.compact(settling.windowSeconds()));
     for (Settling.Change change : settling.changes()) {
       lines.add(
           "",
-          "%s s, %s: %s; %s %% over and %s %% under the target at most",
+          "%s s, %s: %s; overshoot %s %%, undershoot %s %%",
           NumberFormats.fixed(change.atSeconds(), 1),
           change.event(),
           change.settlingSeconds() == null
-              ? "not again"
+              ? "did not settle"
               : "after " + NumberFormats.fixed(change.settlingSeconds(), 1) + " s",
           NumberFormats.percent(change.overshoot()),
           NumberFormats.percent(change.undershoot()));

@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /** The lines of a two-column summary table, each with a label and a sentence. Not thread-safe. */
 public final class SummaryLines {
-  private static final String UNKNOWN = "not known";
+  private static final String UNKNOWN = "unknown";
 
   private final List<Line> all = new ArrayList<>();
 

@@ -127,7 +127,7 @@ public final class SummaryText {
         algorithm(run));
     add(
         "",
-        "clocks ran for %s s on %d %s, end: %s",
+        "trained for %s s on %d %s, stop reason: %s",
         NumberFormats.fixed(run.seconds(), 1),
         run.nodes(),
         run.nodes() == 1 ? "node" : "nodes",
@@ -149,7 +149,7 @@ public final class SummaryText {
     UpdateSummary updates = summary.updates();
     add(
         "updates",
-        "%s by the slowest learner, %s in all, %s per second and learner%s",
+        "%s by the slowest learner, %s in total, %s/s per learner%s",
         NumberFormats.count(summary.run().updatesPerLearner()),
         NumberFormats.count(updates.total()),
         figure(updates.rate()),
@@ -173,10 +173,10 @@ public final class SummaryText {
   private void stages(StagesSummary stages) {
     add(
         "stages",
-        "%d, in %d %s of the model; stage by stage, gradients come %s updates late (%s when all are busy)",
+        "%d, in %d %s of the model; gradient delay per stage: %s updates (%s with a full pipeline)",
         stages.delay().size(),
         stages.copies(),
-        stages.copies() == 1 ? "copy" : "copies",
+        stages.copies() == 1 ? "replica" : "replicas",
         stages.delay().stream()
             .map(delay -> NumberFormats.fixed(delay, 2))
             .collect(Collectors.joining(", ")),
@@ -186,7 +186,7 @@ public final class SummaryText {
   private void memory(MemorySummary memory) {
     lines.detail(
         "memory",
-        "per learner %s%s outside the heap, %s of transport logs",
+        "per learner %s%s off-heap, %s of transport logs",
         memory.heapBytesPerLearner() == null
             ? ""
             : NumberFormats.bytes(Math.round(memory.heapBytesPerLearner())) + " of heap, ",
@@ -209,7 +209,7 @@ public final class SummaryText {
   private void divergence(DivergenceSummary divergence, int learners) {
     add(
         "diverged",
-        "%s of %s at the end, %s in all",
+        "%s of %s at the end, %s in total",
         NumberFormats.learners(divergence.learners()),
         NumberFormats.count(learners),
         divergence.times() == 1 ? "once" : NumberFormats.count(divergence.times()) + " times");
@@ -218,7 +218,7 @@ public final class SummaryText {
   private void checkpoints(CheckpointSummary checkpoints) {
     add(
         "checkpoints",
-        "%s taken; the disk was too slow for %s, and refused %s",
+        "%s saved, %s skipped (slow disk), %s failed",
         NumberFormats.count(checkpoints.saved()),
         NumberFormats.count(checkpoints.skipped()),
         NumberFormats.count(checkpoints.failed()));
@@ -243,7 +243,7 @@ public final class SummaryText {
   private void churn(ChurnSummary churn) {
     add(
         "churn",
-        "%s went; came back: %s from a checkpoint, %s from a push, %s with nothing; %s updates"
+        "%s left; rejoined: %s from a checkpoint, %s from a push, %s from scratch; %s updates"
             + " lost",
         NumberFormats.count(churn.departures()),
         NumberFormats.count(churn.fromCheckpoint()),

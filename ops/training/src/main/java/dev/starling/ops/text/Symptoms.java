@@ -8,28 +8,29 @@ import java.util.Map;
 public final class Symptoms {
   private static final Map<String, String> WORDS =
       Map.of(
-          "few-updates", "it made %s fewer updates than its clock or the others let expect",
+          "few-updates", "it made %s fewer updates than its configured rate or its peers suggest",
           "busy-lane", "its lane was busy %s of the time",
-          "unsent-pushes", "%s of its gossip ticks found the last push unsent",
-          "failed-pushes", "%s of its pushes were broken off or found nobody",
-          "lost-pushes", "%s of the pushes to it did not arrive whole",
+          "unsent-pushes", "%s of its gossip ticks found the previous push still queued",
+          "failed-pushes", "%s of its pushes were aborted or had no receiver",
+          "lost-pushes", "%s of the pushes to it arrived incomplete or not at all",
           "late-ticks", "%s of its gossip ticks ran when the next was already due");
 
   private static final Map<String, String> PLAIN_WORDS =
       Map.of(
           "few-updates", "it has made %s fewer updates than expected",
-          "busy-lane", "the processor that it runs on was busy %s of the time",
-          "unsent-pushes", "slow network: for %s of its models the one before was not sent yet",
-          "failed-pushes", "poor network: %s of the models that it sent reached nobody",
-          "lost-pushes", "poor network: %s of the models sent to it did not arrive whole",
-          "late-ticks", "too much to do on its node: %s of its models were sent late");
+          "busy-lane", "its worker thread was busy %s of the time",
+          "unsent-pushes", "slow network: for %s of its sends the previous model was still queued",
+          "failed-pushes", "poor network: %s of the models that it sent were not delivered",
+          "lost-pushes",
+              "poor network: %s of the models sent to it arrived incomplete or not at all",
+          "late-ticks", "overloaded node: %s of its models were sent late");
 
   private Symptoms() {}
 
   /** Describes the evidence without Starling's internal terms. */
   public static String plainly(LaggingLearner last) {
     return last.symptom() == null
-        ? "no more than chance: somebody is always last"
+        ? "within random variation"
         : PLAIN_WORDS
             .getOrDefault(last.symptom(), last.symptom() + " %s")
             .formatted(NumberFormats.percent(last.share()) + " %");
@@ -44,7 +45,7 @@ public final class Symptoms {
     return last.cause()
         + ": "
         + (symptom == null
-            ? "nothing about it stands out"
+            ? "no specific symptom"
             : WORDS
                 .getOrDefault(symptom, symptom + " %s")
                 .formatted(NumberFormats.percent(last.share()) + " %"));

@@ -35,19 +35,19 @@ public final class TopologyText {
     boolean isPlain = facts.period() == 1 && facts.reads().equals(facts.peers());
     lines.add(
         "neighbours",
-        isPlain ? "%s each" : "%2$s each in a round, %1$s on clocks of their own",
+        isPlain ? "%s each" : "%2$s each per synchronous round, %1$s when asynchronous",
         span(facts.peers()),
         span(facts.reads()));
     lines.add(
         "edges",
         "%s; %s",
         facts.isDirected()
-            ? "one way"
-            : "both ways, with "
-                + (facts.isSymmetric() ? "the same weight" : "weights of their own"),
+            ? "directed"
+            : "undirected, with "
+                + (facts.isSymmetric() ? "symmetric weights" : "asymmetric weights"),
         facts.keepsMean()
-            ? "the mean of all models stays where it is"
-            : "a round moves the mean of all models");
+            ? "doubly stochastic (preserves the mean model)"
+            : "does not preserve the mean model");
     lines.add("rounds", "%s", rounds(facts.period()));
     lines.add("exact mean", "%s", exact(facts));
     if (facts.exactAfter() == 0) {
@@ -64,9 +64,9 @@ public final class TopologyText {
 
   private static String rounds(int period) {
     return switch (period) {
-      case 0 -> "each is drawn anew";
-      case 1 -> "all alike";
-      default -> "begin again after " + period;
+      case 0 -> "a new random graph in each round";
+      case 1 -> "static graph";
+      default -> "periodic, with period " + period;
     };
   }
 
@@ -77,12 +77,12 @@ public final class TopologyText {
     return "after "
         + facts.exactAfter()
         + (facts.exactAfter() == 1 ? " round" : " rounds")
-        + (facts.vectors() == 1 ? "" : ", with two vectors at each learner");
+        + (facts.vectors() == 1 ? "" : ", with two vectors per learner");
   }
 
   private static String spread(GraphFacts facts) {
     if (Double.isNaN(facts.rho())) {
-      return "not found in time: too many learners, or they mix too slowly";
+      return "not computed within the time limit: too many learners, or mixing is too slow";
     }
     int rounds = Math.max(1, facts.period());
     double turns = Math.ceil(StrictMath.log(MILLIONTH) / StrictMath.log(facts.rho()));
@@ -92,7 +92,7 @@ public final class TopologyText {
             : (facts.period() == 0 ? "on average " : "at most ")
                 + NumberFormats.percent(facts.rho())
                 + " %";
-    return "%s is left after %s (spectral gap %s); a millionth after about %s"
+    return "%s remains after %s (spectral gap %s); a millionth after about %s"
         .formatted(
             left,
             rounds == 1 ? "a round" : rounds + " rounds",

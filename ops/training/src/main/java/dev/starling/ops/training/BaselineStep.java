@@ -22,7 +22,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * or on the live page. Not thread-safe.
  */
 final class BaselineStep {
-  private static final String WHAT = "comparing with one model on all data, and each learner alone";
+  private static final String WHAT = "training the centralised and local-only baselines";
   private static final long LINE_NANOS = 5_000_000_000L;
   private static final int PERCENT = 100;
 
@@ -81,9 +81,9 @@ final class BaselineStep {
       throws InterruptedException {
     int threads = Runtime.getRuntime().availableProcessors();
     lastLineNs = SystemNanoClock.INSTANCE.nanoTime();
-    page.enter(WHAT, "Skip the comparison");
+    page.enter(WHAT, "Skip the baselines");
     if (!request.quiet()) {
-      console.people().println(WHAT + "; Ctrl-C skips it");
+      console.people().println(WHAT + "; Ctrl-C skips them");
     }
     try (WorkProgress view = WorkProgress.on(console, "comparing", request.quiet())) {
       return BaselineRunner.run(
@@ -104,7 +104,7 @@ final class BaselineStep {
     long nowNs = SystemNanoClock.INSTANCE.nanoTime();
     if (!console.isTerminal() && !request.quiet() && nowNs - lastLineNs >= LINE_NANOS) {
       lastLineNs = nowNs;
-      console.people().println("%3d %%  compared".formatted(Math.round(PERCENT * share)));
+      console.people().println("%3d %%  baselines".formatted(Math.round(PERCENT * share)));
     }
   }
 
@@ -114,7 +114,7 @@ final class BaselineStep {
     } catch (IOException fault) {
       console
           .people()
-          .println("starling: the bounds are not kept for the next run: " + fault.getMessage());
+          .println("starling: cannot cache the baselines for the next run: " + fault.getMessage());
     }
   }
 

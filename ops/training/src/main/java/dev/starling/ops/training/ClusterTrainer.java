@@ -99,7 +99,7 @@ public final class ClusterTrainer implements Trainer {
       console
           .people()
           .println(
-              "starling: %d lanes on %d processors take time from each other; %d would do"
+              "starling: %d lanes oversubscribe %d processors; %d would be enough"
                   .formatted(asked, processors, spared));
     }
     return asked;

@@ -91,7 +91,7 @@ final class FollowedRun implements AutoCloseable {
             },
             share -> {
               String how =
-                  "judging every learner's model: %d %%".formatted(Math.round(PERCENT * share));
+                  "evaluating every learner's model: %d %%".formatted(Math.round(PERCENT * share));
               rows.onPhase(how);
               view.show(how, share);
             });
@@ -113,9 +113,9 @@ final class FollowedRun implements AutoCloseable {
       console
           .people()
           .println(
-              "starling: there is no model of learners "
+              "starling: no model was collected from learners "
                   + missing
-                  + ": they were away when the clocks stopped"
+                  + ": they were offline when training stopped"
                   + (request.isAbandoned() ? ", or have left their nodes since" : ""));
     }
   }

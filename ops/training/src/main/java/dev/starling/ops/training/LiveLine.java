@@ -119,7 +119,7 @@ final class LiveLine implements ProgressLine {
     String law =
         Double.isNaN(now.stalenessLaw())
             ? ""
-            : " law " + NumberFormats.fixed(now.stalenessLaw(), 2);
+            : " pred " + NumberFormats.fixed(now.stalenessLaw(), 2);
     return "S "
         + NumberFormats.fixed(now.staleness().exact().latestMean(), 2)
         + " p99 "
@@ -165,7 +165,7 @@ final class LiveLine implements ProgressLine {
             ? ""
             : " " + carried.clamped() + "/" + carried.learners();
     double predicted = carried.predictedStaleness();
-    return ", clamped%s to %s%s"
+    return ", limited%s to %s%s"
         .formatted(
             share,
             NumberFormats.compact(carried.rate()),

@@ -23,7 +23,7 @@ final class LostContactException extends RunFailedException {
    */
   static LostContactException ofSilent(long seconds, Throwable cause) {
     return new LostContactException(
-        "nothing was heard of the run for " + seconds + " s: it was given up", false, cause);
+        "no response from the run for " + seconds + " s: giving up", false, cause);
   }
 
   /**
@@ -33,7 +33,7 @@ final class LostContactException extends RunFailedException {
    */
   static LostContactException ofSuperseded(Throwable cause) {
     return new LostContactException(
-        "another process follows the run from now on, and will write its results", true, cause);
+        "another process has attached to the run and will write its results", true, cause);
   }
 
   /** Returns whether another process follows the run. */

@@ -44,7 +44,7 @@ final class PlainLine implements ProgressLine {
           NumberFormats.count(now.learners())
               + " of "
               + NumberFormats.learners(learners)
-              + " there");
+              + " online");
     }
     heldBack(now.carried()).ifPresent(parts::add);
     parts.add(NumberFormats.count(now.updatesMin()) + " updates each");
@@ -73,7 +73,9 @@ final class PlainLine implements ProgressLine {
         carried.clamped() > 0 && HICCUP * carried.clamped() >= carried.learners();
     return isWorthTelling && Double.isFinite(lag)
         ? Optional.of(
-            "models are held back, and will lag by " + NumberFormats.fixed(lag, 1) + " updates")
+            "gossip is limited by back-pressure; expected staleness "
+                + NumberFormats.fixed(lag, 1)
+                + " updates")
         : Optional.empty();
   }
 

@@ -55,7 +55,7 @@ final class Recording implements InputLogs, AutoCloseable {
   @Override
   public void close() {
     String reason =
-        "the disk did not follow, and %d bytes are missing".formatted(file.droppedBytes());
+        "the disk was too slow, and %d bytes were dropped".formatted(file.droppedBytes());
     try {
       file.close();
     } catch (IOException fault) {
@@ -65,7 +65,7 @@ final class Recording implements InputLogs, AutoCloseable {
       console
           .people()
           .println(
-              "starling: the recording of learner %d in %s breaks off after %d bytes: %s"
+              "starling: the recording of learner %d in %s is truncated after %d bytes: %s"
                   .formatted(learner, path, file.takenBytes(), reason));
     }
   }

@@ -33,7 +33,7 @@ final class RunFollower {
   private final long startTimeoutSeconds;
   private final long timeoutSeconds;
 
-  private RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
+  RunFollower(long startTimeoutSeconds, long timeoutSeconds) {
     this.startTimeoutSeconds = startTimeoutSeconds;
     this.timeoutSeconds = timeoutSeconds;
   }
@@ -42,11 +42,6 @@ final class RunFollower {
   static RunFollower patient(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
     return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
-  }
-
-  /** Returns a follower with timeouts of zero. */
-  static RunFollower impatient() {
-    return new RunFollower(0, 0);
   }
 
   /** Enqueues an event of the run. */
@@ -58,7 +53,7 @@ final class RunFollower {
   void onFault(Throwable thrown) {
     fault.compareAndSet(null, thrown);
     String said = thrown instanceof DataPlaneException ? thrown.getMessage() : thrown.toString();
-    events.add(new RunEvent.Failed("the node broke down: " + said));
+    events.add(new RunEvent.Failed("the node failed: " + said));
   }
 
   /**
@@ -102,7 +97,7 @@ final class RunFollower {
             // Use the same exit code as for a data error found locally.
             refused.isOfData() ? ExitCode.DATA : ExitCode.FAILED);
       } else if (event instanceof RunEvent.Failed broken) {
-        throw failed("the run broke off: " + broken.cause());
+        throw failed("the run failed: " + broken.cause());
       }
     }
   }

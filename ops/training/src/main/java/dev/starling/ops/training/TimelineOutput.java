@@ -68,7 +68,7 @@ public final class TimelineOutput implements AutoCloseable {
     if (file.fault() != null) {
       console
           .people()
-          .println("starling: the timeline %s is not whole: %s".formatted(path, file.fault()));
+          .println("starling: the timeline %s is incomplete: %s".formatted(path, file.fault()));
       return;
     }
     String missing =

@@ -47,7 +47,7 @@ public final class TrainingRun {
   private final PrintStream text;
   private final Interruption interruption;
   private final List<MetricsRow> rows = new ArrayList<>();
-  private RunEvaluator judge;
+  private RunEvaluator evaluator;
   private ResultFiles results;
   private Outcome outcome;
   private ModelFiles model;
@@ -81,7 +81,7 @@ public final class TrainingRun {
     }
     RunAssembly assembly = RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
-    judge = new RunEvaluator(run, assembly.data());
+    evaluator = new RunEvaluator(run, assembly.data());
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
       stayOpen(page);
@@ -109,7 +109,7 @@ public final class TrainingRun {
                 .people()
                 .println(
                     (console.isTerminal() ? "\n" : "")
-                        + "starling: stopping: writing the results; press again to end now"));
+                        + "starling: stopping: writing the results; press again to exit immediately"));
     Split split = tellSplit(assembly);
     page.showPartitions(split.table());
     try {
@@ -131,8 +131,8 @@ public final class TrainingRun {
     model.writeForOthers(console.people());
     page.offer(directory);
     boolean isStopped = interruption.isRequested();
-    page.enter("judging the model");
-    judge.look(directory, outcome);
+    page.enter("evaluating the model");
+    evaluator.look(directory, outcome);
     Baselines bounds =
         new BaselineStep(request, console, page).run(assembly, outcome, interruption);
     interruption.note();
@@ -162,7 +162,7 @@ public final class TrainingRun {
     CountDownLatch enough = new CountDownLatch(1);
     interruption.noticeWith(() -> {});
     interruption.answerWith(enough::countDown);
-    console.people().println("starling: ends when the page is closed, or with Ctrl-C");
+    console.people().println("starling: close the page or press Ctrl-C to exit");
     page.awaitLastViewer(enough);
   }
 
@@ -192,7 +192,8 @@ public final class TrainingRun {
 
   private void tellHowToFollow(RunDirectory directory, LostContactException lost) {
     if (!lost.isFollowed()) {
-      String line = "starling: if it goes on, starling train --resume %s --cluster HOST follows it";
+      String line =
+          "starling: if the run is still active, reattach with starling train --resume %s --cluster HOST";
       console.people().println(line.formatted(directory.root()));
     }
   }
@@ -212,7 +213,7 @@ public final class TrainingRun {
   private void requireClassesToReachAnAccuracy(RunAssembly assembly) {
     if (run.limits().untilAccuracy() > 0 && assembly.data().train().classes() == 0) {
       throw new IllegalArgumentException(
-          "run.until names an accuracy, and %s has numbers as targets, not classes: give --updates"
+          "run.until is a target accuracy, but %s is a regression data set: use --updates"
                   .formatted(run.data().source())
               + " or --seconds");
     }
@@ -225,12 +226,12 @@ public final class TrainingRun {
   private void requireFitForStagesOnNodes() {
     if (run.limits().untilAccuracy() > 0 || run.limits().patience() > 0) {
       throw new IllegalArgumentException(
-          "run.until and run.patience need models that are judged in mid-run, and with run.stages = %d no node has a whole one: give --updates or --seconds"
+          "run.until and run.patience need evaluation during training, but with run.stages = %d no node holds a complete model: use --updates or --seconds"
               .formatted(run.stages()));
     }
     if (request.config().recordedLearner().isPresent()) {
       throw new IllegalArgumentException(
-          "record.learner does not go with run.stages = %d".formatted(run.stages()));
+          "record.learner cannot be combined with run.stages = %d".formatted(run.stages()));
     }
   }
 
@@ -238,7 +239,7 @@ public final class TrainingRun {
     Split split = Split.of(assembly, console.isTerminal() ? console.width() : PLAIN_COLUMNS);
     if (run.data().placement().isLocal()) {
       say(
-          "%s train on what their nodes have (%s); %s of %s judges: %d validation, %d test"
+          "%s train on their nodes' local data (%s); evaluation on %s with %s: %d validation, %d test"
               .formatted(
                   NumberFormats.learners(run.learners()),
                   run.data().split(),
@@ -248,7 +249,7 @@ public final class TrainingRun {
                   assembly.data().test().size()));
     } else {
       say(
-          "%s: %s %s %d samples of %s (%s); %d validation, %d test"
+          "%s: %s %s %d training samples with %s (%s); %d validation, %d test"
               .formatted(
                   run.data().source(),
                   NumberFormats.learners(run.learners()),
@@ -298,7 +299,7 @@ public final class TrainingRun {
             page.enter("fetching the models");
             outcome = result;
             MetricsSeries series = new MetricsSeries(request.name(), rows);
-            results = new ResultFiles(request, directory, result, split, series, model, judge);
+            results = new ResultFiles(request, directory, result, split, series, model, evaluator);
             results.writeNumbers();
           });
     }

@@ -33,7 +33,7 @@ class LongRunningNodeTest {
     LongRunningNode node =
         new LongRunningNode(
             nodes.settings("ward-1", List.of()),
-            new Console(interruptingAt("others join it with"), silent(), 0),
+            new Console(interruptingAt("add nodes with"), silent(), 0),
             interruption);
     CompletableFuture<ExitCode> end =
         CompletableFuture.supplyAsync(

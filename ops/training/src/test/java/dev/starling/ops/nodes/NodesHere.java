@@ -42,12 +42,12 @@ public record NodesHere(String cluster, Path folder) {
         });
   }
 
-  /** Of the node that {@link #start} starts. */
+  /** Returns the settings of the node that {@link #start} starts. */
   NodeSettings settings(String name, List<HostPort> joins) {
     return settings(name, 0, joins);
   }
 
-  /** Of a node whose port others can be told before it is there. */
+  /** Returns the settings of a node with a port that is known before the node starts. */
   NodeSettings settings(String name, int port, List<HostPort> joins) {
     return new NodeSettings(
         cluster,

@@ -37,7 +37,7 @@ class StatusTextTest {
                 node("n3", true, 4.4),
                 new NodeStatus("n4", "host:4", true, "PREPARING", 0, List.of())));
     assertThat(text)
-        .contains("0:12, 4 learners live, 8 on nodes that do not answer, 1,000 updates")
+        .contains("0:12, 4 learners live, 8 on unreachable nodes, 1,000 updates")
         .contains("n1                     running          1         4")
         .contains("n2                     unreachable      1         4")
         .contains("n3                     silent 4 s       1         4")

@@ -41,7 +41,7 @@ class WatchedClusterTest {
         assertThat(watched.status().nodes())
             .extracting(node -> node.name())
             .containsExactly("tower-1");
-        assertThat(told).containsExactly("that node does not answer any more: asking node tower-1");
+        assertThat(told).containsExactly("the node stopped responding: switching to node tower-1");
 
         first.close();
         assertThatThrownBy(watched::status).isInstanceOf(NodeException.class);

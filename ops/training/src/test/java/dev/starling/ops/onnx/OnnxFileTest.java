@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What ONNX Runtime makes of the file, held against our own predictions. */
+/** Compares ONNX Runtime's predictions from the exported file with Starling's. */
 class OnnxFileTest {
   private static final long SEED = 7;
   private static final double TOLERANCE = 1e-5;

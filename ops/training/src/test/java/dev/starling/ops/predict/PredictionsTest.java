@@ -106,7 +106,7 @@ class PredictionsTest {
     ResultStream disk = new ResultStream(closed, () -> false);
     assertThatThrownBy(() -> predictTo(disk, rows))
         .isExactlyInstanceOf(IOException.class)
-        .hasMessage("standard output takes no more");
+        .hasMessage("cannot write to standard output");
     ResultStream pipe = new ResultStream(closed, () -> true);
     assertThatThrownBy(() -> predictTo(pipe, rows))
         .isExactlyInstanceOf(ResultStream.ReaderLeftException.class);

@@ -18,7 +18,7 @@ class FailureTest {
         .isEqualTo(ExitCode.USAGE);
     assertThat(Failure.of(new UncheckedIOException("cannot write", new IOException("full"))).code())
         .isEqualTo(ExitCode.ENVIRONMENT);
-    assertThat(Failure.of(new RunFailedException("the run broke off", null)).code())
+    assertThat(Failure.of(new RunFailedException("the run failed", null)).code())
         .isEqualTo(ExitCode.FAILED);
   }
 
@@ -55,7 +55,7 @@ class FailureTest {
   @Test
   void shouldFindAFullHeapBehindWhatItBroke() {
     Throwable lane = new IllegalStateException("lane 0 broke", new OutOfMemoryError("Java heap"));
-    Failure failure = Failure.of(new RunFailedException("the run broke off: lane 0 broke", lane));
+    Failure failure = Failure.of(new RunFailedException("the run failed: lane 0 broke", lane));
     assertThat(failure.code()).isEqualTo(ExitCode.ENVIRONMENT);
     assertThat(failure.line()).startsWith("out of memory (Java heap)");
   }

@@ -31,7 +31,7 @@ class RunStoreTest {
     assertThat(store.find("seed")).as("a whole name").hasFileName("seed");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> store.find("seed7"))
-        .withMessage("'seed7' may mean 2 runs: 20261219-202917-seed7, 20261219-210200-seed7");
+        .withMessage("'seed7' matches 2 runs: 20261219-202917-seed7, 20261219-210200-seed7");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> store.find("plants"))
         .withMessageContaining("there is no run 'plants'");
@@ -45,7 +45,7 @@ class RunStoreTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> store.findToRemove("plants"))
         .withMessageContaining("there is no run 'plants'")
-        .withMessageContaining("whole name");
+        .withMessageContaining("full name");
   }
 
   @Test

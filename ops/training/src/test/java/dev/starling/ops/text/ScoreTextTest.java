@@ -31,9 +31,9 @@ class ScoreTextTest {
         .isEqualTo(
             """
             accuracy    75.0 %
-                        always answering 運動靴, the largest class, would have 75.0 %
-            balanced    83.3 %  of this model: mean over the classes of the share told right
-                        class                             samples  told right  precision
+                        majority-class baseline (always predict 運動靴): 75.0 %
+            balanced    83.3 %  balanced accuracy of this model (mean recall per class)
+                        class                             samples      recall  precision
                         運動靴                                  3      66.7 %    100.0 %
                         a name that is much longer than…        1     100.0 %     50.0 %
                         %s��[31m                                0           –          –
@@ -48,8 +48,8 @@ class ScoreTextTest {
     assertThat(ScoreText.of(new ModelScore(4, 0.0416, null, 5.7735, 0.875, null), price))
         .isEqualTo(
             """
-            rmse        5.77  in the unit of price in €
-            R²          0.875  1 is perfect, 0 no better than always answering the mean
+            rmse        5.77  in units of price in €
+            R²          0.875  1 is perfect, 0 no better than predicting the mean
             loss        0.0416
             """);
     assertThat(ScoreText.of(new ModelScore(4, null, null, null, null, null), price))
@@ -64,7 +64,7 @@ class ScoreTextTest {
         new ModelScore(100, 0.5, 0.5, null, null, new ClassesSummary("k0", 0.01, 0.5, rows));
 
     assertThat(ScoreText.of(score, Target.ofClasses("", List.of("a", "b"))))
-        .contains("k19 ", "the 20 told worst of 100 classes")
+        .contains("k19 ", "showing the 20 with the lowest recall of 100 classes")
         .doesNotContain("k20 ");
   }
 }

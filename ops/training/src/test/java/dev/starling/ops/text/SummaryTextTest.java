@@ -36,21 +36,21 @@ class SummaryTextTest {
     assertThat(text(summary(true)))
         .isEqualTo(
             """
-            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  of each learner's own model, test part
-                        worst learner at 80 % on the validation part: after 6.4 s
+            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  across learners, on the test set
+                        worst learner reached 80 % validation accuracy: after 6.4 s
             loss        min 0.41  median 0.43  max 0.46
-            centralised 85.7 %  one model, trained on all data in one place
-            alone       worst 17.6 %  median 34.1 %  best 52.1 %  the same learners without gossip
+            centralised 85.7 %  baseline: one model trained on the pooled data
+            local-only  worst 17.6 %  median 34.1 %  best 52.1 %  baseline: the same learners, no gossip
             run         20261120-071500-seed7: 16 learners, fashion-mini, mlp:64, dirichlet:0.1
-                        clocks ran for 24.1 s on 1 node, end: updates
+                        trained for 24.1 s on 1 node, stop reason: updates
             consensus   rms 0.0021 from the mean model
-            updates     2,000 by the slowest learner, 32,048 in all, 83.4 per second and learner
-            gossip      λ 276 per second and learner (the law asks 277)
-                        λ/r 3.31, by the law 3.32
-                        106,198 pushes mixed, 31 partial, 11 lost, 204 busy; 5.74 GB moved
+            updates     2,000 by the slowest learner, 32,048 in total, 83.4/s per learner
+            gossip      λ 276 pushes/s per learner (required 277)
+                        λ/r 3.31, required for the target 3.32
+                        106,198 pushes mixed, 31 partial, 11 lost, 204 busy; 5.74 GB transferred
                         frames dropped:  absent 3
-            staleness   1.004 ± 0.006 updates (the law says 1.002, target 1.00)
-                        median 1.00, p99 5.00, max 14.0, worst holder 3.31, learners' own samples 1.00
+            staleness   1.004 ± 0.006 updates (predicted 1.002, target 1.00)
+                        median 1.00, p99 5.00, max 14.0, highest learner mean 3.31, learners' local estimate 1.00
             """);
   }
 
@@ -60,9 +60,9 @@ class SummaryTextTest {
         .endsWith(
             """
             run         20261120-071500-seed7: 16 learners, fashion-mini, mlp:64, dirichlet:0.1
-                        clocks ran for 24.1 s on 1 node, end: updates
-            updates     2,000 by the slowest learner, 32,048 in all, 83.4 per second and learner
-            staleness   1.004 ± 0.006 updates (the law says 1.002, target 1.00)
+                        trained for 24.1 s on 1 node, stop reason: updates
+            updates     2,000 by the slowest learner, 32,048 in total, 83.4/s per learner
+            staleness   1.004 ± 0.006 updates (predicted 1.002, target 1.00)
             """);
   }
 
@@ -94,14 +94,14 @@ class SummaryTextTest {
     assertThat(SummaryText.of(run, Optional.of(Path.of("runs/a/model.npy")), true))
         .contains(
             """
-            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  of each learner's own model, test part
-                        always answering dog, the largest class, would have 60.0 %
+            accuracy    worst 84.5 %  median 85.2 %  best 86.0 %  across learners, on the test set
+                        majority-class baseline (always predict dog): 60.0 %
             """)
         .contains(
             """
-            model       runs/a/model.npy  the learner in the middle; models/ has all
-            balanced    75.0 %  of this model: mean over the classes of the share told right
-                        class  samples  told right  precision
+            model       runs/a/model.npy  median learner; all models are in models/
+            balanced    75.0 %  balanced accuracy of this model (mean recall per class)
+                        class  samples      recall  precision
                         cat          4      50.0 %    100.0 %
                         dog          6     100.0 %     75.0 %
             run         20261120
@@ -121,8 +121,8 @@ class SummaryTextTest {
     assertThat(text(run))
         .startsWith(
             """
-            rmse        min 9,000  median 9,500  max 10,000  in the unit of price
-            R²          none: all test samples have the same target
+            rmse        min 9,000  median 9,500  max 10,000  in units of price
+            R²          undefined: all test samples have the same target
             loss        min 0.10  median 0.20  max 0.30
             """);
     assertThat(text(run.toBuilder().r2(new Spread(-0.1, 0.5, 0.9)).build()))
@@ -134,9 +134,9 @@ class SummaryTextTest {
     assertThat(text(summary(false)))
         .isEqualTo(
             """
-            loss        none is finite
+            loss        not finite for any learner
             run         20261120-071500-seed7: 16 learners, fashion-mini, mlp:64, dirichlet:0.1
-                        clocks ran for 24.1 s on 1 node, end: updates
+                        trained for 24.1 s on 1 node, stop reason: updates
             """);
   }
 
@@ -155,17 +155,17 @@ class SummaryTextTest {
                     .build()))
         .endsWith(
             """
-            joined      node d at 20.0 s, its clocks ran 1.5 s later; 2 learners moved there within 14.5 s
-            returned    2 returns of learners that were lost or moved, within 1.3 s each (2 from a peer's push); 1 are not live again
-                        first accuracy of each at worst 1.5 points below its last before
+            joined      node d at 20.0 s, started training 1.5 s later; 2 learners moved there within 14.5 s
+            returned    2 returns of lost or migrated learners, within 1.3 s each (2 from a peer's push); 1 not recovered
+                        accuracy on return was at worst 1.5 points below the last value before
             outages     node c: 1 of its media driver, 1.2 s in all
             not listed  2 departures, 1 arrivals, outages of 0 nodes
             """);
     assertThat(text(run.toBuilder().returns(ReturnsSummary.of(List.of(better), 0, 0)).build()))
         .endsWith(
             """
-            returned    1 return of learners that were lost or moved, within 1.3 s each (1 from a peer's push)
-                        first accuracy of each at least 1.0 points above its last before
+            returned    1 return of lost or migrated learners, within 1.3 s each (1 from a peer's push)
+                        accuracy on return was at least 1.0 points above the last value before
             """);
   }
 
@@ -173,7 +173,7 @@ class SummaryTextTest {
   void shouldSayInPlainWordsThatNoLearnerCameBack() {
     RunSummary run =
         summary(false).toBuilder().returns(ReturnsSummary.of(List.of(), 0, 12)).build();
-    assertThat(text(run)).endsWith("returned    none of 12 learners that were lost or moved\n");
+    assertThat(text(run)).endsWith("returned    none of 12 learners that were lost or migrated\n");
   }
 
   private static ReturnedLearner returned(int learner, double accuracyAfter) {
@@ -190,8 +190,8 @@ class SummaryTextTest {
             .divergence(new DivergenceSummary(16, 40, null))
             .build();
     assertThat(text(diverged))
-        .contains("centralised 11.0 %  one model", "alone       worst 10.0 %")
-        .contains("diverged    16 learners of 16 at the end, 40 times in all");
+        .contains("centralised 11.0 %  baseline: one model", "local-only  worst 10.0 %")
+        .contains("diverged    16 learners of 16 at the end, 40 times in total");
   }
 
   @Test
@@ -220,10 +220,10 @@ class SummaryTextTest {
             .build();
     assertThat(text(held))
         .contains(
-            "held back by link or lane for 98.0 % of the time: λ 138, which predicts a"
+            "back-pressure from the link or lane for 98.0 % of the time: λ 138, which predicts a"
                 + " staleness of 2.11")
         .contains(
-            "so much gossip keeps the staleness target of learners that make "
+            "this gossip rate meets the staleness target at up to "
                 + NumberFormats.compact(run.updates().rate() / 4))
         .contains(
             "lanes       2: steps 40.0 %, receiving 25.0 %, sending 20.0 %, evaluation 5.0 %,"

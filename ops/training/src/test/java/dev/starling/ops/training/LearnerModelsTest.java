@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnerModelsTest {
 
   @Test
-  void shouldChooseTheLearnerInTheMiddle() {
+  void shouldChooseTheMedianLearner() {
     assertThat(LearnerModels.median(List.of(score(0, 0.9), score(1, 0.1), score(2, 0.5))))
         .contains(2);
   }

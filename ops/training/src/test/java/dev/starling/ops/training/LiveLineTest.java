@@ -31,7 +31,7 @@ public class LiveLineTest {
     line.render(progress(10, 800, 0), WIDE);
     assertThat(line.render(progress(12, 1000, 0), WIDE))
         .isEqualTo(
-            "0:12 (0:12 left)  1,000/2,000 updates  acc 81.2/84.6/86.1%  S 1.01 p99 5 law 1.00"
+            "0:12 (0:12 left)  1,000/2,000 updates  acc 81.2/84.6/86.1%  S 1.01 p99 5 pred 1.00"
                 + "  λ 276 of 277  412 MB/s  3 dropped  stalest 12: 1.9 link");
   }
 
@@ -46,13 +46,13 @@ public class LiveLineTest {
   void shouldTellAtOnceWhatALimitedLinkWillGive() {
     AchievedGossip all = new AchievedGossip(16, 16, 16 * 138.0, 16, 16 * 2.104);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, all), WIDE))
-        .contains("λ 276 of 277, clamped to 138: S≈2.10  ");
+        .contains("λ 276 of 277, limited to 138: S≈2.10  ");
     AchievedGossip some = new AchievedGossip(16, 3, 16 * 250.0, 16, 16 * 1.204);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, some), WIDE))
-        .contains("λ 276 of 277, clamped 3/16 to 250: S≈1.20  ");
+        .contains("λ 276 of 277, limited 3/16 to 250: S≈1.20  ");
     AchievedGossip lawless = new AchievedGossip(16, 16, 16 * 138.0, 0, 0);
     assertThat(new LiveLine(run()).render(progress(12, 1000, 0, lawless), WIDE))
-        .contains("λ 276 of 277, clamped to 138  ");
+        .contains("λ 276 of 277, limited to 138  ");
   }
 
   @Test
@@ -60,7 +60,7 @@ public class LiveLineTest {
     LiveLine line = new LiveLine(run());
     line.render(progress(10, 800, 0), WIDE);
     assertThat(line.render(progress(12, 1000, 0), 79))
-        .contains("1.01/5", "law 1.00", "276/277")
+        .contains("1.01/5", "pred 1.00", "276/277")
         .endsWith("dr")
         .hasSizeLessThan(80);
   }

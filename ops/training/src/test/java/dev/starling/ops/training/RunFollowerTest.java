@@ -18,10 +18,10 @@ class RunFollowerTest {
   @Test
   void shouldGiveUpARunThatFallsSilent() {
     assertThatThrownBy(
-            () -> RunFollower.impatient().follow(progress -> {}, news -> {}, share -> {}))
+            () -> new RunFollower(0, 0).follow(progress -> {}, events -> {}, share -> {}))
         .isInstanceOf(RunFailedException.class)
         .isNotInstanceOf(LostContactException.class)
-        .hasMessageContaining("nothing was heard of the run");
+        .hasMessageContaining("no response from the run");
   }
 
   @Test
@@ -35,13 +35,13 @@ class RunFollowerTest {
     follower.onEvent(new RunEvent.Scoring(0.4));
     follower.onEvent(new RunEvent.Failed("learner 3 failed: no memory"));
     List<RunProgress> heard = new ArrayList<>();
-    List<RunEvent.Attended> news = new ArrayList<>();
+    List<RunEvent.Attended> events = new ArrayList<>();
     List<Double> scored = new ArrayList<>();
-    assertThatThrownBy(() -> follower.follow(heard::add, news::add, scored::add))
+    assertThatThrownBy(() -> follower.follow(heard::add, events::add, scored::add))
         .isInstanceOf(RunFailedException.class)
-        .hasMessage("the run broke off: learner 3 failed: no memory");
+        .hasMessage("the run failed: learner 3 failed: no memory");
     assertThat(heard).containsExactly(progress);
-    assertThat(news).containsExactly(arrived);
+    assertThat(events).containsExactly(arrived);
     assertThat(scored).containsExactly(0.4);
   }
 
@@ -50,7 +50,7 @@ class RunFollowerTest {
     RunFollower follower = RunFollower.patient(0.25);
     IllegalStateException fault = new IllegalStateException("driver gone");
     follower.onFault(fault);
-    assertThatThrownBy(() -> follower.follow(progress -> {}, news -> {}, share -> {}))
+    assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .isInstanceOf(RunFailedException.class)
         .hasMessageContaining("driver gone")
         .hasCause(fault);
@@ -61,26 +61,26 @@ class RunFollowerTest {
     RunFollower superseded = RunFollower.patient(0.25);
     superseded.onEvent(new RunEvent.Begun(1, 16));
     superseded.onEvent(new RunEvent.Superseded("x"));
-    assertThatThrownBy(() -> superseded.follow(progress -> {}, news -> {}, share -> {}))
+    assertThatThrownBy(() -> superseded.follow(progress -> {}, events -> {}, share -> {}))
         .isInstanceOf(LostContactException.class)
-        .hasMessageContaining("another process follows the run");
+        .hasMessageContaining("another process has attached to the run");
 
-    RunFollower silent = RunFollower.impatient();
+    RunFollower silent = new RunFollower(0, 0);
     silent.onEvent(new RunEvent.Begun(1, 16));
-    assertThatThrownBy(() -> silent.follow(progress -> {}, news -> {}, share -> {}))
+    assertThatThrownBy(() -> silent.follow(progress -> {}, events -> {}, share -> {}))
         .isInstanceOf(LostContactException.class)
-        .hasMessageContaining("nothing was heard of the run");
+        .hasMessageContaining("no response from the run");
   }
 
   @Test
   void shouldSayWhyARunCannotStart() {
     RunFollower follower = RunFollower.patient(0.25);
     follower.onEvent(new RunEvent.Refused("run x is under way"));
-    assertThatThrownBy(() -> follower.follow(progress -> {}, news -> {}, share -> {}))
+    assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .hasMessage("the run cannot start: run x is under way");
 
     follower.onEvent(new RunEvent.Refused("node b: x.csv is empty", true));
-    assertThatThrownBy(() -> follower.follow(progress -> {}, news -> {}, share -> {}))
+    assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .satisfies(refusal -> assertThat(Failure.of(refusal).code()).isEqualTo(ExitCode.DATA));
   }
 }

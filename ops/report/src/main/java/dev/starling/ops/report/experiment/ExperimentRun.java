@@ -32,7 +32,7 @@ public final class ExperimentRun {
    *
    * @param jobs number of concurrent runs, at least 1; memory use is that of one run per job
    * @param command the command that reproduces the experiment, for the report
-   * @return the results table for the terminal, one line per result
+   * @return the results table for the terminal, one line per result, followed by notes
    */
   public static List<String> run(
       Experiment experiment, Path directory, int jobs, String command, SweepListener listener)
@@ -60,8 +60,12 @@ public final class ExperimentRun {
       Files.writeString(
           directory.resolve(SECTION), ResultsSection.of(experiment, results, command));
       List<String> lines = new ArrayList<>(table.lines());
-      experiment.refused().forEach(each -> lines.add("left out: " + each));
+      experiment.refused().forEach(each -> lines.add("skipped: " + each));
       ResultsSection.best(experiment, results).forEach(each -> lines.add(String.join("  ", each)));
+      lines.addAll(table.notes());
+      if (!table.hasPredictions()) {
+        lines.add("The claim is refuted by: " + experiment.refutedBy());
+      }
       return lines;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to " + directory + ": " + e.getMessage(), e);

@@ -35,8 +35,8 @@ final class RankingPicture {
   private RankingPicture(Ranking ranking) {
     this.ranking = ranking;
     lines = ranking.groups().stream().flatMap(List::stream).toList();
-    least = lines.stream().mapToDouble(each -> each.measured().mean() - half(each)).min().orElse(0);
-    most = lines.stream().mapToDouble(each -> each.measured().mean() + half(each)).max().orElse(1);
+    least = lines.stream().mapToDouble(RankingPicture::low).min().orElse(0);
+    most = lines.stream().mapToDouble(RankingPicture::high).max().orElse(1);
   }
 
   static Plot plot(String name, Ranking ranking) {
@@ -71,15 +71,18 @@ final class RankingPicture {
       graphics.drawString(result.point().arm(), MARGIN, y + 5);
       graphics.drawString(String.format(Locale.ROOT, "%,.1f", mean), width - NUMBERS + 16, y + 5);
       graphics.setColor(isBest ? Palette.BLUE : Palette.AXIS);
-      graphics.draw(
-          new Line2D.Double(x(mean - half(result), width), y, x(mean + half(result), width), y));
+      graphics.draw(new Line2D.Double(x(low(result), width), y, x(high(result), width), y));
       graphics.fill(
           new Ellipse2D.Double(x(mean, width) - POINT / 2.0, y - POINT / 2.0, POINT, POINT));
     }
   }
 
-  private static double half(SweepResult result) {
-    return Double.isNaN(result.halfWidth()) ? 0 : result.halfWidth();
+  private static double low(SweepResult result) {
+    return Double.isNaN(result.low()) ? result.measured().mean() : result.low();
+  }
+
+  private static double high(SweepResult result) {
+    return Double.isNaN(result.high()) ? result.measured().mean() : result.high();
   }
 
   private double x(double value, int width) {

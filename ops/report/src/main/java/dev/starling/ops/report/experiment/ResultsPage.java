@@ -12,29 +12,30 @@ public final class ResultsPage {
 
   private static final String HEAD =
       """
-      # Theory beside measurement
+      # Measurements and analytical predictions
 
       ```
       starling experiment all
       ```
 
-      This page is what that command writes to `runs/results.md`. It runs every bundled experiment in \
-      virtual time, where results depend on the seeds and on nothing else. One that was stopped goes \
-      on where it was.
+      This command runs every bundled experiment and writes this page to `runs/results.md`. \
+      Experiments run in virtual time, so results depend only on the seeds. An interrupted \
+      experiment resumes where it stopped.
 
-      A cell is *measured / theory*: the mean over the runs of its row, one for each seed, beside the \
-      closed form. Unmarked cells agree within 3 % or four standard errors. The others say:
+      A cell is *measured / predicted*: the mean over seeds, and the analytical prediction. \
+      Unmarked cells agree within 3 % or four standard errors.
 
       | Mark | Meaning |
       | --- | --- |
-      | ≈ | theory gives the leading order only, so nothing is judged |
-      | too coarse | fewer than 20 runs, or a standard error above 1 %: too few to judge |
-      | not met | the measurement disagrees with theory |
-      | ± | no theory; half of the 95 % interval over the seeds |
-      | – / | theory alone: the row was not run |
+      | ≈ | the prediction is approximate, so agreement is not tested |
+      | too coarse | inconclusive: fewer than 20 runs, or a standard error above 1 % |
+      | not met | the measurement disagrees with the prediction |
+      | ± | no prediction; half-width of the 95 % confidence interval over seeds |
+      | (a … b) | no prediction; the same interval, clipped to the metric's range |
+      | – / | prediction only: the row was not simulated |
 
-      Staleness is in updates. Rates and times are per time unit and in time units; λ is the gossip rate \
-      of one learner and n the number of learners.
+      Staleness is in updates. Rates and times use an arbitrary time unit; λ is the gossip rate \
+      per learner and n the number of learners.
 
       """;
 

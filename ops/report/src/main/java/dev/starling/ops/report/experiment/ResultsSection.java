@@ -39,9 +39,9 @@ final class ResultsSection {
     }
     List<List<String>> best = best(experiment, results);
     if (!best.isEmpty()) {
-      text.append("The best by each figure; those within two standard errors are equally good, and")
-          .append(" the simplest stands first:\n\n");
-      line(text, List.of("condition", "figure", "best"));
+      text.append("Best arms by metric. Arms within two standard errors are tied, and")
+          .append(" the simplest is listed first:\n\n");
+      line(text, List.of("condition", "metric", "best"));
       line(text, List.of("---", "---", "---"));
       best.forEach(cells -> line(text, cells));
       text.append('\n');
@@ -51,7 +51,7 @@ final class ResultsSection {
     line(text, header(experiment, settings).stream().map(cell -> "---").toList());
     byPoint(results).forEach((point, ofPoint) -> line(text, row(point, settings, ofPoint)));
     if (!experiment.refused().isEmpty()) {
-      text.append("\nLeft out, because it cannot work:\n\n");
+      text.append("\nSkipped configurations:\n\n");
       experiment.refused().forEach(each -> text.append("- ").append(escaped(each)).append('\n'));
     }
     return text.toString();
@@ -85,7 +85,12 @@ final class ResultsSection {
   private static List<String> header(Experiment experiment, List<SweepKey> settings) {
     List<String> cells = new ArrayList<>(List.of("arm"));
     settings.forEach(key -> cells.add(key.key()));
-    experiment.figures().forEach(figure -> cells.add(figure.key()));
+    experiment
+        .figures()
+        .forEach(
+            figure ->
+                cells.add(
+                    figure.key() + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")")));
     cells.add("runs");
     return cells;
   }
@@ -104,7 +109,10 @@ final class ResultsSection {
     String measured = number(result.measured().mean());
     String theory = number(result.theory());
     return switch (result.verdict()) {
-      case "NO THEORY" -> measured + " ± " + number(result.halfWidth());
+      case "NO THEORY" ->
+          result.isClipped()
+              ? measured + " (" + number(result.low()) + " … " + number(result.high()) + ")"
+              : measured + " ± " + number(result.halfWidth());
       case "ESTIMATE" -> measured + " / ≈ " + theory;
       case "TOO COARSE" -> measured + " / " + theory + " (too coarse)";
       case "NOT MET" -> measured + " / " + theory + " (not met)";

@@ -134,12 +134,15 @@ final class SweepChart {
     if (run.isEmpty()) {
       return;
     }
-    XYSeries series =
-        canvas.addSeries(
-            arm,
-            values(run, this::x),
-            values(run, result -> result.measured().mean()),
-            values(run, SweepChart::bar));
+    double[] xs = values(run, this::x);
+    double[] means = values(run, result -> result.measured().mean());
+    XYSeries series;
+    if (run.stream().anyMatch(SweepResult::isClipped)) {
+      clippedBars(arm, run, pen);
+      series = canvas.addSeries(arm, xs, means);
+    } else {
+      series = canvas.addSeries(arm, xs, means, values(run, SweepChart::bar));
+    }
     series.setLineColor(pen.colour());
     // Without a theory line, join the points to guide the eye.
     boolean isLed = run.stream().anyMatch(result -> !Double.isNaN(result.theory()));
@@ -148,8 +151,34 @@ final class SweepChart {
     series.setMarkerColor(pen.colour());
     for (SweepResult result : run) {
       note(result.measured().mean());
-      note(result.measured().mean() + bar(result));
+      note(high(result));
     }
+  }
+
+  /** Draws the error bars around invisible midpoints, since XChart's bars are symmetric. */
+  private void clippedBars(String arm, List<SweepResult> run, Pen pen) {
+    XYSeries bars =
+        canvas.addSeries(
+            arm + ", interval",
+            values(run, this::x),
+            values(run, result -> (high(result) + low(result)) / 2),
+            values(run, result -> (high(result) - low(result)) / 2));
+    bars.setLineColor(pen.colour());
+    bars.setLineStyle(SeriesLines.NONE);
+    bars.setMarker(SeriesMarkers.NONE);
+    bars.setShowInLegend(false);
+  }
+
+  private static double low(SweepResult result) {
+    if (Double.isNaN(result.low())) {
+      return result.measured().mean();
+    }
+    // A logarithmic axis cannot place 0.
+    return result.low() == 0 ? 1e-9 * result.high() : result.low();
+  }
+
+  private static double high(SweepResult result) {
+    return Double.isNaN(result.high()) ? result.measured().mean() : result.high();
   }
 
   private static double bar(SweepResult result) {

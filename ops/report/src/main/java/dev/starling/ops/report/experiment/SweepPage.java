@@ -19,27 +19,35 @@ final class SweepPage {
     PageHead.open(page, "Starling experiment " + experiment.name());
     page.open("header").element("p", "Starling experiment", "class", "kicker");
     page.element("h1", experiment.name()).element("p", experiment.claim(), "class", "lead");
-    page.element("p", "It would be refuted by: " + experiment.refutedBy());
-    page.element("p", verdicts(table), "class", "facts").close("header").line();
+    page.element("p", "Refuted by: " + experiment.refutedBy());
+    if (table.hasPredictions()) {
+      page.element("p", verdicts(table), "class", "facts");
+    }
+    page.close("header").line();
     page.open("section");
     if (!experiment.remark().isEmpty()) {
       page.element("p", experiment.remark());
     }
-    pictures.forEach(each -> page.figure(each, SweepCanvas.WIDTH, SweepCanvas.HEIGHT));
-    page.close("section").open("section").element("h2", "Measured beside theory");
-    page.element(
-        "p",
-        "Intervals are over seeds (Student's t). MET: within 3 % or four standard errors of an"
-            + " exact value or of a bound, from at least 20 seeds and a standard error of at most 1"
-            + " %; TOO COARSE: fewer seeds or a larger error, so that nothing is shown. ESTIMATE:"
-            + " theory gives the leading order only, so the difference is told and not judged.");
+    pictures.forEach(page::figure);
+    page.close("section").open("section").element("h2", "Results");
+    page.element("p", "Confidence intervals are over seeds (Student's t).");
+    if (table.hasPredictions()) {
+      page.element(
+          "p",
+          "MET: within 3 % or four standard errors of an"
+              + " exact value or of a bound, from at least 20 seeds and a standard error of at most 1"
+              + " %; TOO COARSE: fewer seeds or a larger error, so the result is inconclusive. ESTIMATE: the prediction is approximate, so the deviation is reported but not tested.");
+    }
+    table.notes().forEach(each -> page.element("p", each));
     table(page, table.cells());
     if (!experiment.refused().isEmpty()) {
-      page.close("section").open("section").element("h2", "Left out, because it cannot work");
+      page.close("section").open("section").element("h2", "Skipped configurations");
       experiment.refused().forEach(each -> page.element("p", each));
     }
-    page.close("section").open("section").element("h2", "Where this comes from");
-    page.element("p", "The command that repeats it; rows.csv holds a row per run and seed:");
+    page.close("section").open("section").element("h2", "Reproducing this result");
+    page.element(
+        "p",
+        "This command repeats the experiment; rows.csv has one row per configuration and seed:");
     page.element("pre", command);
     page.element("p", "The experiment; seeds count up from 'seed' and are the same in all arms:");
     page.element("pre", experiment.text()).close("section");

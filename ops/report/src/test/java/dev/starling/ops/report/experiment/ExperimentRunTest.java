@@ -10,14 +10,19 @@ import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.experiment.ExperimentFile;
 import dev.starling.sim.experiment.StalenessKey;
 import dev.starling.sim.experiment.SweepEngine;
+import dev.starling.sim.experiment.SweepPoint;
+import dev.starling.sim.sweep.SweepRows;
 import dev.starling.sim.trial.VirtualTrials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,7 +72,8 @@ class ExperimentRunTest {
   @Test
   void shouldGiveEveryArmTheSameSeedsAndTheTheoryBesideTheMeasurement() throws Exception {
     List<String> table = run(tiny(3), directory, 2);
-    assertThat(table).hasSize(1 + 3);
+    assertThat(table).hasSize(1 + 3 + 1);
+    assertThat(table.get(4)).contains("clipped");
     // Closed forms: H(9)/1 = 2.82897 and H(9)/ln 10 = 1.22861; (n-1)/λ = 999,999/ln 10^6.
     assertThat(table.get(1)).contains("2.8290", "exact", "TOO COARSE");
     assertThat(table.get(2)).contains("1.2286", "exact", "TOO COARSE");
@@ -86,7 +92,7 @@ class ExperimentRunTest {
   @Test
   void shouldLeaveOutOfTheTableWhatTheArmsSay() throws Exception {
     List<String> table = run(tiny(1), directory, 1);
-    assertThat(table.get(0)).contains("arm", "learners", "figure").doesNotContain("scheme", "rate");
+    assertThat(table.get(0)).contains("arm", "learners", "metric").doesNotContain("scheme", "rate");
     assertThat(Files.readString(directory.resolve("summary.csv"))).contains("scheme", "rate");
   }
 
@@ -95,7 +101,7 @@ class ExperimentRunTest {
     run(tiny(3), directory.resolve("tiny"), 2);
     String page = Files.readString(ResultsPage.write(directory, List.of("tiny")));
     assertThat(page)
-        .startsWith("# Theory beside measurement\n")
+        .startsWith("# Measurements and analytical predictions\n")
         .contains("\n## tiny\n\n```\nagain\n```\n\na &lt;claim>\n")
         .contains("| arm | learners | mean | runs |")
         .containsPattern("\\| λ = ln n \\| 10 \\| [0-9.]{5} / 1\\.229 \\(too coarse\\) \\| 3 \\|")
@@ -119,11 +125,86 @@ class ExperimentRunTest {
   @Test
   void shouldTellWhatCannotWorkBesideTheRest() throws Exception {
     List<String> table = run(rounds("d2"), directory, 1);
-    assertThat(table).hasSize(1 + 1 + 1);
+    assertThat(table).hasSize(1 + 1 + 1 + 2);
     assertThat(table.get(2))
-        .startsWith("left out: rounds on ring of 4: d2 needs a graph that stays the same")
+        .startsWith("skipped: rounds on ring of 4: d2 needs a graph that stays the same")
         .contains("λ_min = -0.333");
-    assertThat(Files.readString(directory.resolve("results.md"))).contains("cannot work:\n\n- ");
+    assertThat(Files.readString(directory.resolve("results.md")))
+        .contains("Skipped configurations:\n\n- ");
+  }
+
+  @Test
+  void shouldClipAccuracyIntervalsAndPrintTheirUnit() throws Exception {
+    List<String> table = run(accuracy("", "{ label = a }", 2), directory, 1);
+    assertThat(table.get(1)).endsWith("0.00000 … 100.0 %");
+    assertThat(table).anyMatch(line -> line.contains("clipped to the metric's range"));
+    assertThat(Files.readString(directory.resolve("summary.csv"))).contains(",0.0,100.0,");
+    assertThat(Files.readString(directory.resolve("results.md")))
+        .contains("| worst-accuracy (%) |", "(0.000 … 100.0)");
+  }
+
+  @Test
+  void shouldExplainAnExperimentWithoutAPrediction() throws Exception {
+    List<String> table = run(rounds("dsgd"), directory, 1);
+    assertThat(table.get(0)).endsWith("95 % interval");
+    assertThat(String.join("\n", table))
+        .contains("no analytical prediction", "The claim is refuted by: r")
+        .doesNotContain("NO THEORY");
+    assertThat(Files.readString(directory.resolve("report.html")))
+        .contains("no analytical prediction")
+        .doesNotContain("NO THEORY", "TOO COARSE");
+    assertThat(Files.readString(directory.resolve("summary.csv"))).contains(",NO THEORY\n");
+  }
+
+  @Test
+  void shouldShowALongRankingAtItsFullHeight() throws Exception {
+    String arms =
+        IntStream.range(0, 35)
+            .mapToObj(arm -> "{ label = arm" + arm + " }")
+            .collect(Collectors.joining(", "));
+    run(accuracy("ranking = run.learners", arms, 1), directory, 1);
+    String svg = Files.readString(directory.resolve("accuracy-2.svg"));
+    // 44 px of heading and 20 px for each of 35 arms and the margin.
+    assertThat(svg).contains(" 764\"");
+    assertThat(Files.readString(directory.resolve("report.html"))).contains(svg);
+  }
+
+  /**
+   * Returns an experiment with its rows already stored, so that nothing is trained: the accuracy of
+   * the first seed is 20 %, that of the second 80 %.
+   */
+  private Experiment accuracy(String more, String arms, int seeds) throws IOException {
+    Path file = directory.resolve("accuracy.conf");
+    Files.writeString(
+        file,
+        """
+        claim = c
+        refuted-by = r
+        engine = learners
+        measure = worst-accuracy
+        seed = 1
+        sweep { run { learners = 2, model = softmax, updates = 1 }, data.source = digits }
+        arms = [%s]
+        %s
+        """
+            .formatted(arms, more));
+    Experiment experiment = ExperimentFile.read(file, List.of(), OptionalInt.of(seeds), ENGINES);
+    SweepRows.open(directory, experiment);
+    Path rows = directory.resolve("rows.csv");
+    List<String> lines = new ArrayList<>(Files.readAllLines(rows));
+    List<String> header = CommaLine.cells(lines.get(0));
+    for (SweepPoint point : experiment.points()) {
+      for (int seed = 1; seed <= seeds; seed++) {
+        List<String> cells = new ArrayList<>(List.of(point.arm()));
+        cells.addAll(point.settings(experiment.keys()));
+        cells.addAll(List.of(Integer.toString(seed), "none"));
+        cells.addAll(Collections.nCopies(header.size() - cells.size(), ""));
+        cells.set(header.indexOf("worst_accuracy"), seed == 1 ? "20.0" : "80.0");
+        lines.add(CommaLine.of(cells));
+      }
+    }
+    Files.write(rows, lines);
+    return experiment;
   }
 
   /** Learners on rings of 3 and 4. */
