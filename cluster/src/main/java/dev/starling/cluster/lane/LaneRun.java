@@ -18,6 +18,9 @@ import dev.starling.cluster.seal.RunSeal;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.learning.message.LearnerEffects;
+import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.message.Wake;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
@@ -397,5 +400,25 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   public void close() {
     membershipEvents.dismissAll();
     workspace.close();
+  }
+
+  /** No-op effects, for a learner that is only inspected and then closed. */
+  private enum NoEffects implements LearnerEffects {
+    INSTANCE;
+
+    @Override
+    public void push(int peer) {}
+
+    @Override
+    public void send(PeerMessage message) {}
+
+    @Override
+    public void wakeAt(Wake kind, long deadlineNs) {}
+
+    @Override
+    public void record(Measure measure, double value) {}
+
+    @Override
+    public void quarantined(String reason) {}
   }
 }

@@ -1,12 +1,16 @@
 package dev.starling.api;
 
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.RunProgress;
 import dev.starling.config.RunConfig;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.training.RemoteTrainer;
 import dev.starling.ops.training.RunDisplay;
+import dev.starling.ops.training.RunObserver;
 import dev.starling.ops.training.Trainer;
 import dev.starling.ops.training.TrainingRun;
 import dev.starling.run.RunDescription;
@@ -256,6 +260,34 @@ public final class Training {
           asked);
     } catch (ExecutionException fault) {
       throw StarlingException.of(fault.getCause());
+    }
+  }
+
+  /**
+   * Run observer that forwards every event to {@code rows} and also reports each metrics row to the
+   * application's progress listener.
+   */
+  private record ProgressForwarder(RunObserver rows, Consumer<TrainingProgress> listener)
+      implements RunObserver {
+    @Override
+    public void accept(MetricsRow row) {
+      rows.accept(row);
+      listener.accept(TrainingProgress.of(row));
+    }
+
+    @Override
+    public void onProgress(RunProgress progress) {
+      rows.onProgress(progress);
+    }
+
+    @Override
+    public void onEvent(double atSeconds, String text) {
+      rows.onEvent(atSeconds, text);
+    }
+
+    @Override
+    public void onCluster(Supplier<ClusterStatus> status) {
+      rows.onCluster(status);
     }
   }
 }

@@ -17,7 +17,6 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** Measures start-up latency: the time until a new process prints an expected line or exits. */
 final class ChildStart implements Contender {
-  private static final double NANOS = 1e9;
   private static final String HELP = "--help";
 
   /** The coordinator's log message that every learner has made the requested number of updates. */
@@ -104,7 +103,7 @@ final class ChildStart implements Contender {
     if (code != 0) {
       throw new IllegalStateException(line + " exited with code " + code + ": " + last);
     }
-    return ((answered == 0 ? CLOCK.nanoTime() : answered) - begun) / NANOS;
+    return ((answered == 0 ? CLOCK.nanoTime() : answered) - begun) / Stopwatch.NS_PER_SECOND;
   }
 
   /**

@@ -17,7 +17,6 @@ import org.agrona.concurrent.SystemNanoClock;
  * run on it. Used by one thread.
  */
 final class NodeGroup implements AutoCloseable {
-  private static final double NANOS = 1e9;
 
   /** Warm-up time before a measurement, as a fraction of the measurement's duration. */
   private static final double WARMUP = 0.3;
@@ -50,7 +49,7 @@ final class NodeGroup implements AutoCloseable {
     static Reading parse(String answer) {
       String[] words = answer.split(" ", -1);
       return new Reading(
-          Long.parseLong(words[0]) / NANOS,
+          Long.parseLong(words[0]) / Stopwatch.NS_PER_SECOND,
           Integer.parseInt(words[1]),
           Long.parseLong(words[2]),
           Long.parseLong(words[3]));
@@ -162,7 +161,7 @@ final class NodeGroup implements AutoCloseable {
   }
 
   private void pause(double seconds) {
-    long until = clock.nanoTime() + (long) (seconds * NANOS);
+    long until = clock.nanoTime() + (long) (seconds * Stopwatch.NS_PER_SECOND);
     while (clock.nanoTime() < until) {
       LockSupport.parkNanos(until - clock.nanoTime());
     }

@@ -23,7 +23,6 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 final class NodeRun implements AutoCloseable {
   private static final String LANE = "lane-";
-  private static final double NANOS = 1e9;
   private static final long MAX_START_MINUTES = 1;
   private static final long MAX_END_SECONDS = 10;
   private static final double MAX_STILL_SECONDS = 60;
@@ -88,7 +87,7 @@ final class NodeRun implements AutoCloseable {
     long[] counts;
     do {
       pause(seconds);
-      passed = (clock.nanoTime() - begunNs) / NANOS;
+      passed = (clock.nanoTime() - begunNs) / Stopwatch.NS_PER_SECOND;
       counts = counts();
     } while (counts[1] == countsBefore[1] && passed < MAX_STILL_SECONDS);
     long[] bytes = threads.getThreadAllocatedBytes(ids);
@@ -131,7 +130,7 @@ final class NodeRun implements AutoCloseable {
   }
 
   private void pause(double seconds) {
-    long until = clock.nanoTime() + (long) (seconds * NANOS);
+    long until = clock.nanoTime() + (long) (seconds * Stopwatch.NS_PER_SECOND);
     while (clock.nanoTime() < until) {
       LockSupport.parkNanos(until - clock.nanoTime());
     }

@@ -5,7 +5,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** Measures throughput by repeating a workload for a given time. */
 final class Stopwatch {
-  private static final double NANOS = 1e9;
+  static final double NS_PER_SECOND = 1e9;
   private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;
 
   private Stopwatch() {}
@@ -20,13 +20,13 @@ final class Stopwatch {
   /** Returns units per second, measured over {@code seconds} or one batch, whichever is longer. */
   static double rate(double seconds, Work work) {
     long begun = CLOCK.nanoTime();
-    long enough = begun + (long) (seconds * NANOS);
+    long enough = begun + (long) (seconds * NS_PER_SECOND);
     double done = 0;
     long now;
     do {
       done += work.run();
       now = CLOCK.nanoTime();
     } while (now < enough);
-    return done * NANOS / (now - begun);
+    return done * NS_PER_SECOND / (now - begun);
   }
 }

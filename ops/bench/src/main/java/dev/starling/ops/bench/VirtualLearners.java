@@ -22,7 +22,6 @@ import org.agrona.CloseHelper;
 /** Starling's learners in virtual time, each with its own samples. */
 final class VirtualLearners implements Contender {
   private static final int PUSHES_PER_CALL = 20_000;
-  private static final double SECOND = 1e9;
   private static final long SEED = 1;
 
   private final Crowd crowd;
@@ -51,7 +50,7 @@ final class VirtualLearners implements Contender {
     model = Models.parse(crowd.model()).create(data.features(), data.classes(), crowd.batch());
     gradient = ParameterVector.allocate(model.parameters());
     batch = Batch.allocate(crowd.batch(), data.features());
-    nsPerCall = (long) (PUSHES_PER_CALL * SECOND / (learners * crowd.pushRate()));
+    nsPerCall = (long) (PUSHES_PER_CALL * Stopwatch.NS_PER_SECOND / (learners * crowd.pushRate()));
     LearnerSettings settings =
         LearnerSettings.defaults()
             .withPace(UpdatePace.poisson(crowd.updateRate()))
@@ -92,7 +91,7 @@ final class VirtualLearners implements Contender {
 
   /** Advances virtual time by {@code seconds} without measuring. */
   void runFor(double seconds) {
-    cluster.runUntil(cluster.nowNs() + (long) (seconds * SECOND));
+    cluster.runUntil(cluster.nowNs() + (long) (seconds * Stopwatch.NS_PER_SECOND));
   }
 
   private double advance() {
