@@ -41,10 +41,10 @@ class MessageFuzzTest {
   /** One message in so many that were accepted is written again. */
   private static final int WRITTEN_OF = 16;
 
-  /** What a refusal takes: an exception or two with their traces. */
+  /** Heap allowed for a rejection: one or two exceptions with their stack traces. */
   private static final long REFUSAL_HEAP_BYTES = 64 << 10;
 
-  /** Of objects, lists and copies of them, for each byte that came in. */
+  /** Heap allowed per input byte, for objects, lists and their copies. */
   private static final long HEAP_BYTES_PER_BYTE = 128;
 
   private static MemberRig member;

@@ -38,7 +38,7 @@ final class MessageGenerator {
     "", "run", "starling", "127.0.0.1", "127.0.0.1:25520", "digits", "mlp:64", "ß→θ", "no such host"
   };
 
-  /** What components of these names may say; others say anything. */
+  /** Valid values of the record components with these names; others take any string. */
   private static final Map<String, String[]> WORDS =
       Map.of(
           "protocol", new String[] {"push", "exchange"},

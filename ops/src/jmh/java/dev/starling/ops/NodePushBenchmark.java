@@ -59,7 +59,7 @@ public class NodePushBenchmark {
   private static final long PARK_NS = 200_000;
   private static final double MAX_BYTES_PER_PUSH = 0.5;
 
-  /** Of 196 features and 10 classes. */
+  /** Parameter count for 196 features and 10 classes. */
   private static final long PARAMETERS = 384 * (196 + 1) + 10 * (384 + 1);
 
   @Param({"1", "2"})
@@ -160,7 +160,7 @@ public class NodePushBenchmark {
         .describe("benchmark");
   }
 
-  /** What JMH shows beside the pushes. */
+  /** Auxiliary counters that JMH reports beside the push rate. */
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.OPERATIONS)
   public static class Moved {
@@ -176,7 +176,7 @@ public class NodePushBenchmark {
         .toArray();
   }
 
-  /** What has been allocated, and is held, after so many pushes. */
+  /** Memory allocated and held after {@code pushes} pushes. */
   private record Held(long pushes, long laneHeapBytes, long nativeBytes, long poolBytes) {
     static Held now(long pushes, long[] laneThreads) {
       ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A model judges the data of its run and those of others as its description has them. */
+/** Evaluation preprocesses the run's data and other data as the model's description specifies. */
 class EvaluateEndToEndTest {
   private static final int ROWS = 120;
 
@@ -49,7 +49,7 @@ class EvaluateEndToEndTest {
   }
 
   @Test
-  void shouldJudgeByWhatTheRunHeldOut() {
+  void shouldEvaluateOnTheHeldOutDataOfTheRun() {
     String held = evaluated();
     assertThat(held).contains("(softmax): accuracy ", "on 24 samples of " + plants + " test");
     assertThat(evaluated("--data", plants.toString())).isEqualTo(held);
@@ -71,7 +71,8 @@ class EvaluateEndToEndTest {
   }
 
   @Test
-  void shouldJudgeByAllRowsOfAnotherFileWithFewerClassesAndColumnsInAnyOrder() throws IOException {
+  void shouldEvaluateOnAllRowsOfAnotherFileWithFewerClassesAndColumnsInAnyOrder()
+      throws IOException {
     Path other =
         Files.writeString(
             folder.resolve("other.csv"), "note,kind,colour,height\na,oak,red,1.2\nb,oak,red,1.4\n");

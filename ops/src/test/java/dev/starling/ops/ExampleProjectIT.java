@@ -56,7 +56,7 @@ class ExampleProjectIT {
     assertThat(text).contains("15 and 16 are large");
   }
 
-  /** As the page has it typed. */
+  /** Returns the command as the manual page gives it. */
   private static List<String> command(ManualPage page) {
     return page.blocks("").stream()
         .filter(block -> block.contains("exec-maven-plugin"))

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What learners gain from each other comes through frames, and through nothing else. */
+/** Learners benefit from each other only through frames. */
 class GossipAloneTest {
   private static final int LEARNERS = 6;
   private static final long UPDATES = 150;

@@ -3,7 +3,7 @@ package dev.starling.ops;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
-/** What this JVM was started with, for those that a test starts beside it. */
+/** Flags of this JVM, for the child JVMs that tests start. */
 public final class JvmFlags {
   private JvmFlags() {}
 

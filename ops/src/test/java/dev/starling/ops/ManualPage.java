@@ -52,7 +52,7 @@ record ManualPage(Path file, String text) {
     }
   }
 
-  /** What stands in blocks of code of this language; "" for those that name none. */
+  /** Returns the code blocks in this language; "" selects those without a language. */
   List<String> blocks(String language) {
     return BLOCK
         .matcher(text)
@@ -62,7 +62,7 @@ record ManualPage(Path file, String text) {
         .toList();
   }
 
-  /** What is typed after {@code starling} in the blocks, as the shell would part it. */
+  /** Returns the arguments of each {@code starling} command, split as the shell would. */
   List<List<String>> commands() {
     List<List<String>> commands = new ArrayList<>();
     for (String block : blocks("")) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ResumeEndToEndTest {
   private static final int LEARNERS = 4;
 
-  /** Of a run that goes on for ten seconds, and of those that follow where that was too short. */
+  /** Updates of a ten-second run, and of the longer retries if that was too short. */
   private static final long[] UPDATES = {300, 1_500, 7_500};
 
   private static final long TIMEOUT_SECONDS = 120;

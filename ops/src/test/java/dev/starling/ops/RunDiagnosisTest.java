@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run says of the models that came of a table of one's own. */
+/** Tests the diagnostics that a run prints for models trained on a user's table. */
 class RunDiagnosisTest {
   @TempDir private Path folder;
 

@@ -23,7 +23,7 @@ final class ShellLine {
         : Optional.empty();
   }
 
-  /** As the shell parts them. */
+  /** Splits a line into words as the shell would. */
   static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();

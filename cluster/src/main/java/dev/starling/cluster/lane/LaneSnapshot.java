@@ -13,20 +13,20 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a lane's learners have done by one moment, copied on the lane.
+ * Statistics of a lane's learners at one moment, copied on the lane's thread.
  *
- * @param learners that have a slot
- * @param running of these, those that train
- * @param quarantined of these, those that have diverged
+ * @param learners number of learners with a slot
+ * @param running number of these learners that are training
+ * @param quarantined number of these learners that have diverged
  * @param updatesMin fewest updates of a learner; {@link Long#MAX_VALUE} without learners
  * @param updatesMax most updates of a learner
  * @param gossipRateSum sum of the rates λ that learners ask for now, in pushes per second
  * @param networkRateSum sum of their estimates r̂ of the network's update rate, per second
- * @param carried what links and lane carry of it
- * @param totals of the lane and of all learners that it has had
+ * @param carried the gossip rate that the links and the lane achieve
+ * @param totals counters of the lane and of all learners that it has hosted
  * @param updateLateness in ns, paced clocks only
  * @param tickLateness of gossip ticks, in ns
- * @param activities of the learners
+ * @param activities activity of each learner
  */
 public record LaneSnapshot(
     int learners,
@@ -42,14 +42,14 @@ public record LaneSnapshot(
     Histogram tickLateness,
     List<LearnerActivity> activities) {
 
-  /** Returns the share of its time that the lane has worked; NaN before its clocks start. */
+  /** Returns the fraction of time that the lane was busy; NaN before its clocks start. */
   public double busyShare() {
     long laneNs = totals.get(LaneCounter.LANE_NS);
     // The last checkpoints and evaluations count as work although the clocks have stopped.
     return laneNs == 0 ? Double.NaN : Math.min(1, (double) totals.busyNs() / laneNs);
   }
 
-  /** Of a lane that runs nothing. */
+  /** Returns the snapshot of a lane without a run. */
   static LaneSnapshot empty(LaneLog log) {
     return new LaneSnapshot(
         0,

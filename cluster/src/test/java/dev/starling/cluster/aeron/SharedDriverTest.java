@@ -92,7 +92,7 @@ class SharedDriverTest {
     }
   }
 
-  /** As systemd does, which ends all processes of a service at once. */
+  /** systemd stops all processes of a service at once. */
   @Test
   void shouldGoOnWithANewDriverWhenItsOwnIsAskedToEnd() {
     try (PlaneRig rig = new PlaneRig(parent, HERE, HERE)) {

@@ -16,7 +16,7 @@ class VersionLimitsTest {
   private final VersionLimits limits = new VersionLimits(3);
 
   @Test
-  void shouldBelieveEverybodyUntilAllNodesHaveTold() {
+  void shouldBelieveEverybodyUntilAllNodesHaveReported() {
     assertThat(limits.allows(HERE, Version.of(9, 1L << 39))).isTrue();
     limits.hear(told(HERE, 0, 10), 0);
     assertThat(limits.allows(THERE, Version.of(9, 70_000))).as("of another node").isTrue();
@@ -27,7 +27,7 @@ class VersionLimitsTest {
   }
 
   @Test
-  void shouldBoundCountsByTheForemostLearnerWhoseNodeHasTold() {
+  void shouldBoundCountsByTheForemostLearnerWhoseNodeHasReported() {
     limits.hear(told(HERE, 0, 10), 0);
     limits.hear(told(THERE, 0, 5_000), LATER_NS);
     long most = VersionLimits.LEAP * 5_000 + VersionLimits.HEAD_START;

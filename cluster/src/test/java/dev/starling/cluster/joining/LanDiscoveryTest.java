@@ -68,7 +68,7 @@ class LanDiscoveryTest {
         .withMessageContaining("--join");
   }
 
-  /** What is found once so many are, or in the end. */
+  /** Returns the discovered nodes once there are {@code nodes} of them, or after the timeout. */
   private static List<Node> foundBy(LanDiscovery discovery, int nodes) throws InterruptedException {
     List<Node> found = discovery.lookUp(TIMEOUT_MS);
     for (int looked = 1; looked < MAX_LOOKED && found.size() < nodes; looked++) {

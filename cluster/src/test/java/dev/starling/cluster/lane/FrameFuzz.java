@@ -24,7 +24,7 @@ final class FrameFuzz implements AutoCloseable {
   /** Heap bytes that one frame may make a lane allocate: the report of a model that diverged. */
   static final long MAX_HEAP_BYTES = 64 << 10;
 
-  /** What nobody shall ever find in θ. */
+  /** A value that must never appear in θ. */
   private static final double ABSURD = 1e30;
 
   private static final int MAX_FRAME_BYTES = 64 << 10;
@@ -44,7 +44,7 @@ final class FrameFuzz implements AutoCloseable {
 
   private static final List<LaneCounter> DROPS =
       Arrays.stream(LaneCounter.values())
-          .filter(tally -> tally.name().startsWith("DROPPED_"))
+          .filter(counter -> counter.name().startsWith("DROPPED_"))
           .toList();
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -110,7 +110,7 @@ final class FuzzedLane implements AutoCloseable {
     run.begin();
   }
 
-  /** What frames of this lane's run carry. */
+  /** Returns the run key that frames of this lane's run carry. */
   long key() {
     return run.key();
   }
@@ -138,7 +138,7 @@ final class FuzzedLane implements AutoCloseable {
     }
   }
 
-  /** As lanes do it, for {@link #cycle}. */
+  /** Creates a duty cycle like that of a real lane, for {@link #cycle}. */
   DutyCycle newDutyCycle() {
     return new DutyCycle(LANE, plane, clock, laneClock, log, receiver);
   }
@@ -158,7 +158,7 @@ final class FuzzedLane implements AutoCloseable {
     nowNs += ns;
   }
 
-  /** All that the lane and its learners have counted since they were seated. */
+  /** All that the lane and its learners have counted since they were placed. */
   CounterTotals totals() {
     CounterTotals totals = log.copyTotals();
     slots.forEach(slot -> totals.addAll(slot.learner().counters()));
@@ -172,7 +172,7 @@ final class FuzzedLane implements AutoCloseable {
         .sum();
   }
 
-  /** What all learners know of each other. */
+  /** Returns the version vectors of all learners. */
   long[] versions() {
     return slots.stream().flatMapToLong(FuzzedLane::versions).toArray();
   }

@@ -75,7 +75,7 @@ final class GuardedMemory implements AutoCloseable {
     return address;
   }
 
-  /** What cannot be read or written, before the memory and behind it. */
+  /** Returns the inaccessible guard regions before and after the memory. */
   List<ByteBuffer> guards() {
     return pieces.stream()
         .filter(piece -> piece.address != middle.address)

@@ -50,7 +50,7 @@ final class GuardedParameters implements AutoCloseable {
     return last.length;
   }
 
-  /** Of the bits of θ as it is. */
+  /** Returns a hash of the current bits of θ. */
   int hash() {
     return Arrays.hashCode(theta.toArray());
   }

@@ -59,7 +59,7 @@ public final class LaneRig implements AutoCloseable {
   final PreparedRun run;
   final TestProbe<LearnerEvent> events;
 
-  /** What was said of checkpoints. */
+  /** Messages reported about checkpoints. */
   final Queue<String> unfit = new ConcurrentLinkedQueue<>();
 
   /** Learners that have gone on after they had come back. */
@@ -193,17 +193,17 @@ public final class LaneRig implements AutoCloseable {
   }
 
   /**
-   * Waits until {@code tally} has grown by {@code more}, without sleeping: lanes answer in turn.
+   * Waits until {@code counter} has grown by {@code more}, without sleeping: lanes answer in turn.
    */
-  public CounterTotals awaitMore(Counter tally, long more) throws Exception {
-    long wanted = totals().get(tally) + more;
+  public CounterTotals awaitMore(Counter counter, long more) throws Exception {
+    long wanted = totals().get(counter) + more;
     AtomicReference<CounterTotals> now = new AtomicReference<>();
     awaitSo(
         () -> {
           now.set(totals());
-          return now.get().get(tally) >= wanted;
+          return now.get().get(counter) >= wanted;
         },
-        () -> tally + " stands at " + now.get().get(tally) + " of " + wanted);
+        () -> counter + " stands at " + now.get().get(counter) + " of " + wanted);
     return now.get();
   }
 
@@ -217,14 +217,14 @@ public final class LaneRig implements AutoCloseable {
   }
 
   /**
-   * Waits until {@code tally} is {@code wanted} on each lane: one that gets no time from the
+   * Waits until {@code counter} is {@code wanted} on each lane: one that gets no time from the
    * machine must not leave all of it to the other.
    */
-  void awaitOnEachLane(Counter tally, long wanted) throws Exception {
+  void awaitOnEachLane(Counter counter, long wanted) throws Exception {
     for (Lane lane : lanes.all()) {
       awaitSo(
-          () -> await(lane.snapshot()).totals().get(tally) >= wanted,
-          () -> tally + " has not come to " + wanted);
+          () -> await(lane.snapshot()).totals().get(counter) >= wanted,
+          () -> counter + " has not come to " + wanted);
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 
-/** What lanes tell of the time before their clocks start and after these have stopped. */
+/** Tests what lanes report before training starts and after it stops. */
 class LaneStopTest {
   private static final int LEARNERS = 4;
   private static final RunDescription.Clock PACED =

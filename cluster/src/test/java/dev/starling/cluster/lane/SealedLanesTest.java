@@ -34,7 +34,7 @@ class SealedLanesTest {
   private final Route hereRoute = route("here", "127.0.0.1", 1001);
   private final Route thereRoute = route("there", "127.0.0.2", 2001);
 
-  /** Of streams of its own: what the former run has left in them must not be counted. */
+  /** Uses separate streams, so that frames left by the earlier run are not counted. */
   private final Route formerHere = route("here", "127.0.0.1", 3001);
 
   private final Route formerThere = route("there", "127.0.0.2", 4001);

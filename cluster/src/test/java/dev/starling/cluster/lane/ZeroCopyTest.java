@@ -175,7 +175,7 @@ class ZeroCopyTest {
     }
   }
 
-  /** What a transport does that hands over a buffer of its own. */
+  /** Imitates a transport that copies into its own buffer. */
   private static final class CopyingReceiver extends Watch {
     @Override
     public FragmentHandler before(FragmentHandler receiver) {
@@ -188,7 +188,7 @@ class ZeroCopyTest {
     }
   }
 
-  /** What a sender does that encodes into a buffer of its own. */
+  /** Imitates a sender that encodes into its own buffer. */
   private static final class CopyingSender extends Watch {
     private static final ThreadLocal<UnsafeBuffer> OWN =
         ThreadLocal.withInitial(() -> new UnsafeBuffer(ByteBuffer.allocateDirect(ROOM_BYTES)));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** What the nodes of five decide when some of them cannot be reached. */
+/** Tests the downing decisions of five nodes when some are unreachable. */
 class KeepMajorityDowningTest {
   private static final String PLACE = "default";
   private static final int THIRD = 2;

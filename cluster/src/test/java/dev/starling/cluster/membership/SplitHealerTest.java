@@ -107,7 +107,7 @@ class SplitHealerTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** What one says to the others, and they to it, is lost from now on, or not any more. */
+  /** Drops or restores all traffic between {@code one} and {@code others}. */
   private static void separate(TestMember one, List<TestMember> others, ThrottleMode mode) {
     for (TestMember other : others) {
       command(one, other.cluster.selfAddress(), mode);

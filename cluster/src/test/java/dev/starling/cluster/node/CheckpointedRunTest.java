@@ -171,7 +171,7 @@ class CheckpointedRunTest {
     }
   }
 
-  private static long total(RunResult result, Counter tally) {
-    return result.progress().totals().get(tally);
+  private static long total(RunResult result, Counter counter) {
+    return result.progress().totals().get(counter);
   }
 }

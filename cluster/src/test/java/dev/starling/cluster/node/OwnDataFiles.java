@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntPredicate;
 
-/** Folders of own data for nodes, cut out of the training part of digits. */
+/** Folders of own data for nodes, cut out of the training set of digits. */
 final class OwnDataFiles {
   private static final DataSet DIGITS = DataSources.open("digits", 7).train();
 

@@ -186,7 +186,7 @@ class RunOnOneNodeTest {
     return new RunDescription.Limits(updates, 0, 0);
   }
 
-  private static long total(RunResult result, Counter tally) {
-    return result.progress().totals().get(tally);
+  private static long total(RunResult result, Counter counter) {
+    return result.progress().totals().get(counter);
   }
 }

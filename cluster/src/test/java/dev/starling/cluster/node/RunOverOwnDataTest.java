@@ -76,7 +76,7 @@ class RunOverOwnDataTest {
 
       assertThat(result.test())
           .extracting(LearnerScore::accuracy)
-          .as("shares of the classes in the test part; 'eight' comes before 'three'")
+          .as("shares of the classes in the test set; 'eight' comes before 'three'")
           .containsExactly(shareOf(8), shareOf(8), shareOf(3), shareOf(3));
     }
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the seed of a run decides does not depend on where its learners live. */
+/** A run's random draws depend on its seed and not on the placement of its learners. */
 @Tag("system")
 class SeedOverNodesTest {
   private static final int LEARNERS = 6;
@@ -49,16 +49,16 @@ class SeedOverNodesTest {
     assertThat(onOne.values()).allMatch(SeededDraws::isComplete);
     assertThat(onOne.values().stream().map(SeededDraws::batches).distinct()).hasSize(LEARNERS);
     assertThat(onThree).isEqualTo(onOne);
-    for (LaneCounter tally :
+    for (LaneCounter counter :
         new LaneCounter[] {
           LaneCounter.DRAWS_COMPLETE,
           LaneCounter.DRAWS_PARTITIONS,
           LaneCounter.DRAWS_BATCHES,
           LaneCounter.DRAWS_PEERS
         }) {
-      assertThat(three.progress().totals().get(tally))
-          .as(tally.name())
-          .isEqualTo(one.progress().totals().get(tally));
+      assertThat(three.progress().totals().get(counter))
+          .as(counter.name())
+          .isEqualTo(one.progress().totals().get(counter));
     }
   }
 

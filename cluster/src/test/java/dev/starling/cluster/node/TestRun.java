@@ -63,7 +63,7 @@ public final class TestRun {
     return startStandingOver(null, cluster, name, known);
   }
 
-  /** The same with data of its own in {@code data}, or none when that is null. */
+  /** Starts a long-running node with local data in {@code data}, or none if that is null. */
   static ClusterNode startStandingOver(
       Path data, String cluster, String name, ClusterNode... known) {
     NodeSettings settings =
@@ -134,7 +134,7 @@ public final class TestRun {
     }
   }
 
-  /** As {@link #awaitNodes(String, ClusterNode, int)}, by one who is there already. */
+  /** Like {@link #awaitNodes(String, ClusterNode, int)}, with a connected client. */
   static void awaitNodes(ClusterClient client, int nodes) {
     awaitStatus(client, nodes + " nodes", status -> status.nodes().size() == nodes);
   }
@@ -222,8 +222,8 @@ public final class TestRun {
   RunEvent next() {
     try {
       RunEvent event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      while (event instanceof RunEvent.Attended news) {
-        attended.add(news);
+      while (event instanceof RunEvent.Attended change) {
+        attended.add(change);
         event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
       if (event == null) {

@@ -101,7 +101,7 @@ class FrameSealTest {
     assertThat(open(new byte[1])).isEqualTo(SealFault.UNSEALED);
   }
 
-  /** The same key with the same number, twice, would tell the sum of both frames. */
+  /** Reusing a key with the same nonce would reveal the XOR of both frames. */
   @Test
   void shouldNeverSealTwoFramesAlike() {
     Set<String> seen = new HashSet<>();

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What other programs call is promised to them: a line may come, and none may go or change. */
+/** The public API is stable: signatures may be added, but none removed or changed. */
 class PromisedSignaturesTest {
   private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
 

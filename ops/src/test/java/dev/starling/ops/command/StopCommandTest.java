@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said while a node leaves its cluster. */
+/** Tests the output while a node leaves its cluster. */
 class StopCommandTest {
   private final NodesHere nodes;
 

@@ -23,7 +23,7 @@ final class Lan implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("(" + PREFIX + "(\\d+)-\\d+-\\w+).*");
   private static final AtomicInteger MADE = new AtomicInteger();
 
-  /** Of the networks that are set aside for measuring other networks. */
+  /** A subnet of the address range reserved for network benchmarks. */
   private static final String NETWORK = "198.18.0.";
 
   private static final String WIRE = "eth0";
@@ -90,7 +90,7 @@ final class Lan implements AutoCloseable {
     }
   }
 
-  /** Of a machine, in the eyes of the others. */
+  /** Returns the address at which the other machines reach {@code machine}. */
   String address(int machine) {
     return NETWORK + machine;
   }

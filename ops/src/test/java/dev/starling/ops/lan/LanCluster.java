@@ -63,7 +63,7 @@ final class LanCluster implements AutoCloseable {
     }
   }
 
-  /** Of runs that were killed: their numbers are those of no process. */
+  /** Removes files left by killed runs, whose process ids no longer exist. */
   private static void removeLeftovers(Path parent) throws IOException {
     try (Stream<Path> all = Files.list(parent)) {
       all.filter(path -> path.getFileName().toString().startsWith(SHARED))
@@ -211,7 +211,7 @@ final class LanCluster implements AutoCloseable {
     return new LanRun(jvm(desk, "train", arguments), directory);
   }
 
-  /** What {@code starling status} says at the node of {@code machine}. */
+  /** Returns the output of {@code starling status} at the node of {@code machine}. */
   String status(int machine) {
     LanJvm status =
         jvm(

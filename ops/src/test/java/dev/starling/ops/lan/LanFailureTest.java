@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What machines do to a run over three of them, in namespaces with addresses of their own. One
+ * Tests machine failures during a run on three nodes, each in its own network namespace. One
  * cluster serves all tests: each begins with three nodes and leaves three, though not always the
  * same.
  */
@@ -40,7 +40,7 @@ class LanFailureTest {
   /** Updates after which something happens. */
   private static final int MID_RUN = 40;
 
-  /** Of each learner, per second. */
+  /** Updates per learner and second. */
   private static final int UPDATE_RATE = 20;
 
   /** For a node to be missed, and taken from the cluster. */
@@ -52,7 +52,7 @@ class LanFailureTest {
   /** From the decision that a node has gone; learners are to be live within it. */
   private static final double MAX_RECOVERY_SECONDS = 15;
 
-  /** Of the first model of a learner that comes back, as a share: 5 points. */
+  /** Accuracy that a returning learner's first model may lose: 5 percentage points. */
   private static final double MAX_ACCURACY_LOSS = 0.05;
 
   @TempDir private static Path folder;
@@ -69,7 +69,7 @@ class LanFailureTest {
     cluster = new LanCluster(lan, MACHINES, folder);
   }
 
-  /** What is left of a failure must not fail the next test. */
+  /** Resets the cluster, so that one failure does not fail the next test. */
   private static void beginAnew() {
     System.err.println(cluster);
     cluster.close();
@@ -169,7 +169,7 @@ class LanFailureTest {
     assertThat(gone.learners()).isPositive();
     assertThat(gone.fromPush()).isEqualTo(gone.learners());
     assertThat(run.printed()).contains("departed    node n" + victim + " was lost: detected after");
-    assertThat(coordinator.news()).contains("node n" + victim + " was lost");
+    assertThat(coordinator.logSinceMark()).contains("node n" + victim + " was lost");
     assertThat(status).contains("departed    node n" + victim + " was lost");
     assertThat(fresh.isAlive()).isTrue();
     assertThat(summary.arrivals()).hasSize(1);
@@ -214,7 +214,7 @@ class LanFailureTest {
     assertThat(summary.run().nodes()).isEqualTo(3);
     assertThat(summary.updates().total()).isEqualTo(LEARNERS * 250L);
     assertThat(summary.departures()).isNull();
-    assertThat(node.news()).contains("The data plane of n" + machine + " is down");
+    assertThat(node.logSinceMark()).contains("The data plane of n" + machine + " is down");
     assertThat(cluster.driver(machine).pid()).isNotEqualTo(driver.pid());
   }
 
@@ -273,7 +273,7 @@ class LanFailureTest {
     assertThat(hosted).isEqualTo(LEARNERS);
   }
 
-  /** What a lost learner did after it was last heard is not known, and may count for a little. */
+  /** A lost learner's work after its last report is unknown, so a small error is allowed. */
   private static void assertEveryLearnerCountsOnce(LanRun run, RunSummary summary) {
     List<MetricsRow> rows = run.rows();
     double most = rows.get(rows.size() - 1).updates().max();

@@ -66,7 +66,7 @@ final class LanJvm implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** What it has said so far. */
+  /** Returns the JVM's output so far. */
   String log() {
     try {
       // Where it is just writing a character may be cut, which must not fail who reads.
@@ -91,19 +91,19 @@ final class LanJvm implements AutoCloseable {
     }
   }
 
-  /** From here on {@link #news} begins. */
+  /** From here on {@link #logSinceMark} begins. */
   void mark() {
     mark = log().length();
   }
 
-  /** What it has said since the mark. */
-  String news() {
+  /** Returns the JVM's output since the mark. */
+  String logSinceMark() {
     return log().substring(mark);
   }
 
   /** Waits until it has said {@code text} since the mark. */
   void awaitWord(String text, long seconds) {
-    await('"' + text + '"', seconds, () -> news().contains(text));
+    await('"' + text + '"', seconds, () -> logSinceMark().contains(text));
   }
 
   /** Waits for its end, and returns its exit code. */
@@ -129,7 +129,7 @@ final class LanJvm implements AutoCloseable {
     signal("CONT");
   }
 
-  /** As {@code kill -9} does. */
+  /** Kills the JVM with SIGKILL. */
   void kill() {
     signal("KILL");
     awaitEnd(MAX_DYING_SECONDS);

@@ -18,7 +18,7 @@ class LanLinkTest {
   private static final int LEARNERS = 12;
   private static final double UPDATE_RATE = 10;
 
-  /** What a push of an MLP 196-64-10 takes on the wire: 13,258 floats, versions and headers. */
+  /** Wire size of a push of an MLP 196-64-10: 13,258 floats, versions and headers. */
   private static final int PUSH_BYTES = 56_000;
 
   @TempDir private Path folder;
@@ -60,7 +60,7 @@ class LanLinkTest {
     }
   }
 
-  /** What leaves a node when its learners push as often as the law asks for a staleness of 1. */
+  /** Returns a node's egress at the gossip rate that the law gives for a staleness of 1. */
   private static double bytesPerSecondByTheLaw() {
     double rate = StalenessLaw.requiredGossipRate(UPDATE_RATE, LEARNERS, 1);
     int here = LEARNERS / NODES;

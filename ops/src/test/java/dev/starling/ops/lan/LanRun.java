@@ -53,7 +53,7 @@ final class LanRun {
     return RunDirectory.open(directory).readSummary();
   }
 
-  /** What the submitter printed. */
+  /** Returns the submitter's output. */
   String printed() {
     return submitter.log();
   }
