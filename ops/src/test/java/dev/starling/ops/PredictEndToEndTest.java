@@ -66,6 +66,6 @@ class PredictEndToEndTest {
     assertThat(missing.exit()).isEqualTo(ExitCode.DATA);
     assertThat(missing.err().strip()).contains("there is no such model file").doesNotContain("\n");
     Capture noRun = Capture.of("predict", folder.toString(), rows.toString());
-    assertThat(noRun.err()).contains("holds no model.npy");
+    assertThat(noRun.err()).contains("contains no model.npy");
   }
 }

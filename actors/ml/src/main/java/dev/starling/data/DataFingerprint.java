@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * Computes a readable fingerprint of a data set: the sample count, the classes, and a hash of all
  * rows, labels and class names. Nodes compare fingerprints to verify that they loaded the same
- * data. Stateless.
+ * data. Run directories store the text and later versions compare it, so its wording must not
+ * change. Stateless.
  */
 public final class DataFingerprint {
   private static final int MAX_LISTED_CLASSES = 10;

@@ -21,7 +21,8 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     Objects.requireNonNull(target, "target");
     columns = List.copyOf(columns);
     if (columns.isEmpty()) {
-      throw new IllegalArgumentException("data need at least one column beside their target");
+      throw new IllegalArgumentException(
+          "the data need at least one feature column besides the target");
     }
   }
 

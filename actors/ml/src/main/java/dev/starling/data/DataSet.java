@@ -125,7 +125,7 @@ public final class DataSet {
           name
               + " has "
               + featureArray.length
-              + " numbers where "
+              + " values, but "
               + targets.length
               + " samples × "
               + features
@@ -145,7 +145,7 @@ public final class DataSet {
                 + (i / features + 1)
                 + ", column "
                 + (i % features + 1)
-                + "; every number must be finite");
+                + "; all values must be finite");
       }
     }
   }
@@ -160,7 +160,7 @@ public final class DataSet {
                 + target
                 + " in row "
                 + (i + 1)
-                + "; every number must be finite");
+                + "; all values must be finite");
       }
       if (classes > 0 && (target < 0 || target >= classes || target != (int) target)) {
         throw new DataException(
@@ -169,7 +169,7 @@ public final class DataSet {
                 + target
                 + " in row "
                 + (i + 1)
-                + "; labels go from 0 to "
+                + "; labels must be between 0 and "
                 + (classes - 1));
       }
     }

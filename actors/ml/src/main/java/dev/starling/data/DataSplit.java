@@ -19,7 +19,7 @@ public record DataSplit(
     requireAlike(train, test);
     if (schema.features() != train.features()
         || schema.target().classes().size() != train.classes()) {
-      throw new DataException(train + " does not fit its schema");
+      throw new DataException(train + " does not match its schema");
     }
   }
 

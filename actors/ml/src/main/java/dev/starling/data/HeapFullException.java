@@ -27,12 +27,12 @@ public final class HeapFullException extends DataException {
   public static HeapFullException of(String name, long bytes, OutOfMemoryError cause) {
     HeapFullException full =
         new HeapFullException(
-            "%s takes %,d MB of memory, more than Java may have: give it more with %s"
+            "%s takes %,d MB of memory, more than the Java heap allows: increase the heap with %s"
                 .formatted(name, 1 + bytes / MEGABYTE, remedy(heapFor(bytes))),
             cause);
     return ShareableText.attach(
         full,
-        "the data take %,d MB of memory, more than Java may have: give it more with "
+        "the data take %,d MB of memory, more than the Java heap allows: increase the heap with "
             + REMEDY
             + "%dm",
         1 + bytes / MEGABYTE,
@@ -52,8 +52,7 @@ public final class HeapFullException extends DataException {
    * is unknown, so the advice suggests a much larger heap.
    */
   public static String line(OutOfMemoryError full, long heapBytes) {
-    return ("out of memory (%s): give more with %s, use fewer learners or a smaller model, or cut"
-            + " it with --stages")
+    return ("out of memory (%s): increase the heap with %s, use fewer learners or a smaller model, or split the model with --stages")
         .formatted(full.getMessage(), remedy((heapBytes < LARGE ? 4 : 2) * heapBytes));
   }
 

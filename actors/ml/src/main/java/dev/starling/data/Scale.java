@@ -14,7 +14,7 @@ public record Scale(double mean, double deviation) {
   public Scale {
     if (!Double.isFinite(mean) || !(deviation >= 0 && deviation < Double.POSITIVE_INFINITY)) {
       throw new IllegalArgumentException(
-          "a scale needs a finite mean and a finite deviation of at least 0, was asked for "
+          "a scale needs a finite mean and a finite deviation of at least 0, got "
               + mean
               + " and "
               + deviation);

@@ -43,7 +43,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
                 + text
                 + "': '"
                 + options.substring(start, end)
-                + "' is not an option; options look like ?name=value&name=value");
+                + "' is not an option; the syntax is ?name=value&name=value");
       }
       parsed.put(options.substring(start, equals), decoded(options.substring(equals + 1, end)));
       start = end + 1;
@@ -191,7 +191,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     double value = number(option, absent, least);
     if (value != (int) value) {
       throw new DataException(
-          "data '" + text + "': " + option + " must be a whole number of at least " + least);
+          "data '" + text + "': " + option + " must be an integer of at least " + least);
     }
     return (int) value;
   }

@@ -18,7 +18,7 @@ public record Target(String name, List<String> classes, Scale scale) {
     classes = List.copyOf(classes);
     if (classes.size() == 1) {
       throw new IllegalArgumentException(
-          "one class alone, '" + classes.get(0) + "', tells nothing");
+          "classification needs at least 2 classes, found only '" + classes.get(0) + "'");
     }
   }
 

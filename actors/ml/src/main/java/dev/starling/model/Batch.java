@@ -31,7 +31,7 @@ public final class Batch implements AutoCloseable {
   public static Batch allocate(int capacity, int width) {
     if (capacity < 1 || width < 1) {
       throw new IllegalArgumentException(
-          "a batch needs room for at least one sample of one feature, was asked for "
+          "a batch needs room for at least one sample of one feature, got "
               + capacity
               + " of "
               + width);
@@ -145,7 +145,7 @@ public final class Batch implements AutoCloseable {
   private void requireRoom(DataSet data, int count) {
     if (data.features() != width) {
       throw new IllegalArgumentException(
-          data.name() + " has " + data.features() + " features, the batch takes " + width);
+          data.name() + " has " + data.features() + " features, but the batch expects " + width);
     }
     requireRoom(count);
   }

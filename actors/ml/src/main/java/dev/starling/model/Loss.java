@@ -159,7 +159,7 @@ enum Loss {
   private static void requireClass(int label, int classes) {
     if (label < 0 || label >= classes) {
       throw new IllegalArgumentException(
-          "the model knows classes 0 to " + (classes - 1) + ", found " + label);
+          "the model expects labels 0 to " + (classes - 1) + ", found " + label);
     }
   }
 }

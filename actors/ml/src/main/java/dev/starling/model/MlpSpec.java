@@ -50,7 +50,9 @@ final class MlpSpec implements ModelSpec {
   }
 
   private static String widthMessage(String text) {
-    return "'" + text + "' is no width of a hidden layer; write mlp:100 or mlp:100,50";
+    return "'"
+        + text
+        + "' is not a valid hidden layer width; use, for example, mlp:100 or mlp:100,50";
   }
 
   private static Activation parseActivation(String text) {
@@ -59,7 +61,7 @@ final class MlpSpec implements ModelSpec {
       case "tanh" -> Activation.TANH;
       default ->
           throw new IllegalArgumentException(
-              "no activation is called '" + text + "'; there are relu and tanh");
+              "unknown activation '" + text + "'; known: relu, tanh");
     };
   }
 }

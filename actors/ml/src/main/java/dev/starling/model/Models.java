@@ -47,8 +47,7 @@ public final class Models {
     }
     String kind = spec.split(":", 2)[0];
     return family(kind)
-        .orElseThrow(
-            () -> new IllegalArgumentException("no model of the kind '" + kind + "' is known"))
+        .orElseThrow(() -> new IllegalArgumentException("unknown model type '" + kind + "'"))
         .restore(definition);
   }
 
@@ -79,9 +78,9 @@ public final class Models {
       Model model, int stage, int stages, int rows, float[] classWeights) {
     if (!(model instanceof Network network)) {
       throw new IllegalArgumentException(
-          "run.stages = %d needs a model of dense layers, such as mlp:512,512,512: others cannot be"
+          "run.stages = %d needs a model of dense layers, such as mlp:512,512,512: other models cannot be"
                   .formatted(stages)
-              + " cut");
+              + " split into stages");
     }
     int[] cut = StageCut.of(network.layerParameters(), stages);
     return network.stage(cut[stage], cut[stage + 1], rows, classWeights);
@@ -94,11 +93,11 @@ public final class Models {
       case "softmax" -> Models::softmax;
       default ->
           throw new IllegalArgumentException(
-              "no model is called '"
+              "unknown model '"
                   + spec
                   + "'"
                   + NearestName.question(spec.split(":", 2)[0], KINDS)
-                  + "; there are linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
+                  + "; known: linear, logistic, softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet,"
                   + " dl4j:FILE and class:NAME");
     };
   }
@@ -106,7 +105,7 @@ public final class Models {
   private static Model linear(int features, int classes, int maxBatch) {
     if (classes != 0) {
       throw new IllegalArgumentException(
-          "the model linear predicts a number, the data have "
+          "the model linear is for regression, but the data have "
               + classes
               + " classes; use softmax or mlp");
     }
@@ -116,7 +115,9 @@ public final class Models {
   private static Model logistic(int features, int classes, int maxBatch) {
     if (classes != 0 && classes != 2) {
       throw new IllegalArgumentException(
-          "the model logistic tells 2 classes apart, the data have " + classes + "; use softmax");
+          "the model logistic is a binary classifier, but the number of classes is "
+              + classes
+              + "; use softmax");
     }
     return single(features, 1, Loss.LOGISTIC, maxBatch);
   }
@@ -124,7 +125,7 @@ public final class Models {
   private static Model softmax(int features, int classes, int maxBatch) {
     if (classes < 2) {
       throw new IllegalArgumentException(
-          "the model softmax tells classes apart, the data have a number as their target;"
+          "the model softmax is a classifier, but the data have a regression target;"
               + " use linear or mlp");
     }
     return single(features, classes, Loss.SOFTMAX, maxBatch);

@@ -143,11 +143,11 @@ final class Network implements Model {
   private void requireFit(Batch batch) {
     if (batch.width() != features) {
       throw new IllegalArgumentException(
-          "the batch has " + batch.width() + " features, the model takes " + features);
+          "the batch has " + batch.width() + " features, but the model expects " + features);
     }
     if (batch.rows() < 1 || batch.rows() > maxBatch) {
       throw new IllegalArgumentException(
-          "the batch has " + batch.rows() + " samples, the model takes 1 to " + maxBatch);
+          "the batch has " + batch.rows() + " samples, but the model accepts 1 to " + maxBatch);
     }
   }
 

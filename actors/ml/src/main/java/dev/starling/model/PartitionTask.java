@@ -216,7 +216,8 @@ public final class PartitionTask implements LocalTask {
     Arrays.sort(theirs);
     Arrays.sort(ours);
     if (!Arrays.equals(theirs, ours)) {
-      throw new IllegalArgumentException("the state is of another partition of " + train.name());
+      throw new IllegalArgumentException(
+          "the saved state belongs to another partition of " + train.name());
     }
   }
 
@@ -238,7 +239,7 @@ public final class PartitionTask implements LocalTask {
       throw new IllegalArgumentException(
           "the gradient has room for "
               + gradient.length()
-              + " parameters, the model has "
+              + " parameters, but the model has "
               + model.parameters());
     }
     if (batch.width() != train.features()) {

@@ -41,7 +41,8 @@ public final class StagedModel implements Model {
 
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-    throw new UnsupportedOperationException("a model of which a part is there cannot be trained");
+    throw new UnsupportedOperationException(
+        "a single pipeline stage cannot be trained as a whole model");
   }
 
   @Override

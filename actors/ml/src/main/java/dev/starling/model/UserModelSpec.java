@@ -34,7 +34,7 @@ record UserModelSpec(Constructor<? extends Model> constructor) implements ModelS
       return constructor.newInstance(features, classes, maxBatch);
     } catch (InvocationTargetException e) {
       throw new IllegalArgumentException(
-          name + " refuses the data: " + e.getCause().getMessage(), e.getCause());
+          name + " rejects the data: " + e.getCause().getMessage(), e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(name + " must be a public class, not abstract", e);
     }

@@ -21,7 +21,7 @@ public final class IoErrors {
       return "no such file or directory";
     }
     if (error instanceof FileAlreadyExistsException exists) {
-      return exists.getFile() + " is in the way";
+      return exists.getFile() + " already exists";
     }
     return error instanceof FileSystemException named && named.getReason() != null
         ? named.getReason()

@@ -44,7 +44,7 @@ final class ModelArchive {
       Path[] models = files.filter(file -> file.endsWith("model.npy")).toArray(Path[]::new);
       if (models.length != 1) {
         throw new DataException(
-            "%s holds %s model.npy: name the archive that the page of a run offers, or a run"
+            "%s contains %s model.npy: specify the archive downloaded from a run's page, or a run"
                     .formatted(zip, models.length == 0 ? "no" : "more than one")
                 + " directory");
       }

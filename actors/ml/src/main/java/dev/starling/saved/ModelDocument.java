@@ -136,7 +136,7 @@ record ModelDocument(
 
   private static <T> T present(String key, T value) {
     if (value == null) {
-      throw new IllegalArgumentException("damaged: '" + key + "' is missing, or something in it");
+      throw new IllegalArgumentException("damaged: '" + key + "' is missing or has a null entry");
     }
     return value;
   }

@@ -38,8 +38,7 @@ public record ModelFinder(Path theta, Optional<Path> description) {
     if (name.endsWith(ONNX)) {
       throw new DataException(
           named
-              + " is for other programs: name the directory of its run instead, or the archive"
-              + " 'Model for Starling' of the run's page");
+              + " is an export for other programs: specify its run directory instead, or the archive 'Model for Starling' from the run's page");
     }
     return name.endsWith(DESCRIPTION)
         ? new ModelFinder(
@@ -52,7 +51,8 @@ public record ModelFinder(Path theta, Optional<Path> description) {
     Path model = directory.resolve(NAME + THETA);
     if (!Files.isRegularFile(model)) {
       throw new DataException(
-          directory + " holds no model.npy: name the directory of a finished run, or a model");
+          directory
+              + " contains no model.npy: specify the directory of a finished run, or a model file");
     }
     return model;
   }

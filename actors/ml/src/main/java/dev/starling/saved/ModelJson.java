@@ -33,7 +33,7 @@ public final class ModelJson {
     try {
       return WRITER.writeValueAsString(ModelDocument.of(FORMAT, model)) + "\n";
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a model that has no JSON: " + model.model(), e);
+      throw new IllegalStateException("cannot write the model as JSON: " + model.model(), e);
     }
   }
 
@@ -50,14 +50,14 @@ public final class ModelJson {
       return MAPPER.treeToValue(tree, ModelDocument.class).description();
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "damaged, or no description of a model: " + e.getOriginalMessage() + where(e), e);
+          "damaged, or not a model description: " + e.getOriginalMessage() + where(e), e);
     }
   }
 
   private static void requireKnown(JsonNode format, String writer) {
     if (!format.isInt()) {
       throw new IllegalArgumentException(
-          "no description of a model: it has no format number where " + FORMAT + " is expected");
+          "not a model description: it has no format number where " + FORMAT + " is expected");
     }
     if (format.intValue() != FORMAT) {
       throw new IllegalArgumentException(

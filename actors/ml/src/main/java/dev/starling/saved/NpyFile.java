@@ -190,7 +190,7 @@ public final class NpyFile {
   private static void requireSize(Path file, FileChannel channel, long bytes) throws IOException {
     if (channel.size() != bytes) {
       throw new IllegalArgumentException(
-          "%s: %d bytes, its header promises %d: truncated or not of this header"
+          "%s: %d bytes, but its header declares %d: the file is truncated or damaged"
               .formatted(file, channel.size(), bytes));
     }
   }

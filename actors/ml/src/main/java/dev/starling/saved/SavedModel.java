@@ -34,7 +34,7 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     float[] theta = readTheta(files.theta());
     if (theta.length != description.parameters()) {
       throw new DataException(
-          "%s holds %d numbers, but %s describes a model of %d"
+          "%s contains %d parameters, but %s describes a model of %d"
               .formatted(files.theta(), theta.length, json, description.parameters()));
     }
     return new SavedModel(files.theta(), description, theta);
@@ -76,8 +76,7 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     readTheta(theta);
     return new DataException(
         theta
-            + " has no model.json beside it, which says what its numbers mean: copy the one of the"
-            + " same run there");
+            + " has no model.json beside it, which describes its parameters: copy the one from the same run there");
   }
 
   private static ModelDescription readDescription(Path file) {
@@ -100,7 +99,7 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     try (Model made = read.create(1)) {
       if (made.parameters() != read.parameters() || !Models.layers(made).equals(read.layers())) {
         throw new IllegalArgumentException(
-            "damaged: %s on %d features has %d parameters and other layers than it lists"
+            "damaged: %s on %d features has %d parameters, and its layers differ from those listed"
                 .formatted(read.model(), read.data().features(), made.parameters()));
       }
     }

@@ -26,18 +26,18 @@ class DataSetTest {
 
     assertThatThrownBy(() -> new DataSet("d", 2, 0, features, new float[2]))
         .isInstanceOf(DataException.class)
-        .hasMessage("d holds NaN in row 2, column 2; every number must be finite");
+        .hasMessage("d holds NaN in row 2, column 2; all values must be finite");
     assertThatThrownBy(
             () -> new DataSet("d", 1, 0, new float[1], new float[] {Float.POSITIVE_INFINITY}))
         .isInstanceOf(DataException.class)
-        .hasMessage("d has the target Infinity in row 1; every number must be finite");
+        .hasMessage("d has the target Infinity in row 1; all values must be finite");
   }
 
   @Test
   void shouldRefuseALabelOutOfRange() {
     assertThatThrownBy(() -> new DataSet("d", 1, 2, new float[2], new float[] {0, 2}))
         .isInstanceOf(DataException.class)
-        .hasMessage("d has the label 2.0 in row 2; labels go from 0 to 1");
+        .hasMessage("d has the label 2.0 in row 2; labels must be between 0 and 1");
   }
 
   @Test
@@ -49,7 +49,7 @@ class DataSetTest {
     assertThatThrownBy(() -> new DataSet("d", 1, 1, new float[1], new float[1]))
         .hasMessage("d has 1 class; at least 2 are needed, or 0 for regression");
     assertThatThrownBy(() -> new DataSet("d", 2, 0, new float[3], new float[2]))
-        .hasMessage("d has 3 numbers where 2 samples × 2 features need 4");
+        .hasMessage("d has 3 values, but 2 samples × 2 features need 4");
   }
 
   @Test

@@ -11,7 +11,7 @@ class HeapFullExceptionTest {
     OutOfMemoryError full = new OutOfMemoryError("Java heap space");
     assertThat(HeapFullException.of("digits", 70_000L * 784 * Float.BYTES, full))
         .hasMessage(
-            "digits takes 210 MB of memory, more than Java may have: give it more with"
+            "digits takes 210 MB of memory, more than the Java heap allows: increase the heap with"
                 + " STARLING_JAVA_OPTS=-Xmx500m")
         .hasCause(full);
   }

@@ -51,7 +51,7 @@ final class BatchTest {
     try (Batch batch = Batch.allocate(3, 5)) {
       assertThatThrownBy(() -> batch.addRange(DATA, 0, 1))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("four has 2 features, the batch takes 5");
+          .hasMessage("four has 2 features, but the batch expects 5");
     }
   }
 

@@ -73,7 +73,7 @@ final class LossTest {
   void shouldRefuseTargetsThatItDoesNotKnow() {
     assertThatThrownBy(() -> lossOf(Loss.SOFTMAX, 2, new float[2], new float[] {2}, new float[2]))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("the model knows classes 0 to 1, found 2");
+        .hasMessage("the model expects labels 0 to 1, found 2");
     assertThatThrownBy(
             () -> lossOf(Loss.LOGISTIC, 1, new float[1], new float[] {0.5f}, new float[1]))
         .isInstanceOf(IllegalArgumentException.class)

@@ -35,16 +35,16 @@ final class ModelsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "svm|no model is called 'svm'; there are linear, logistic, softmax,",
-        "linear:3|no model is called 'linear:3'",
-        "mlp|'' is no width of a hidden layer; write mlp:100 or mlp:100,50",
-        "mlp:10,,5|'' is no width",
-        "mlp:0|'0' is no width",
-        "mlp:ten|'ten' is no width",
-        "mlp:10:gelu|no activation is called 'gelu'; there are relu and tanh",
-        "lenet:3|lenet takes no options, was given '3'",
-        "dl4j:|dl4j: needs the file of a network",
-        "dl4j:no-such.zip|no-such.zip: there is no such file of a network",
+        "svm|unknown model 'svm'; known: linear, logistic, softmax,",
+        "linear:3|unknown model 'linear:3'",
+        "mlp|'' is not a valid hidden layer width; use, for example, mlp:100 or mlp:100,50",
+        "mlp:10,,5|'' is not a valid hidden layer width",
+        "mlp:0|'0' is not a valid hidden layer width",
+        "mlp:ten|'ten' is not a valid hidden layer width",
+        "mlp:10:gelu|unknown activation 'gelu'; known: relu, tanh",
+        "lenet:3|lenet takes no options, got '3'",
+        "dl4j:|dl4j: needs a network file",
+        "dl4j:no-such.zip|no-such.zip: there is no such network file",
         "class:no.such.Model|the model class 'no.such.Model' is not on the class path",
         "class:java.lang.String|java.lang.String does not implement dev.starling.model.Model",
         "class:dev.starling.model.FakeModel|dev.starling.model.FakeModel needs a public constructor"
@@ -59,13 +59,13 @@ final class ModelsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "linear|10|the model linear predicts a number, the data have 10 classes; use softmax or"
+        "linear|10|the model linear is for regression, but the data have 10 classes; use softmax or"
             + " mlp",
-        "logistic|3|the model logistic tells 2 classes apart, the data have 3; use softmax",
-        "softmax|0|the model softmax tells classes apart",
+        "logistic|3|the model logistic is a binary classifier, but the number of classes is 3; use softmax",
+        "softmax|0|the model softmax is a classifier",
         "mlp:2000000000|10|parameters; at most 2147483647 fit",
-        "lenet|10|the model lenet takes square images, grey or of three colours; the data have 4",
-        "class:dev.starling.model.PickyModel|3|PickyModel refuses the data: two classes only"
+        "lenet|10|the model lenet expects square greyscale or RGB images; the data have 4",
+        "class:dev.starling.model.PickyModel|3|PickyModel rejects the data: two classes only"
       })
   void shouldSayWhyAModelDoesNotFitTheData(String spec, int classes, String message) {
     ModelSpec parsed = Models.parse(spec);

@@ -109,7 +109,7 @@ final class NetworkTest {
       full.addRange(train, 32, 1);
       assertThatThrownBy(() -> model.predict(theta, full, all))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessage("the batch has 33 samples, the model takes 1 to 32");
+          .hasMessage("the batch has 33 samples, but the model accepts 1 to 32");
       full.clear();
       assertThatThrownBy(() -> model.predict(theta, full, all))
           .isInstanceOf(IllegalArgumentException.class);

@@ -74,7 +74,7 @@ final class PartitionTaskStateTest {
     task(new int[] {3, 5, 7, 9, 11, 13, 16}).save(state);
     assertThatThrownBy(() -> task(ROWS).restore(state.rewind()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("the state is of another partition of rows");
+        .hasMessage("the saved state belongs to another partition of rows");
     StateBuffer shorter = new StateBuffer();
     task(new int[] {3}).save(shorter);
     assertThatThrownBy(() -> task(ROWS).restore(shorter.rewind()))

@@ -73,7 +73,7 @@ class SavedModelTest {
   @Test
   void shouldSayWhatToNameInsteadOfAnotherFile() throws IOException {
     Path onnx = Files.writeString(run.resolve("model.onnx"), "onnx");
-    assertRefused(onnx, "name the directory of its run instead");
+    assertRefused(onnx, "specify its run directory instead");
     for (String name : List.of("broken.zip", "broken")) {
       assertRefused(Files.writeString(run.resolve(name), "PK\3\4 and no more"), "cannot be read");
     }
@@ -101,7 +101,7 @@ class SavedModelTest {
   @Test
   void shouldSayWhatIsMissing() throws IOException {
     assertRefused(run.resolve("other.npy"), "there is no such model file");
-    assertRefused(run.resolve("models"), "holds no model.npy");
+    assertRefused(run.resolve("models"), "contains no model.npy");
     Files.delete(run.resolve("model.json"));
     assertRefused(run, "has no model.json beside it");
   }
@@ -109,7 +109,7 @@ class SavedModelTest {
   @Test
   void shouldNameBothLengthsWhereThetaIsAnotherModels() {
     NpyFile.write(run.resolve("model.npy"), new float[7]);
-    assertRefused(run, "holds 7 numbers, but " + run.resolve("model.json") + " describes");
+    assertRefused(run, "contains 7 parameters, but " + run.resolve("model.json") + " describes");
   }
 
   @Test

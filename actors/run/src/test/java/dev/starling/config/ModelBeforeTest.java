@@ -84,7 +84,7 @@ class ModelBeforeTest {
     NodeData east = new NodeData("east", Optional.empty(), Optional.empty());
     assertThatThrownBy(() -> RunAssembly.open(run, east))
         .isInstanceOf(DataException.class)
-        .hasMessageStartingWith("node east: " + folder + " holds no model.npy")
+        .hasMessageStartingWith("node east: " + folder + " contains no model.npy")
         .hasMessageEndingWith("run.from has to name a path that every node sees");
   }
 

@@ -71,7 +71,7 @@ class RunConfigErrorTest {
             + " cluster.tls.authority beside it",
         "cluster.lanes = all § cluster.lanes = all: must be a whole number of at least 1",
         "output.directory = \"\" § output.directory = : must not be empty",
-        "run.model = tree § run.model: no model is called 'tree'; there are linear, logistic,"
+        "run.model = tree § run.model: unknown model 'tree'; known: linear, logistic,"
             + " softmax, mlp:WIDTH[,WIDTH…][:relu|:tanh], lenet, dl4j:FILE and class:NAME",
         "gossip.feedback-gain = 2 § gossip.feedback-gain must lie in (0, 1], was 2",
         "gossip.weight = 0 § gossip.weight must lie in (0, 1], was 0",

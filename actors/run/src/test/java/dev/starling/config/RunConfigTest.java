@@ -242,7 +242,7 @@ class RunConfigTest {
         .isEqualTo("my.csv?target=a%26b&missing=drop");
     assertThat(source("data.source=my.csv?target=y", "data.target=x")).isEqualTo("my.csv?target=y");
     assertThatThrownBy(() -> source("data.source=digits", "data.target=x"))
-        .hasMessageContaining("'digits' is no table, and target is said of tables alone");
+        .hasMessageContaining("'digits' is not a table, and target applies only to tables");
   }
 
   @Test

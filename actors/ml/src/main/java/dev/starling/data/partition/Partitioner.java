@@ -64,7 +64,7 @@ public final class Partitioner {
     if (learners > train.size()) {
       throw new DataException(
           learners
-              + " learners are more than the "
+              + " learners exceed the "
               + train.size()
               + " samples of "
               + train.name()
@@ -77,9 +77,9 @@ public final class Partitioner {
       throw new DataException(
           "split '"
               + spec
-              + "' gives each part to "
+              + "' replicates each partition on "
               + copies
-              + " learners, and there are "
+              + " learners, but there are "
               + learners);
     }
     rows = spread(rows, copies);

@@ -86,7 +86,7 @@ public final class Partitioners {
 
   private static String bare(String spec, String argument) {
     if (!argument.isEmpty()) {
-      throw new IllegalArgumentException("split '" + spec + "' takes nothing after its name");
+      throw new IllegalArgumentException("split '" + spec + "' takes no argument");
     }
     return spec;
   }
@@ -120,6 +120,6 @@ public final class Partitioners {
   }
 
   private static String shardsNeeded(String spec) {
-    return "split '" + spec + "' needs a whole number of at least 1 after the colon, such as 2";
+    return "split '" + spec + "' needs an integer of at least 1 after the colon, such as 2";
   }
 }

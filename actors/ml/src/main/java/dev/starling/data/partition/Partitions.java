@@ -50,7 +50,7 @@ public final class Partitions {
       throw new IllegalArgumentException(
           "the data of learner "
               + learner
-              + " lie elsewhere: here are those of "
+              + " are on another node; the learners of this node are: "
               + localLearners());
     }
     return rows[index];
@@ -62,7 +62,7 @@ public final class Partitions {
   }
 
   private String localLearners() {
-    return rows.length == 0 ? "nobody" : first + " to " + (first + rows.length - 1);
+    return rows.length == 0 ? "none" : first + " to " + (first + rows.length - 1);
   }
 
   /** Returns the mean partition size: m̄ in the pooled objective. */

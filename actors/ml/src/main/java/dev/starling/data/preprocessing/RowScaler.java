@@ -36,7 +36,7 @@ public final class RowScaler {
         scaled[at] = scale.apply(value);
         if (!Float.isFinite(scaled[at])) {
           throw new DataException(
-              "%s: row %d, %s holds %s, which is beyond all that the model can take in"
+              "%s: row %d, %s has the value %s, which exceeds the float32 range after scaling"
                   .formatted(file, line, column.name(), value));
         }
         at++;

@@ -139,7 +139,7 @@ public final class SampleReader {
   public static DataSet all(SampleFile file, DataSchema schema) {
     if (file.size() == 0) {
       throw ShareableText.attach(
-          new DataException(file.name() + " holds no sample with a target"),
+          new DataException(file.name() + " contains no sample with a target"),
           "no row has a target; at least one is needed");
     }
     return like(file, new byte[file.size()], 1, schema).part(0, "", schema);
@@ -239,7 +239,7 @@ public final class SampleReader {
     long count = (long) rows * width;
     if (count > Integer.MAX_VALUE - 8) {
       throw new DataException(
-          "%s has %,d samples of %,d features; one part of them would exceed 2^31 numbers"
+          "%s has %,d samples of %,d features; the training, validation or test set would exceed 2^31 values"
               .formatted(file.name(), rows, width));
     }
     return new float[(int) count];

@@ -31,18 +31,18 @@ public final class SchemaChange {
     int classes = schema.target().classes().size();
     if (data.features() != schema.features()) {
       throw new DataException(
-          "%s has %d features, and the model takes %d"
+          "%s has %d features, but the model expects %d"
               .formatted(data.name(), data.features(), schema.features()));
     }
     if (data.classes() > classes || (data.classes() == 0) != (classes == 0)) {
       throw new DataException(
-          "%s has %s, and the model tells %s"
+          "%s has %s, but the model has %s"
               .formatted(data.name(), describeTarget(data.classes()), describeTarget(classes)));
     }
   }
 
   private static String describeTarget(int classes) {
-    return classes == 0 ? "a number as its target" : classes + " classes";
+    return classes == 0 ? "a regression target" : classes + " classes";
   }
 
   /** Converts samples from the scales of one schema to those of another. */

@@ -105,7 +105,8 @@ public final class DataSources {
   public static DataSet like(String spec, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec), null);
     if (!source.kind().equals("csv") && !source.kind().equals("libsvm")) {
-      throw new DataException("data '" + spec + "' are no table, as those of the model are");
+      throw new DataException(
+          "data '" + spec + "' is not a table, but the model was trained on one");
     }
     return FileSamples.like(source, source.kind().equals("csv"), schema);
   }
@@ -159,7 +160,7 @@ public final class DataSources {
       }
       if (!isTable(spec)) {
         throw new DataException(
-            "'%s' is no table, and %s is said of tables alone".formatted(spec, option.getKey()));
+            "'%s' is not a table, and %s applies only to tables".formatted(spec, option.getKey()));
       }
       text.append(isFirst ? '?' : '&').append(option.getKey()).append('=');
       text.append(SourceSpec.encoded(option.getValue()));
@@ -260,7 +261,7 @@ public final class DataSources {
   private static void requireBare(SourceSpec source) {
     if (!source.argument().isEmpty()) {
       throw new DataException(
-          "data '" + source.text() + "': " + source.kind() + " takes nothing after its name");
+          "data '" + source.text() + "': " + source.kind() + " takes no argument");
     }
     source.requireOptionsAmong(Set.of());
   }
@@ -268,7 +269,7 @@ public final class DataSources {
   private static DataException unknown(SourceSpec source) {
     List<String> kinds = NAMES.stream().map(name -> name.split(":", 2)[0]).distinct().toList();
     return new UnknownDataException(
-        "unknown data '%s'%s: there is no such file, and no data of that name; known: %s"
+        "unknown data '%s'%s: no such file or built-in data set; known: %s"
             .formatted(
                 source.place(),
                 NearestName.question(source.kind(), kinds),

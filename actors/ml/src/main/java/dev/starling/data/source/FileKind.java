@@ -27,8 +27,10 @@ enum FileKind {
   /** Magic numbers of unsupported formats that users mistake for tables, each with advice. */
   private static final List<String[]> OTHERS =
       List.of(
-          new String[] {"PK\003\004", "a workbook or an archive: save its sheet as CSV"},
-          new String[] {"\u00D0\u00CF\u0011\u00E0", "an old Excel workbook: save its sheet as CSV"},
+          new String[] {"PK\003\004", "a workbook or an archive: export the sheet as CSV"},
+          new String[] {
+            "\u00D0\u00CF\u0011\u00E0", "an old Excel workbook: export the sheet as CSV"
+          },
           new String[] {"PAR1", "a Parquet file: write it as CSV"},
           new String[] {"SQLite format 3", "an SQLite database: write the table as CSV"},
           new String[] {"\u0093NUMPY", "a NumPy array: write it with numpy.savetxt"},

@@ -54,8 +54,7 @@ public final class HeldOutData {
           throw new DataException(
               "data '"
                   + spec
-                  + "': nobody has own data like those that are made; name data that come from"
-                  + " files");
+                  + "': synthetic data cannot be the held-out set for node-local data; specify a file or folder");
       default -> new HeldOutData(source, ofImages(source, seed));
     };
   }

@@ -42,7 +42,7 @@ final class IdxArray {
     }
     if (bytes > Integer.MAX_VALUE) {
       throw new DataException(
-          name + " announces more than 2 GiB; that is more than one array holds");
+          name + " declares more than 2 GiB, which exceeds the maximum array size");
     }
     // readNBytes grows as bytes arrive, so a false size in the header costs no memory.
     byte[] values;
@@ -54,7 +54,7 @@ final class IdxArray {
     if (values.length < bytes) {
       throw new DataException(
           name
-              + " is truncated: its header announces "
+              + " is truncated: its header declares "
               + bytes
               + " bytes, and "
               + values.length
@@ -62,7 +62,7 @@ final class IdxArray {
     }
     if (in.read() >= 0) {
       throw new DataException(
-          name + " is longer than the " + bytes + " bytes that its header announces");
+          name + " is longer than the " + bytes + " bytes that its header declares");
     }
     return new IdxArray(sizes, values);
   }

@@ -64,9 +64,9 @@ final class IdxFolder {
     if (!Files.isDirectory(folder)) {
       throw new DataException(
           folder
-              + " is not a folder; the four IDX files "
+              + " is not a folder; expected a folder with the four IDX files ("
               + TRAIN_IMAGES
-              + "[.gz] and so on are looked for in one");
+              + "[.gz] and so on)");
     }
     return read(name, fileName -> DataFile.open(require(folder, fileName)), classes, seed);
   }
@@ -171,7 +171,7 @@ final class IdxFolder {
                 + labels.value(i, 0)
                 + " in row "
                 + (i + 1)
-                + "; labels go from 0 to "
+                + "; labels must be between 0 and "
                 + (classes - 1));
       }
     }
@@ -197,7 +197,7 @@ final class IdxFolder {
                 + (rowOfLargest + 1)
                 + " but no label "
                 + label
-                + "; if that is meant, say so with ?classes="
+                + "; if this is intended, add ?classes="
                 + (largest + 1));
       }
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class OwnData {
   private static final String WANTED =
-      "one labelled set: "
+      "one labelled data set: "
           + IdxFolder.TRAIN_IMAGES
           + " and "
           + IdxFolder.TRAIN_LABELS
@@ -54,8 +54,8 @@ public final class OwnData {
   private static Path find(Path folder, HeldOutData run) {
     if (!Files.isDirectory(folder)) {
       throw ShareableText.attach(
-          new DataException(folder + " is not a folder; it has to hold " + WANTED),
-          "there is no such folder; it has to hold " + WANTED);
+          new DataException(folder + " is not a folder; it must contain " + WANTED),
+          "there is no such folder; it must contain " + WANTED);
     }
     List<Path> sets = new ArrayList<>();
     if (IdxFolder.isPresent(folder)) {
@@ -71,18 +71,18 @@ public final class OwnData {
     }
     if (sets.isEmpty()) {
       throw ShareableText.attach(
-          new DataException(folder + " holds no data; it has to hold " + WANTED),
-          "the folder holds no data; it has to hold " + WANTED);
+          new DataException(folder + " contains no data; it must contain " + WANTED),
+          "the folder contains no data; it must contain " + WANTED);
     }
     if (sets.size() > 1) {
       throw ShareableText.attach(
           new DataException(
               folder
-                  + " holds more than one set ("
+                  + " contains more than one data set ("
                   + sets.stream().map(set -> nameOf(set, folder)).collect(Collectors.joining(", "))
-                  + "); it has to hold "
+                  + "); it must contain "
                   + WANTED),
-          "the folder holds %d sets; it has to hold " + WANTED,
+          "the folder contains %d data sets; it must contain " + WANTED,
           sets.size());
     }
     return sets.get(0);
@@ -136,10 +136,10 @@ public final class OwnData {
       throw ShareableText.attach(
           new DataException(
               set
-                  + " holds images with classes, and the targets of the run's data ("
+                  + " contains images with class labels, but the run's data ("
                   + run.name()
-                  + ") are numbers"),
-          "they are images with classes, and the run is a regression");
+                  + ") have a regression target"),
+          "the data are images with class labels, but the run is a regression");
     }
   }
 
@@ -157,11 +157,11 @@ public final class OwnData {
               own.name()
                   + " has "
                   + own.features()
-                  + " features, and the run's data ("
+                  + " features, but the run's data ("
                   + run.name()
                   + ") have "
                   + run.features()),
-          "they have %d features, and the run needs %d",
+          "the data have %d features, but the run needs %d",
           own.features(),
           run.features());
     }

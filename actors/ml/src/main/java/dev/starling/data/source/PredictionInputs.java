@@ -39,7 +39,7 @@ public final class PredictionInputs {
     SourceSpec source = located(SourceSpec.parse(spec));
     if (!source.kind().equals("csv") && !source.kind().equals("libsvm")) {
       throw new DataException(
-          "'%s' is no file with a row for each prediction: name a table or a LIBSVM file"
+          "'%s' cannot be used as prediction input: specify a table or a LIBSVM file"
               .formatted(spec));
     }
     source.requireOptionsAmong(OPTIONS);

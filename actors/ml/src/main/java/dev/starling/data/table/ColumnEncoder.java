@@ -79,7 +79,7 @@ record ColumnEncoder(int column, String name, CategoryIndex categories, NumberTe
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d, %s holds '%s' where a finite number is needed"
+              "%s: row %d, %s contains '%s'; expected a finite number"
                   .formatted(file, row.line(), name, row.cell(column))),
           "row %d, column %d is not a finite number; correct it or leave it empty",
           row.line(),

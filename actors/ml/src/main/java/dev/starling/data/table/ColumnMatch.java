@@ -75,9 +75,8 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     if (there != wanted) {
       throw ShareableText.attach(
           new DataException(
-              "%s has %d columns beside the target, and %d are needed"
-                  .formatted(file, there, wanted)),
-          "the table has %d feature columns, and the run needs %d",
+              "%s has %d feature columns, but %d are needed".formatted(file, there, wanted)),
+          "the table has %d feature columns, but the run needs %d",
           there,
           wanted);
     }
@@ -93,13 +92,13 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     if (!lacking.isEmpty() || places.size() > wanted.size()) {
       throw ShareableText.attach(
           new DataException(
-              "%s has %s, and the model needs %s"
+              "%s has %s, but the model needs %s"
                   .formatted(
                       file,
                       format.hasHeader()
                           ? "the columns " + listed(format.names())
-                          : (format.lastColumn() + 1) + " columns without names",
-                      lacking.isEmpty() ? wanted.size() + " beside the target" : listed(lacking))),
+                          : (format.lastColumn() + 1) + " unnamed columns",
+                      lacking.isEmpty() ? wanted.size() + " feature columns" : listed(lacking))),
           "the table lacks %d of the run's %d feature columns; names must match exactly",
           lacking.size(),
           wanted.size());

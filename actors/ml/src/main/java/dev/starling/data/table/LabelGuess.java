@@ -80,7 +80,7 @@ final class LabelGuess {
   Labels of(CategoryIndex texts) {
     if (texts.size() == 0) {
       throw new DataException(
-          file + ": " + column + " is empty; name another for the target with --target");
+          file + ": " + column + " is empty; choose another target column with --target");
     }
     if (regression) {
       return Labels.ofNumbers(file, column, numbers);
@@ -98,7 +98,7 @@ final class LabelGuess {
     Labels labels = textual ? words(texts) : wholeNumbers(texts, values);
     if (labels.classes().size() < 2) {
       throw new DataException(
-          "%s: %s says '%s' in every row, which leaves nothing to learn; name another with --target"
+          "%s: %s is '%s' in every row, so there is nothing to learn; choose another target column with --target"
               .formatted(file, column, labels.classes().get(0)));
     }
     return labels;
@@ -124,8 +124,7 @@ final class LabelGuess {
     }
     if (words > 0 && !classification && isStray(words, all) && values.length > 2) {
       throw new DataException(
-          ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, or say"
-                  + " --task classification if it is a class")
+          ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, or use --task classification if it is a class")
               .formatted(file, texts.line(firstText), texts.category(firstText)));
     }
     return words > 0;
@@ -177,8 +176,7 @@ final class LabelGuess {
     }
     if (stray > 0 && isStray(stray, all)) {
       throw new DataException(
-          ("%s: row %d has the target %s where nearly all others are one of %d whole numbers;"
-                  + " correct it, or say --task regression if targets are numbers")
+          ("%s: row %d has the target %s where nearly all others are one of %d integers; correct it, or use --task regression if the target is numeric")
               .formatted(file, texts.line(firstStray), texts.category(firstStray), count));
     }
     return stray == 0;
@@ -187,8 +185,7 @@ final class LabelGuess {
   private void requireFew(CategoryIndex texts) {
     if (texts.hasOverflowed()) {
       throw new DataException(
-          ("%s: %s has more than %,d different labels, the most that can be classes; name another"
-                  + " for the target with --target")
+          ("%s: %s has more than %,d distinct labels, the maximum number of classes; choose another target column with --target")
               .formatted(file, column, CLASSES_MAX));
     }
   }
@@ -200,7 +197,7 @@ final class LabelGuess {
           values[i] == Math.rint(values[i]) && values[i] >= 0 && values[i] < declaredClasses;
       if (!isClass && !isMissing(texts.category(i))) {
         throw new DataException(
-            "%s: row %d has the label %s; labels go from 0 to %d"
+            "%s: row %d has the label %s; labels must be between 0 and %d"
                 .formatted(file, texts.line(i), texts.category(i), declaredClasses - 1));
       }
       classOf[i] = isClass ? (int) values[i] : Labels.NONE;
@@ -231,7 +228,7 @@ final class LabelGuess {
           texts,
           i,
           counts.getOrDefault(values[i], 2L),
-          " and --task regression if targets are numbers");
+          " and --task regression if the target is numeric");
     }
     List<Double> ordered = List.copyOf(counts.keySet());
     int[] classOf = new int[values.length];
@@ -246,8 +243,7 @@ final class LabelGuess {
   private void requireRepeated(CategoryIndex texts, int index, long count, String otherwise) {
     if (count == 1 && !classification) {
       throw new DataException(
-          ("%s: row %d has the label '%s', which no other row has; correct it, or say --task"
-                  + " classification if it is a class%s")
+          ("%s: row %d has the label '%s', which no other row has; correct it, or use --task classification if it is a class%s")
               .formatted(file, texts.line(index), texts.category(index), otherwise));
     }
   }

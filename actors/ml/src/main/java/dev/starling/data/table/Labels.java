@@ -101,7 +101,7 @@ final class Labels {
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d, %s holds '%s' where a number to predict is needed"
+              "%s: row %d, %s contains '%s'; expected a numeric regression target"
                   .formatted(file, line, column, new String(text, from, to - from))),
           "the target in row %d is not a number, which regression needs",
           line);

@@ -53,20 +53,20 @@ final class LibsvmLine {
     if (index < 0) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d holds '%s' where index:value is needed".formatted(file, line, token)),
+              "%s: row %d contains '%s'; expected index:value".formatted(file, line, token)),
           "row %d has an entry that is not index:value",
           line);
     }
     if (size > 0 && index <= indices[size - 1]) {
       throw new DataException(
-          "%s: row %d has the index %d after %d; indices ascend"
+          "%s: row %d has the index %d after %d; indices must be in ascending order"
               .formatted(file, line, index, indices[size - 1]));
     }
     double value = numbers.of(token.substring(colon + 1));
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d, feature %d holds '%s' where a finite number is needed"
+              "%s: row %d, feature %d contains '%s'; expected a finite number"
                   .formatted(file, line, index, token.substring(colon + 1))),
           "row %d has a value that is not a finite number",
           line);

@@ -62,7 +62,7 @@ public final class LibsvmSamples implements SampleFile {
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw new DataException(
-          "data '%s': features=%d, and the file names feature %d"
+          "data '%s': features=%d, but the file contains feature %d"
               .formatted(spec.text(), wanted, samples.last));
     }
     samples.last = wanted > 0 ? samples.first + wanted - 1 : Math.max(samples.last, samples.first);
@@ -105,7 +105,7 @@ public final class LibsvmSamples implements SampleFile {
     boolean isNumbered = name.equals("0") || name.equals("1");
     if (!isNumbered || schema.columns().size() != schema.features()) {
       throw new DataException(
-          "%s names features by numbers, and the model's data have columns such as '%s'"
+          "%s has numbered features, but the model expects named columns such as '%s'"
               .formatted(file.name(), name));
     }
     return Integer.parseInt(name);

@@ -76,7 +76,7 @@ public enum Separator {
   private static DataException refused(String name, CsvParseException error) {
     Throwable reason = error.getCause() == null ? error : error.getCause();
     return new DataException(
-        "%s is no table that can be read: %s (%s); a quote may be missing there"
+        "%s cannot be parsed as a table: %s (%s); a quote may be missing there"
             .formatted(name, error.getMessage(), reason.getMessage()),
         error);
   }

@@ -99,7 +99,7 @@ final class TableColumns {
     String name = survey.format().nameOf(column);
     if (cells.isEmpty()) {
       if (survey.format().hasHeader() && !survey.format().names().get(column).isEmpty()) {
-        notes.add("column '%s' is empty: left out".formatted(name));
+        notes.add("column '%s' is empty and was dropped".formatted(name));
       }
     } else if (!kept.contains(column) && numbersRows(column, cells)) {
       rowNumbers.add(column);
@@ -120,7 +120,7 @@ final class TableColumns {
         add(column);
       } else {
         notes.add(
-            "%s numbers the rows: left out (keep=%s in the source says otherwise)"
+            "%s is a row index and was dropped (add keep=%s to the data source to keep it)"
                 .formatted(survey.format().describe(column), column + 1));
       }
     }
@@ -143,8 +143,7 @@ final class TableColumns {
 
   private DataException stray(String name, String description, ColumnSurvey cells) {
     return new DataException(
-        ("%s: row %d, %s holds '%s' where nearly all others are numbers; correct it, or"
-                + " leave the column out with --without '%s'")
+        ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, or exclude the column with --without '%s'")
             .formatted(
                 survey.file().name(), cells.firstTextLine(), description, cells.firstText(), name));
   }
@@ -156,8 +155,7 @@ final class TableColumns {
     }
     if (cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
       notes.add(
-          ("%s has a word of its own in most rows, which tells a model little: --without '%s'"
-                  + " leaves it out")
+          ("%s has a different value in most rows and may be an identifier: exclude it with --without '%s'")
               .formatted(survey.format().describe(column), name));
     }
     List<String> categories =
@@ -173,7 +171,7 @@ final class TableColumns {
         encoders.stream().filter(encoder -> encoder.categories() != null).toList();
     if (!categorical.isEmpty()) {
       notes.add(
-          "each word is a feature of its own, 0 or 1: "
+          "categorical columns are one-hot encoded; categories: "
               + counted(survey, categorical, ColumnEncoder::categoriesInFile));
     }
   }
@@ -191,14 +189,14 @@ final class TableColumns {
                             count.applyAsLong(encoder), survey.format().describe(encoder.column())))
             .collect(Collectors.joining(", "));
     int more = columns.size() - MAX_LISTED;
-    return more > 0 ? "%s, and some in %,d more".formatted(first, more) : first;
+    return more > 0 ? "%s, and others in %,d more".formatted(first, more) : first;
   }
 
   private void requireSome() {
     String file = survey.file().name();
     if (!highCardinality.isEmpty()) {
       throw new DataException(
-          ("%s: more than %d different words in %s; leave out what is no category with --without"
+          ("%s: more than %d categories in %s; exclude non-categorical columns with --without"
                   + " '%s'")
               .formatted(
                   file,
@@ -210,7 +208,7 @@ final class TableColumns {
     }
     if (encoders.isEmpty()) {
       throw new DataException(
-          "%s has no column to learn from beside %s; at least a feature and a target are needed"
+          "%s has no feature column besides %s; at least a feature and a target are needed"
               .formatted(file, survey.format().nameOf(target)));
     }
   }

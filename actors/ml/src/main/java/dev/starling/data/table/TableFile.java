@@ -38,7 +38,8 @@ public final class TableFile {
     requireColumns(file, format);
     int target = TableColumns.target(format, options, file.name());
     if (options.target().isEmpty()) {
-      notes.add("%s is learnt (--target names another)".formatted(format.describe(target)));
+      notes.add(
+          "%s is the target (choose another with --target)".formatted(format.describe(target)));
     }
     TableSurvey survey = TableSurvey.of(file, format, target);
     if (survey.column(target).rows() == 0) {
@@ -71,9 +72,9 @@ public final class TableFile {
   private static void requireColumns(TextFile file, TableFormat format) {
     if (format.columns() < 2) {
       throw new DataException(
-          "%s: rows have one column; at least a feature and a target are needed, parted by commas,"
+          "%s: rows have one column; at least a feature and a target are needed, separated by commas,"
                   .formatted(file.name())
-              + " semicolons, tabs, | or blanks");
+              + " semicolons, tabs, | or spaces");
     }
   }
 
@@ -85,14 +86,11 @@ public final class TableFile {
       List<String> notes) {
     if (leftOut > 0) {
       notes.add(
-          "%,d %s left out%s"
+          "%,d %s dropped because of a missing target%s"
               .formatted(
                   leftOut,
-                  leftOut == 1 ? "row is" : "rows are",
-                  options.missing() == TableOptions.Missing.DROP
-                      ? (leftOut == 1 ? " that lacks" : " that lack")
-                          + " the target or another value"
-                      : (leftOut == 1 ? " that lacks" : " that lack") + " the target"));
+                  leftOut == 1 ? "row was" : "rows were",
+                  options.missing() == TableOptions.Missing.DROP ? " or feature" : ""));
     }
     List<ColumnEncoder> withMissingValues =
         encoders.stream()
@@ -100,13 +98,13 @@ public final class TableFile {
             .toList();
     if (!withMissingValues.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
       notes.add(
-          "gaps are filled, numbers by the median of their column, words by one of their own: %s"
+          "missing values are imputed (median for numeric columns, a separate category for categorical ones): %s"
                   .formatted(
                       TableColumns.counted(
                           survey,
                           withMissingValues,
                           encoder -> survey.column(encoder.column()).missingValues()))
-              + " (--missing drop or refuse says otherwise)");
+              + " (override with --missing drop or refuse)");
     }
   }
 
@@ -126,7 +124,7 @@ public final class TableFile {
     if (target < 0) {
       throw ShareableText.attach(
           new DataException(
-              "%s has no column '%s', which is to be told; name it with --target"
+              "%s lacks the target column '%s'; specify it with --target"
                   .formatted(file.name(), schema.target().name())),
           "the table lacks the run's target column; its name must match exactly");
     }

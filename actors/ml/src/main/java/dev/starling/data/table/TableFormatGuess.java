@@ -153,10 +153,10 @@ public final class TableFormatGuess {
     boolean decimalComma = isComma && guess.separator() != Separator.COMMA;
     boolean isDecimal = isComma == decimalComma;
     warnings.add(
-        "'%s' is read as %s (decimal=%s in the source, as in '%s?decimal=%s', says otherwise)"
+        "'%s' is read as %s (override with decimal=%s in the data source, as in '%s?decimal=%s')"
             .formatted(
                 cell,
-                isDecimal ? "a number with decimals" : "thousands",
+                isDecimal ? "a decimal number" : "thousands",
                 decimalComma ? "point" : "comma",
                 file.name(),
                 decimalComma ? "point" : "comma"));
@@ -204,8 +204,8 @@ public final class TableFormatGuess {
     if (guessed.isDoubtful()) {
       warnings.add(
           guessed.isHeader()
-              ? "the first row is taken for names of columns (--header no says otherwise)"
-              : "the first row is taken for a sample (--header yes says otherwise)");
+              ? "the first row is read as a header (override with --header no)"
+              : "the first row is read as a sample (override with --header yes)");
     }
     return guessed.isHeader() ? first.cells() : List.of();
   }

@@ -38,10 +38,10 @@ final class UnknownCategories {
     List<String> lines = new ArrayList<>();
     if (rows > 0) {
       lines.add(
-          "column '%s': %s %s%s, which the model has never seen and takes for no word at all; it knows %s"
+          "column '%s': %s %s%s, not seen in training and encoded as all zeros; known categories: %s"
               .formatted(
                   column.name(),
-                  rows == 1 ? "1 row holds" : "%,d rows hold".formatted(rows),
+                  rows == 1 ? "1 row contains" : "%,d rows contain".formatted(rows),
                   quoted(List.copyOf(named)),
                   hasMore ? " and others" : "",
                   known()));

@@ -21,7 +21,7 @@ public final class DataFile {
 
   public static InputStream open(Path file) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new DataException(file + " is a folder where a file is needed");
+      throw new DataException(file + " is a folder; expected a file");
     }
     if (!Files.exists(file)) {
       throw new MissingDataException(file);

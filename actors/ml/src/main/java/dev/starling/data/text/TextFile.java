@@ -80,9 +80,9 @@ public final class TextFile {
     } catch (IllegalArgumentException e) {
       throw new DataException(
           name
-              + ": there is no encoding '"
+              + ": unknown encoding '"
               + encoding
-              + "'; name one such as UTF-8, UTF-16, windows-1252 or windows-1251",
+              + "'; specify one such as UTF-8, UTF-16, windows-1252 or windows-1251",
           e);
     }
   }
@@ -102,7 +102,7 @@ public final class TextFile {
         : Optional.of(
             "not UTF-8: read as "
                 + charset.name()
-                + " (--encoding decides, if letters look wrong)");
+                + " (override with --encoding if characters look wrong)");
   }
 
   /** Opens a reader at the start of the text. The caller closes it. */
@@ -131,7 +131,10 @@ public final class TextFile {
   public DataException unreadable(IOException cause) {
     return cause instanceof CharacterCodingException
         ? new DataException(
-            name + " is not " + charset.name() + " throughout: name its encoding with --encoding",
+            name
+                + " is not "
+                + charset.name()
+                + " throughout: specify its encoding with --encoding",
             cause)
         : DataFile.unreadable(name, cause);
   }

@@ -39,7 +39,7 @@ final class LeNet {
   static Model create(int features, int classes, int maxBatch) {
     if (classes < 2) {
       throw new IllegalArgumentException(
-          "the model lenet tells classes apart, the data have a number as their target;"
+          "the model lenet is a classifier, but the data have a regression target;"
               + " use linear or mlp");
     }
     NetworkSpec network = NetworkSpec.of("lenet", layers(features, classes).toJson());
@@ -57,9 +57,9 @@ final class LeNet {
     int side = (int) StrictMath.sqrt((double) features / channels);
     if (side * side * channels != features || side < SMALLEST) {
       throw new IllegalArgumentException(
-          "the model lenet takes square images, grey or of three colours; the data have "
+          "the model lenet expects square greyscale or RGB images; the data have "
               + features
-              + " features, which are none; use softmax or mlp");
+              + " features, which match neither; use softmax or mlp");
     }
     ConvolutionMode mode =
         side < SMALLEST_WITHOUT_MARGIN ? ConvolutionMode.Same : ConvolutionMode.Truncate;

@@ -23,15 +23,15 @@ record NetworkCheck(String name, Dl4jNetwork layered) {
       throw refusal("it needs one input and one output");
     }
     if (!(layered.last() instanceof IOutputLayer)) {
-      throw refusal("it has no output layer with a loss at its end");
+      throw refusal("it does not end in an output layer with a loss function");
     }
     for (Layer layer : layered.layers()) {
       if (layer instanceof RecurrentLayer) {
-        throw refusal("it is recurrent, and samples here are no sequences");
+        throw refusal("it is recurrent, and sequence data are not supported");
       }
       if (layer.conf().getLayer().getConstraints() != null
           && !layer.conf().getLayer().getConstraints().isEmpty()) {
-        throw refusal("its weights are constrained, which no learner would keep to");
+        throw refusal("it has weight constraints, which are not supported");
       }
     }
   }
@@ -47,23 +47,31 @@ record NetworkCheck(String name, Dl4jNetwork layered) {
       outputShape = layered.output(shape.shaped(one)).shape();
     } catch (RuntimeException misfit) {
       throw new IllegalArgumentException(
-          "the network of %s does not take samples of %d features: %s"
+          "the network of %s does not accept samples of %d features: %s"
               .formatted(name, features, NetworkSpec.firstLine(misfit)),
           misfit);
     }
     int width = outputShape.length == 2 ? (int) outputShape[1] : 0;
     if (width == 0) {
-      throw refusal("it gives out " + Arrays.toString(outputShape) + " for a sample, not a row");
+      throw refusal(
+          "its output has the shape "
+              + Arrays.toString(outputShape)
+              + " for one sample; expected a row vector");
     }
     if (classes == 0) {
-      require(width == 1, "the target is a number, and it gives out " + width);
+      require(width == 1, "regression needs 1 output, but it has " + width);
     } else if (width == 1) {
-      require(classes == 2, "the data have " + classes + " classes, and it gives out 1 number");
-      require(ends(ActivationSigmoid.class), "its one output needs sigmoid to be a probability");
+      require(classes == 2, "the data have " + classes + " classes, but it has 1 output");
+      require(
+          ends(ActivationSigmoid.class),
+          "its single output needs a sigmoid activation to be a probability");
     } else {
       require(
-          width == classes, "the data have %d classes, and it tells %d".formatted(classes, width));
-      require(ends(ActivationSoftmax.class), "its outputs need softmax to be probabilities");
+          width == classes,
+          "the data have %d classes, but it has %d outputs".formatted(classes, width));
+      require(
+          ends(ActivationSoftmax.class),
+          "its outputs need a softmax activation to be probabilities");
     }
     return width;
   }

@@ -24,13 +24,13 @@ public final class NetworkFamily implements ModelFamily {
   public ModelSpec parse(String kind, String rest) {
     if (kind.equals(LENET)) {
       if (!rest.isEmpty()) {
-        throw new IllegalArgumentException("lenet takes no options, was given '" + rest + "'");
+        throw new IllegalArgumentException("lenet takes no options, got '" + rest + "'");
       }
       return withLibrary(() -> LeNet::create);
     }
     if (rest.isEmpty()) {
       throw new IllegalArgumentException(
-          "dl4j: needs the file of a network, as in dl4j:network.zip or dl4j:network.json");
+          "dl4j: needs a network file, as in dl4j:network.zip or dl4j:network.json");
     }
     int mark = rest.lastIndexOf('?');
     Path file = Path.of(mark < 0 ? rest : rest.substring(0, mark));
@@ -38,7 +38,7 @@ public final class NetworkFamily implements ModelFamily {
     for (String option : options) {
       if (!OPTIONS.contains(option)) {
         throw new IllegalArgumentException(
-            "no network of DL4J has the option '%s'; there are %s"
+            "unknown DL4J network option '%s'; known: %s"
                 .formatted(option, String.join(", ", OPTIONS)));
       }
     }
@@ -58,7 +58,7 @@ public final class NetworkFamily implements ModelFamily {
       Class.forName("org.deeplearning4j.nn.api.Model", false, NetworkFamily.class.getClassLoader());
     } catch (ClassNotFoundException missing) {
       throw new IllegalArgumentException(
-          "networks of DL4J need org.deeplearning4j:deeplearning4j-nn:1.0.0-M2.1 and"
+          "DL4J networks need org.deeplearning4j:deeplearning4j-nn:1.0.0-M2.1 and"
               + " org.deeplearning4j:deeplearning4j-utility-iterators:1.0.0-M2.1 on the class path",
           missing);
     }

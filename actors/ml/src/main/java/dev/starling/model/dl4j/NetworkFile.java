@@ -41,7 +41,7 @@ record NetworkFile(
    */
   static NetworkFile read(Path file) {
     if (!Files.isRegularFile(file)) {
-      throw new IllegalArgumentException(file + ": there is no such file of a network");
+      throw new IllegalArgumentException(file + ": there is no such network file");
     }
     try {
       byte[] begin = new byte[2];
@@ -53,7 +53,7 @@ record NetworkFile(
           : fromJson(Files.readString(file, StandardCharsets.UTF_8));
     } catch (IOException error) {
       throw new IllegalArgumentException(
-          file + " cannot be read as a network of DL4J: " + error.getMessage(), error);
+          file + " cannot be read as a DL4J network: " + error.getMessage(), error);
     }
   }
 
@@ -87,7 +87,7 @@ record NetworkFile(
   private static byte[] bytes(ZipFile zip, String name) throws IOException {
     ZipEntry entry = zip.getEntry(name);
     if (entry == null) {
-      throw new IOException("it holds no " + name);
+      throw new IOException("it contains no " + name);
     }
     return zip.getInputStream(entry).readAllBytes();
   }

@@ -55,13 +55,13 @@ record NetworkSpec(
     try {
       tree = JSON.readTree(definition);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(name + " is no network of DL4J: it holds no JSON", e);
+      throw new IllegalArgumentException(name + " is not a DL4J network: it contains no JSON", e);
     }
     boolean isGraph = tree.has("vertices");
     if (!isGraph && !tree.has("confs")) {
       throw new IllegalArgumentException(
           name
-              + " is no network of DL4J: its JSON is neither a MultiLayerConfiguration nor a"
+              + " is not a DL4J network: its JSON is neither a MultiLayerConfiguration nor a"
               + " ComputationGraphConfiguration");
     }
     return new NetworkSpec(name, definition, isGraph, Optional.empty(), Optional.empty(), false);
@@ -88,7 +88,7 @@ record NetworkSpec(
       return isGraph ? graph(seed) : list(seed);
     } catch (RuntimeException refusal) {
       throw new IllegalArgumentException(
-          "DL4J cannot make the network of " + name + ": " + firstLine(refusal), refusal);
+          "DL4J cannot build the network of " + name + ": " + firstLine(refusal), refusal);
     }
   }
 

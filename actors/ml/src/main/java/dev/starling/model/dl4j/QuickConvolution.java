@@ -71,7 +71,8 @@ final class QuickConvolution implements ConvolutionHelper, AutoCloseable {
       helper.setAccessible(true);
       helper.set(layer, quick);
     } catch (ReflectiveOperationException other) {
-      throw new LinkageError("this DL4J is not the one that Starling was built with", other);
+      throw new LinkageError(
+          "the DL4J version differs from the one that Starling was built with", other);
     }
     return quick;
   }

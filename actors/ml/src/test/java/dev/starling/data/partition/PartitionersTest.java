@@ -76,7 +76,8 @@ class PartitionersTest {
 
     assertThatThrownBy(() -> Partitioners.parse("copies:3:iid").partition(CLASSES, 2, SEED))
         .isInstanceOf(DataException.class)
-        .hasMessage("split 'copies:3:iid' gives each part to 3 learners, and there are 2");
+        .hasMessage(
+            "split 'copies:3:iid' replicates each partition on 3 learners, but there are 2");
     assertThatThrownBy(() -> Partitioners.parse("copies:iid"))
         .hasMessageContaining("such as copies:2:dirichlet:0.1");
   }
@@ -154,8 +155,7 @@ class PartitionersTest {
   void shouldRefuseMoreLearnersThanSamples() {
     assertThatThrownBy(() -> Partitioners.parse("iid").partition(labelled(5, 2), 6, SEED))
         .isInstanceOf(DataException.class)
-        .hasMessage(
-            "6 learners are more than the 5 samples of labels; each learner needs at least one");
+        .hasMessage("6 learners exceed the 5 samples of labels; each learner needs at least one");
     assertThatThrownBy(() -> Partitioners.parse("shards:3").partition(labelled(5, 2), 2, SEED))
         .isInstanceOf(DataException.class)
         .hasMessage("2 learners with 3 shards each need 6 samples; labels has 5");
@@ -167,12 +167,12 @@ class PartitionersTest {
   @CsvSource({
     "dirichelt:0.1, unknown split 'dirichelt:0.1' (did you mean dirichlet?); known: iid",
     "random, unknown split 'random'; known: iid",
-    "iid:2, split 'iid:2' takes nothing after its name",
+    "iid:2, split 'iid:2' takes no argument",
     "dirichlet, split 'dirichlet' needs a finite number above 0 after the colon",
     "dirichlet:-1, split 'dirichlet:-1' needs a finite number above 0 after the colon",
     "quantity:NaN, split 'quantity:NaN' needs a finite number above 0 after the colon",
-    "shards:1.5, split 'shards:1.5' needs a whole number of at least 1 after the colon",
-    "shards:0, split 'shards:0' needs a whole number of at least 1 after the colon",
+    "shards:1.5, split 'shards:1.5' needs an integer of at least 1 after the colon",
+    "shards:0, split 'shards:0' needs an integer of at least 1 after the colon",
   })
   void shouldSayWhatIsWrongWithAName(String spec, String message) {
     assertThatThrownBy(() -> Partitioners.parse(spec))

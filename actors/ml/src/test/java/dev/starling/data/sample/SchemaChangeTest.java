@@ -49,9 +49,9 @@ class SchemaChangeTest {
     DataSchema digits = DataSources.open("digits", SEED).schema();
     assertThatThrownBy(() -> DataSources.like("fashion-mini", SEED, null, digits))
         .isInstanceOf(DataException.class)
-        .hasMessageEndingWith("has 196 features, and the model takes 64");
+        .hasMessageEndingWith("has 196 features, but the model expects 64");
     assertThatThrownBy(() -> DataSources.like("synthetic:linear?features=64", SEED, null, digits))
-        .hasMessageEndingWith("has a number as its target, and the model tells 10 classes");
+        .hasMessageEndingWith("has a regression target, but the model has 10 classes");
   }
 
   @Test

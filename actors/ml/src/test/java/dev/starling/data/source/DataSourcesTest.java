@@ -68,17 +68,13 @@ class DataSourcesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "fashon-mini, unknown data 'fashon-mini' (did you mean fashion-mini?): there is no such file,"
-        + " and no data of that name; known: fashion-mini",
-    "digit, unknown data 'digit' (did you mean digits?): there is no such file, and no data of that"
-        + " name; known: fashion-mini",
-    "cvs:a.csv, unknown data 'cvs:a.csv' (did you mean csv?): there is no such file, and no data of"
-        + " that name; known: fashion-mini",
-    "dir/prices.csv, unknown data 'dir/prices.csv': there is no such file, and no data of that"
-        + " name; known: ",
-    "cifar-10, unknown data 'cifar-10': there is no such file, and no data of that name; known: ",
+    "fashon-mini, unknown data 'fashon-mini' (did you mean fashion-mini?): no such file or built-in data set; known: fashion-mini",
+    "digit, unknown data 'digit' (did you mean digits?): no such file or built-in data set; known: fashion-mini",
+    "cvs:a.csv, unknown data 'cvs:a.csv' (did you mean csv?): no such file or built-in data set; known: fashion-mini",
+    "dir/prices.csv, unknown data 'dir/prices.csv': no such file or built-in data set; known: ",
+    "cifar-10, unknown data 'cifar-10': no such file or built-in data set; known: ",
     "synthetic:sin, unknown synthetic data 'sin' (did you mean sine?); known: linear",
-    "digits:2, data 'digits:2': digits takes nothing after its name",
+    "digits:2, data 'digits:2': digits takes no argument",
     "digits?x=1, data 'digits?x=1': digits takes no options",
     "csv:, data 'csv:' names no file or folder after 'csv:'",
     "csv:f?tagret=y, data 'csv:f?tagret=y': unknown option 'tagret' (did you mean target?)",
@@ -106,9 +102,9 @@ class DataSourcesTest {
         .containsExactly("x", "y");
     assertThat(DataSources.open(sparse.toString(), SEED).train().features()).isEqualTo(3);
     assertThatThrownBy(() -> DataSources.open(workbook.toString(), SEED))
-        .hasMessage(workbook + " is a workbook or an archive: save its sheet as CSV");
+        .hasMessage(workbook + " is a workbook or an archive: export the sheet as CSV");
     assertThatThrownBy(() -> DataSources.open("csv:" + folder, SEED))
-        .hasMessage(folder + " is a folder where a file is needed");
+        .hasMessage(folder + " is a folder; expected a file");
     assertThatThrownBy(() -> DataSources.open(folder.toString(), SEED))
         .hasMessageStartingWith(folder + " lacks train-images-idx3-ubyte");
   }

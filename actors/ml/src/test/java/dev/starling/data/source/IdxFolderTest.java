@@ -73,7 +73,7 @@ class IdxFolderTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/train-images-idx3-ubyte is truncated: its header announces 8 bytes, and 7"
+            "small/train-images-idx3-ubyte is truncated: its header declares 8 bytes, and 7"
                 + " follow");
 
     truncate(IdxFolder.TRAIN_IMAGES, 10);
@@ -115,7 +115,7 @@ class IdxFolderTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
-        .hasMessageContaining("is longer than the 4 bytes that its header announces");
+        .hasMessageContaining("is longer than the 4 bytes that its header declares");
   }
 
   @Test
@@ -125,7 +125,7 @@ class IdxFolderTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
-        .hasMessageContaining("announces more than 2 GiB");
+        .hasMessageContaining("declares more than 2 GiB");
   }
 
   @Test
@@ -134,7 +134,8 @@ class IdxFolderTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
-        .hasMessage("small/t10k-labels-idx1-ubyte has the label 3 in row 2; labels go from 0 to 2");
+        .hasMessage(
+            "small/t10k-labels-idx1-ubyte has the label 3 in row 2; labels must be between 0 and 2");
   }
 
   @Test
@@ -144,8 +145,7 @@ class IdxFolderTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/train-labels-idx1-ubyte has the label 77 in row 3 but no label 3; if that is"
-                + " meant, say so with ?classes=78");
+            "small/train-labels-idx1-ubyte has the label 77 in row 3 but no label 3; if this is intended, add ?classes=78");
   }
 
   @Test
@@ -158,7 +158,7 @@ class IdxFolderTest {
     assertThatThrownBy(() -> DataSources.open("idx:" + folder + "?classes=7", SEED))
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/train-labels-idx1-ubyte has the label 7 in row 3; labels go from 0 to 6");
+            "small/train-labels-idx1-ubyte has the label 7 in row 3; labels must be between 0 and 6");
   }
 
   @Test

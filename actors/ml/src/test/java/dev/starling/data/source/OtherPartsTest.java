@@ -55,7 +55,7 @@ class OtherPartsTest {
     assertThatThrownBy(() -> DataSources.open(all + "?test=t.csv", 7))
         .hasMessageEndingWith("t.csv: row 2 has the label 'maybe'; the classes are no, yes");
     assertThatThrownBy(() -> DataSources.open(all + "?validation=v.csv", 7))
-        .hasMessageEndingWith("v.csv has the columns a, c, y, and the model needs 'b'");
+        .hasMessageEndingWith("v.csv has the columns a, c, y, but the model needs 'b'");
     assertThatThrownBy(() -> DataSources.open(all + "?test=none.csv", 7))
         .hasMessageEndingWith("none.csv does not exist");
   }

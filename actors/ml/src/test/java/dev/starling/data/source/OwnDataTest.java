@@ -63,7 +63,7 @@ class OwnDataTest {
 
     write(own, "mine.csv", "kind,b\ndog,0.5\n");
     assertThatThrownBy(() -> OwnData.read(own, run))
-        .hasMessageEndingWith("mine.csv has the columns kind, b, and the model needs 'a'");
+        .hasMessageEndingWith("mine.csv has the columns kind, b, but the model needs 'a'");
   }
 
   @Test
@@ -118,11 +118,13 @@ class OwnDataTest {
   @Test
   void shouldRefuseAFolderWithoutDataOrWithTooMany() throws IOException {
     assertThatThrownBy(() -> OwnData.read(own, heldOut("csv")))
-        .hasMessageContaining("own holds no data; it has to hold one labelled set: train-images");
+        .hasMessageContaining(
+            "own contains no data; it must contain one labelled data set: train-images");
     write(own, "b.csv", "1,1,cat\n");
     write(own, "a.svm", "1 1:1\n");
     assertThatThrownBy(() -> OwnData.read(own, heldOut("csv")))
-        .hasMessageContaining("own holds more than one set (a.svm, b.csv); it has to hold one");
+        .hasMessageContaining(
+            "own contains more than one data set (a.svm, b.csv); it must contain one");
     assertThatThrownBy(() -> OwnData.read(own.resolve("none"), heldOut("csv")))
         .hasMessageContaining("none is not a folder");
   }
@@ -130,7 +132,7 @@ class OwnDataTest {
   @Test
   void shouldRefuseDataThatAreMadeAsHeldOutData() {
     assertThatThrownBy(() -> HeldOutData.open("synthetic:sine", 7, null))
-        .hasMessageContaining("nobody has own data like those that are made");
+        .hasMessageContaining("synthetic data cannot be the held-out set for node-local data");
   }
 
   @Test

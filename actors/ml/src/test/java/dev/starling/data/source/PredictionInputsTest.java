@@ -62,8 +62,7 @@ class PredictionInputsTest {
     input.forEach((cells, features) -> {});
     assertThat(input.warnings())
         .containsExactly(
-            "column 'colour': 3 rows hold 'Red', 'blue', which the model has never seen and takes"
-                + " for no word at all; it knows 'red'");
+            "column 'colour': 3 rows hold 'Red', 'blue', not seen in training and encoded as all zeros; known categories: 'red'");
   }
 
   @Test
@@ -162,7 +161,7 @@ class PredictionInputsTest {
     assertThat(input.columns()).containsExactly("height", "colour", "größe");
     assertThat(input.notes()).isEmpty();
     assertThatThrownBy(() -> PredictionInputs.open("digits", PLANTS))
-        .hasMessageContaining("no file with a row for each prediction");
+        .hasMessageContaining("cannot be used as prediction input");
     assertThatThrownBy(() -> PredictionInputs.open("nowhere.csv", PLANTS))
         .hasMessage("nowhere.csv: there is no such file");
   }

@@ -53,7 +53,7 @@ class LibsvmSamplesTest {
   void shouldHaveAsManyFeaturesAsItIsTold() {
     assertThat(read("1.5 1:1\n2.5 1:2\n", "?features=4").names()).hasSize(4);
     assertThatThrownBy(() -> read("1.5 1:1\n2.5 7:2\n", "?features=4"))
-        .hasMessage("data 'libsvm:f?features=4': features=4, and the file names feature 7");
+        .hasMessage("data 'libsvm:f?features=4': features=4, but the file contains feature 7");
   }
 
   @Test
@@ -76,11 +76,11 @@ class LibsvmSamplesTest {
       delimiter = '|',
       textBlock =
           """
-          1 2:1 1:3        |            | f: row 1 has the index 1 after 2; indices ascend
+          1 2:1 1:3        |            | f: row 1 has the index 1 after 2; indices must be in ascending order
           1 x:1            |            | f: row 1 holds 'x:1' where index:value is needed
           1 5              |            | f: row 1 holds '5' where index:value is needed
           1 4:nan          |            | f: row 1, feature 4 holds 'nan' where a finite number is needed
-          1 1:1\\n9 1:1     | ?classes=3 | f: row 2 has the label 9; labels go from 0 to 2
+          1 1:1\\n9 1:1     | ?classes=3 | f: row 2 has the label 9; labels must be between 0 and 2
           '# nothing'      |            | f is empty; at least one sample is needed
           """)
   void shouldNameTheRowThatIsWrong(String text, String options, String message) {

@@ -124,11 +124,11 @@ class TableFileTest {
             new double[] {Double.NaN, 1, 0}, new double[] {2, 0, 1}, new double[] {5, 0, 1});
     assertThat(data.notes())
         .containsExactly(
-            "column 'y' is learnt (--target names another)",
-            "each word is a feature of its own, 0 or 1: 1 in column 'b'",
-            "2 rows are left out that lack the target",
-            "gaps are filled, numbers by the median of their column, words by one of their own: 1"
-                + " in column 'a', 2 in column 'b' (--missing drop or refuse says otherwise)");
+            "column 'y' is the target (choose another with --target)",
+            "categorical columns are one-hot encoded; categories: 1 in column 'b'",
+            "2 rows were dropped because of a missing target",
+            "missing values are imputed (median for numeric columns, a separate category for categorical ones): 1"
+                + " in column 'a', 2 in column 'b' (override with --missing drop or refuse)");
   }
 
   @ParameterizedTest
@@ -152,7 +152,8 @@ class TableFileTest {
 
     assertThat(read(text, "?missing=drop").decodedTargets()).containsExactly(2.5);
     assertThatThrownBy(() -> read(text, "?missing=refuse"))
-        .hasMessage("f: row 2, a holds no value (--missing fill or drop goes on without it)");
+        .hasMessage(
+            "f: row 2, a has a missing value (use --missing fill to impute it, or --missing drop to skip the row)");
   }
 
   @Test
@@ -162,8 +163,8 @@ class TableFileTest {
     assertThat(read(pandas, "").names()).containsExactly("a");
     assertThat(read(pandas, "").notes())
         .containsExactly(
-            "column 'y' is learnt (--target names another)",
-            "column 1 numbers the rows: left out (keep=1 in the source says otherwise)");
+            "column 'y' is the target (choose another with --target)",
+            "column 1 is a row index and was dropped (add keep=1 to the data source to keep it)");
     assertThat(read(pandas, "?keep=1").names()).containsExactly("column 1", "a");
     // As R writes it: the header lacks the column of row names.
     assertThat(
@@ -184,8 +185,7 @@ class TableFileTest {
 
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
-            "f: more than 100 different words in 'name', 'ticket'; leave out what is no category"
-                + " with --without 'name,ticket'");
+            "f: more than 100 categories in 'name', 'ticket'; exclude non-categorical columns with --without 'name,ticket'");
     assertThat(read(text.toString(), "?without=name,ticket").names()).containsExactly("a");
   }
 
@@ -196,13 +196,13 @@ class TableFileTest {
           """
           1,2\\n3,4\\n5,6\\n3,4,5    |            | f: row 4 has 3 columns where most have 2
           a,b\\n1,2\\n\\n3           |            | f: row 4 has 1 columns where most have 2; is a quote or a separator missing there?
-          1,2\\n5,1\\n3,1\\n1,inf    | ?task=regression | f: row 4, column 2 holds 'inf' where a number to predict is needed
-          1,0\\n2,7                  | ?classes=3 | f: row 2 has the label 7; labels go from 0 to 2
-          1,0\\n2,0.5                | ?classes=3 | f: row 2 has the label 0.5; labels go from 0 to 2
+          1,2\\n5,1\\n3,1\\n1,inf    | ?task=regression | f: row 4, column 2 contains 'inf'; expected a numeric regression target
+          1,0\\n2,7                  | ?classes=3 | f: row 2 has the label 7; labels must be between 0 and 2
+          1,0\\n2,0.5                | ?classes=3 | f: row 2 has the label 0.5; labels must be between 0 and 2
           1,1\\n2,1                  | ?task=classification | f: column 2 says '1' in every row, which leaves nothing to learn; name another with --target
-          1,0\\n2,0\\n3,1\\n4,1\\n5,-1\\n6,1 | | f: row 5 has the label '-1', which no other row has; correct it, or say --task classification if it is a class and --task regression if targets are numbers
-          1,a\\n2,b\\n3,bb\\n4,a\\n5,b  |    | f: row 3 has the label 'bb', which no other row has; correct it, or say --task classification if it is a class
-          1,0\\n2,0\\n3,1.5\\n4,1\\n5,1  |    | f: row 3 has the target 1.5 where nearly all others are one of 2 whole numbers; correct it, or say --task regression if targets are numbers
+          1,0\\n2,0\\n3,1\\n4,1\\n5,-1\\n6,1 | | f: row 5 has the label '-1', which no other row has; correct it, or use --task classification if it is a class and --task regression if the target is numeric
+          1,a\\n2,b\\n3,bb\\n4,a\\n5,b  |    | f: row 3 has the label 'bb', which no other row has; correct it, or use --task classification if it is a class
+          1,0\\n2,0\\n3,1.5\\n4,1\\n5,1  |    | f: row 3 has the target 1.5 where nearly all others are one of 2 integers; correct it, or use --task regression if the target is numeric
           x,y\\n                     |            | f has no rows below its header; at least one is needed
           ''                        |            | f is empty; at least one row of numbers is needed
           7\\n8                      |            | f: rows have one column; at least a feature and a target are needed
@@ -211,7 +211,7 @@ class TableFileTest {
           1,2\\n3,4                  | ?missing=guess | data 'csv:f?missing=guess': missing must be one of fill, drop, refuse, was 'guess'
           1,2\\n3,4                  | ?classes=x | data 'csv:f?classes=x': classes must be a number, was 'x'
           1,2\\n3,4                  | ?classes=1 | data 'csv:f?classes=1': classes must be finite and at least 2.0, was 1
-          1,2\\n3,4                  | ?encoding=latin-99 | f: there is no encoding 'latin-99'
+          1,2\\n3,4                  | ?encoding=latin-99 | f: unknown encoding 'latin-99'
           """)
   void shouldSayWhatIsWrong(String text, String options, String message) {
     String content = text.replace("\\n", "\n");
@@ -230,8 +230,7 @@ class TableFileTest {
 
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
-            "f: row 19, column 'age' holds 'x17' where nearly all others are numbers; correct it,"
-                + " or leave the column out with --without 'age'");
+            "f: row 19, column 'age' contains 'x17' where nearly all others are numbers; correct it, or exclude the column with --without 'age'");
   }
 
   @ParameterizedTest

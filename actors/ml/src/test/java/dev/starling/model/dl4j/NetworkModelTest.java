@@ -132,9 +132,10 @@ final class NetworkModelTest {
 
   @Test
   void shouldSayWhatCannotBeTrained() throws IOException {
-    requireRefusal(normalised(4), "the data have 3 classes, and it tells 4");
+    requireRefusal(normalised(4), "the data have 3 classes, but it has 4 outputs");
     requireRefusal(
-        settings().list().layer(hidden()).build(), "it has no output layer with a loss at its end");
+        settings().list().layer(hidden()).build(),
+        "it does not end in an output layer with a loss function");
     requireRefusal(
         settings()
             .list()
@@ -149,7 +150,7 @@ final class NetworkModelTest {
         "it is recurrent");
     requireRefusal(
         settings().list().layer(output(7, Trained.CLASSES)).build(),
-        "does not take samples of 16 features");
+        "does not accept samples of 16 features");
   }
 
   private void requireSameSteps(Model theirs, BiConsumer<INDArray, INDArray> fit)

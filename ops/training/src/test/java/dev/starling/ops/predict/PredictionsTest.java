@@ -130,7 +130,7 @@ class PredictionsTest {
                         Predictions.write(
                             WEIGHT, wrong, Predictions.Format.CSV, DecimalMark.POINT, out)))
         .isInstanceOf(DataException.class)
-        .hasMessageContaining("row 4, height holds 'tall'");
+        .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old");
     assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
   }
