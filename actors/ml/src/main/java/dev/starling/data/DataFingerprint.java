@@ -10,8 +10,6 @@ import java.util.List;
  */
 public final class DataFingerprint {
   private static final int MAX_LISTED_CLASSES = 10;
-  private static final long PRIME = 0x100000001B3L;
-  private static final long START = 0xCBF29CE484222325L;
 
   private DataFingerprint() {}
 
@@ -20,7 +18,7 @@ public final class DataFingerprint {
    * shared, or only the validation and test sets if each node has its own training set.
    */
   public static String of(DataSplit data, boolean isShared) {
-    long hash = mixed(mixed(START, data.validation()), data.test());
+    long hash = mixed(mixed(Fnv.OFFSET_BASIS, data.validation()), data.test());
     int samples = data.validation().size() + data.test().size();
     if (isShared) {
       hash = mixed(hash, data.train());
@@ -28,7 +26,7 @@ public final class DataFingerprint {
     }
     List<String> classes = data.schema().target().classes();
     for (String name : classes) {
-      hash = (hash ^ name.hashCode()) * PRIME;
+      hash = Fnv.add(hash, name.hashCode());
     }
     return "%d samples of %d features, %s, hash %016x"
         .formatted(samples, data.test().features(), describeTarget(classes), hash);
@@ -44,12 +42,12 @@ public final class DataFingerprint {
 
   /** Mixes {@code part} into the hash with FNV-1a, one value at a time. */
   private static long mixed(long start, DataSet part) {
-    long hash = (start ^ part.size()) * PRIME;
+    long hash = Fnv.add(start, part.size());
     for (float value : part.featureArray()) {
-      hash = (hash ^ Float.floatToRawIntBits(value)) * PRIME;
+      hash = Fnv.add(hash, Float.floatToRawIntBits(value));
     }
     for (int row = 0; row < part.size(); row++) {
-      hash = (hash ^ Float.floatToRawIntBits(part.target(row))) * PRIME;
+      hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));
     }
     return hash;
   }

@@ -1,5 +1,6 @@
 package dev.starling.saved;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -7,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
 
 /** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
@@ -70,5 +72,26 @@ public final class ModelJson {
     return e.getLocation() == null || e.getLocation().getLineNr() < 1
         ? ""
         : " at line " + e.getLocation().getLineNr();
+  }
+
+  /**
+   * JSON indenter that puts each top-level key and each list entry on a single line of its own, so
+   * that hundreds of columns read like a table. Stateless.
+   */
+  private static final class LinePerEntry implements DefaultPrettyPrinter.Indenter {
+    private static final int ENTRIES = 2;
+
+    @Override
+    public void writeIndentation(JsonGenerator json, int level) throws IOException {
+      // Use the nesting depth: level is one lower before a closing bracket, to align it with the
+      // opening one.
+      boolean withinEntry = json.getOutputContext().getNestingDepth() > ENTRIES;
+      json.writeRaw(withinEntry ? " " : "\n" + "  ".repeat(level));
+    }
+
+    @Override
+    public boolean isInline() {
+      return false;
+    }
   }
 }

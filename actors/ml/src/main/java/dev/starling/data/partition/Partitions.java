@@ -1,6 +1,7 @@
 package dev.starling.data.partition;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.Fnv;
 import dev.starling.data.Target;
 import java.util.Arrays;
 
@@ -9,8 +10,6 @@ import java.util.Arrays;
  * threads may read it.
  */
 public final class Partitions {
-  private static final long FNV_OFFSET = 0xCBF29CE484222325L;
-  private static final long FNV_PRIME = 0x100000001B3L;
   private static final long SEPARATOR = -1;
 
   private final DataSet train;
@@ -99,12 +98,12 @@ public final class Partitions {
    * have equal hashes.
    */
   public long fingerprint() {
-    long hash = FNV_OFFSET;
+    long hash = Fnv.OFFSET_BASIS;
     for (int[] own : rows) {
       for (int row : own) {
-        hash = (hash ^ row) * FNV_PRIME;
+        hash = Fnv.add(hash, row);
       }
-      hash = (hash ^ SEPARATOR) * FNV_PRIME;
+      hash = Fnv.add(hash, SEPARATOR);
     }
     return hash;
   }

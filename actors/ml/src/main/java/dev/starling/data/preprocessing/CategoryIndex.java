@@ -56,6 +56,18 @@ public final class CategoryIndex {
     return slots[slotOf(text, from, to)];
   }
 
+  /**
+   * Writes the one-hot encoding of a category to {@link #size} features, starting at index {@code
+   * at}. An unknown category is encoded as all zeros.
+   */
+  public void encodeOneHot(char[] text, int from, int to, double[] features, int at) {
+    Arrays.fill(features, at, at + size(), 0);
+    int index = find(text, from, to);
+    if (index >= 0) {
+      features[at + index] = 1;
+    }
+  }
+
   /** Returns whether there were more distinct categories than the maximum. */
   public boolean hasOverflowed() {
     return overflowed;

@@ -98,17 +98,21 @@ public final class Scaling {
 
   /** Fits a scaling on {@code ruler}; returns empty if {@code spec} disables scaling. */
   static Optional<Scaling> fit(SourceSpec spec, DataSet reference) {
-    String wanted = wanted(spec, reference.classes() == 0 ? STANDARD : NONE);
-    return wanted.equals(NONE) ? Optional.empty() : Optional.of(new Scaling(reference));
+    return isEnabled(spec, reference.classes() == 0)
+        ? Optional.of(new Scaling(reference))
+        : Optional.empty();
   }
 
-  private static String wanted(SourceSpec spec, String absent) {
-    String wanted = spec.options().getOrDefault(OPTION, absent);
+  /**
+   * Returns whether {@code spec} asks for scaling, or {@code byDefault} if it has no such option.
+   */
+  public static boolean isEnabled(SourceSpec spec, boolean byDefault) {
+    String wanted = spec.options().getOrDefault(OPTION, byDefault ? STANDARD : NONE);
     if (!wanted.equals(STANDARD) && !wanted.equals(NONE)) {
       throw new DataException(
           "data '" + spec.text() + "': scale must be standard or none, was '" + wanted + "'");
     }
-    return wanted;
+    return wanted.equals(STANDARD);
   }
 
   /** Returns a scaled copy of {@code part}. */

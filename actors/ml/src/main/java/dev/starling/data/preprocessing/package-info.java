@@ -1,7 +1,7 @@
 /**
  * Feature preprocessing: missing-value imputation ({@link
  * dev.starling.data.preprocessing.MedianImputer}), standardization ({@link
- * dev.starling.data.preprocessing.Scaling}) and the encoding of categorical columns ({@link
+ * dev.starling.data.preprocessing.Scaling}) and the one-hot encoding of categorical columns ({@link
  * dev.starling.data.preprocessing.CategoryIndex}). {@link
  * dev.starling.data.preprocessing.RowScaler} applies a model's imputation and scaling to a row at
  * inference time.

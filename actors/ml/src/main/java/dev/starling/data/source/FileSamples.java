@@ -28,9 +28,6 @@ final class FileSamples {
   static final String READING = "reading";
   private static final int FIRST_READING = 1;
   private static final int LATEST_READING = 2;
-  private static final String SCALE = "scale";
-  private static final String STANDARD = "standard";
-  private static final String NONE = "none";
 
   private FileSamples() {}
 
@@ -111,7 +108,7 @@ final class FileSamples {
 
   private static void requireKnownOptions(SourceSpec source, boolean isTable) {
     Set<String> known = new TreeSet<>(isTable ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
-    known.add(SCALE);
+    known.add(Scaling.OPTION);
     known.add(READING);
     source.requireOptionsAmong(known);
   }
@@ -126,11 +123,6 @@ final class FileSamples {
   }
 
   private static boolean isScaled(SourceSpec source) {
-    String scale = source.options().getOrDefault(SCALE, STANDARD);
-    if (!scale.equals(STANDARD) && !scale.equals(NONE)) {
-      throw new DataException(
-          "data '" + source.text() + "': scale must be standard or none, was '" + scale + "'");
-    }
-    return scale.equals(STANDARD);
+    return Scaling.isEnabled(source, true);
   }
 }

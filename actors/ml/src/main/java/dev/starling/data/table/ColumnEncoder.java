@@ -60,15 +60,9 @@ record ColumnEncoder(int column, String name, CategoryIndex categories, NumberTe
   }
 
   private void encodeOneHot(Row row, double[] features, int at) {
-    for (int i = 0; i < categories.size(); i++) {
-      features[at + i] = 0;
-    }
     boolean isMissing = isMissing(row);
     int from = isMissing ? 0 : row.start(column);
-    int index = categories.find(row.chars(), from, isMissing ? 0 : row.end(column));
-    if (index >= 0) {
-      features[at + index] = 1;
-    }
+    categories.encodeOneHot(row.chars(), from, isMissing ? 0 : row.end(column), features, at);
   }
 
   private double number(String file, Row row) {
