@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ConfusionCountsTest {
 
   @Test
-  void shouldCountWhatWasAnsweredToEachClass() {
+  void shouldCountThePredictionsOfEachClass() {
     float[] answers = {1, 0, 0, 0, 1, 0, 1, 0, 0, 0, 1, 0};
     List<ConfusionCounts> counts =
         count(new FakeModel(3, true), answers, new float[] {0, 0, 1, 1}, 3);
@@ -22,7 +22,7 @@ class ConfusionCountsTest {
             new ConfusionCounts(0, 0, 0));
     assertThat(counts.get(0).recall()).isEqualTo(0.5);
     assertThat(counts.get(2).recall()).as("no sample").isNaN();
-    assertThat(counts.get(2).precision()).as("no answer").isNaN();
+    assertThat(counts.get(2).precision()).as("no prediction").isNaN();
   }
 
   @Test
@@ -34,7 +34,7 @@ class ConfusionCountsTest {
   }
 
   @Test
-  void shouldTakeNaNForNoAnswer() {
+  void shouldTreatNaNAsNoPrediction() {
     assertThat(count(new NanModel(), new float[4], new float[] {0, 1}, 2))
         .containsExactly(new ConfusionCounts(1, 0, 0), new ConfusionCounts(1, 0, 0));
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class EvaluatorTest {
 
   @Test
-  void shouldCountRightAnswersAndMeanSurprise() {
+  void shouldReportAccuracyAndMeanCrossEntropy() {
     float[] probabilities = {0.5f, 0.25f, 0.25f, 0.25f, 0.5f, 0.25f, 0.5f, 0.25f, 0.25f};
     Evaluation evaluation = evaluate(3, probabilities, new float[] {0, 1, 2}, 3, 2);
     assertThat(evaluation.accuracy()).isEqualTo(2.0 / 3);
@@ -19,7 +19,7 @@ final class EvaluatorTest {
   }
 
   @Test
-  void shouldAnswerTheLowerClassOnATieAndNothingOnNaN() {
+  void shouldPredictTheLowerClassOnATieAndNothingOnNaN() {
     float[] ties = {0.5f, 0.5f, 0.5f, 0.5f};
     assertThat(evaluate(2, ties, new float[] {0, 1}, 2, 2).accuracy()).isEqualTo(0.5);
     DataSet data = new DataSet("nan", 2, 2, new float[4], new float[] {0, 1});
@@ -39,7 +39,7 @@ final class EvaluatorTest {
   }
 
   @Test
-  void shouldCapTheSurpriseOfTheImpossible() {
+  void shouldCapTheCrossEntropyOfProbabilityZero() {
     Evaluation evaluation = evaluate(2, new float[] {1, 0}, new float[] {1}, 2, 1);
     assertThat(evaluation.loss()).as("126·ln 2").isCloseTo(87.3365, within(1e-3));
   }

@@ -34,7 +34,7 @@ final class GradientTest {
         "mlp:6:tanh|0",
         "mlp:7,4,3:tanh|3"
       })
-  void shouldBeTheSlopeOfTheLoss(String spec, int classes) {
+  void shouldMatchFiniteDifferencesOfTheLoss(String spec, int classes) {
     RandomStream random = RandomStream.named(SEED, spec, classes);
     try (Model model = Models.parse(spec).create(FEATURES, classes, SAMPLES);
         Batch batch = Batch.allocate(SAMPLES, FEATURES);

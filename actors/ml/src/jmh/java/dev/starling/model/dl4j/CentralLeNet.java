@@ -18,8 +18,8 @@ import org.nd4j.linalg.schedule.MapSchedule;
 import org.nd4j.linalg.schedule.ScheduleType;
 
 /**
- * What learners with LeNet are held against: DL4J's own {@code fit} on all of Fashion-MNIST, with
- * momentum and a step size that falls as theirs does. Its convolutions are {@link
+ * The centralized baseline for learners with LeNet: DL4J's own {@code fit} on all of Fashion-MNIST,
+ * with momentum and a step size that falls as theirs does. Its convolutions are {@link
  * QuickConvolution}s, which give the same steps.
  */
 public final class CentralLeNet {
@@ -30,7 +30,7 @@ public final class CentralLeNet {
 
   private CentralLeNet() {}
 
-  /** Takes the number of steps, and prints the accuracy on the test part. */
+  /** Takes the number of steps, and prints the accuracy on the test set. */
   public static void main(String[] arguments) {
     int steps = Integer.parseInt(arguments[0]);
     DataSplit data = DataSources.open("fashion-mnist", SEED);

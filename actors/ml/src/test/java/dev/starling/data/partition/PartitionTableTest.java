@@ -46,7 +46,7 @@ class PartitionTableTest {
   }
 
   @Test
-  void shouldTellTheRangeOfRealTargetsInTheirUnit() {
+  void shouldShowTheRangeOfRegressionTargetsInTheirUnit() {
     Target price = Target.ofNumber("price", new Scale(100, 20));
 
     assertThat(table(price, WIDE, new float[] {-0.5f, 1, 2}, new int[][] {{0, 1}, {2}}))

@@ -57,7 +57,7 @@ class PartitionersTest {
     "shards:2, 438c0885bcaafd9b",
     "quantity:0.5, 30035e0741c4931d",
   })
-  void shouldDealTheSameOnEveryMachineAndVersion(String spec, String fingerprint) {
+  void shouldAssignTheSameOnEveryMachineAndVersion(String spec, String fingerprint) {
     assertThat(Long.toHexString(Partitioners.parse(spec).partition(CLASSES, 8, SEED).fingerprint()))
         .isEqualTo(fingerprint);
   }
@@ -83,7 +83,7 @@ class PartitionersTest {
   }
 
   @Test
-  void shouldDealEqualSharesWhenIid() {
+  void shouldAssignEqualSharesWhenIid() {
     Partitions partitions = Partitioners.parse("iid").partition(CLASSES, 16, SEED);
 
     for (int learner = 0; learner < 16; learner++) {

@@ -22,7 +22,7 @@ class ScalingTest {
   @TempDir Path folder;
 
   @Test
-  void shouldStandardiseAFileOfNumbersByItsTrainingPart() throws IOException {
+  void shouldStandardiseAFileOfNumbersByItsTrainingSet() throws IOException {
     DataSplit raw = DataSources.open(prices() + "?scale=none", SEED);
     DataSplit scaled = DataSources.open(prices(), SEED);
 
@@ -101,9 +101,9 @@ class ScalingTest {
   }
 
   @Test
-  void shouldPutTheMedianOfTheTrainingPartInTheStead() throws IOException {
+  void shouldImputeTheMedianOfTheTrainingSet() throws IOException {
     Path file =
-        Files.writeString(folder.resolve("gaps"), "a,y\n" + "1,x\n2,y\n100,x\n,y\n".repeat(30));
+        Files.writeString(folder.resolve("missing"), "a,y\n" + "1,x\n2,y\n100,x\n,y\n".repeat(30));
     DataSplit split = DataSources.open(file.toString(), SEED);
 
     FeatureColumn column = split.schema().columns().get(0);

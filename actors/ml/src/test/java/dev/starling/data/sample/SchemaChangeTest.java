@@ -55,7 +55,7 @@ class SchemaChangeTest {
   }
 
   @Test
-  void shouldKnowTheSameDataByOtherWords() {
+  void shouldRecognizeTheSameDataUnderAnotherName() {
     assertThat(DataSources.areSame("csv:/a/b.csv?target=x", "/a/./b.csv")).isTrue();
     assertThat(DataSources.areSame("/a/b.csv", "/a/c.csv")).isFalse();
     assertThat(DataSources.areSame("digits", "digits")).isTrue();

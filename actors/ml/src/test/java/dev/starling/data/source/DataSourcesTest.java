@@ -20,7 +20,7 @@ class DataSourcesTest {
   private static final long SEED = 7;
 
   @Test
-  void shouldOpenFashionMiniWithItsOwnTestPart() {
+  void shouldOpenFashionMiniWithItsOwnTestSet() {
     DataSplit split = DataSources.open("fashion-mini", SEED);
 
     requireParts(split, 5_400, 600, 1_000, 196, 10);
@@ -35,7 +35,7 @@ class DataSourcesTest {
     requireSpan(split.train(), 0, 1);
   }
 
-  // The class distribution of the test part of UCI's "Optical Recognition of Handwritten Digits",
+  // The class distribution of the test set of UCI's "Optical Recognition of Handwritten Digits",
   // as
   // its description lists it.
   @Test
@@ -61,7 +61,7 @@ class DataSourcesTest {
   }
 
   @Test
-  void shouldKeepTheTestPartOfStandardDataWhateverTheSeed() {
+  void shouldKeepTheTestSetOfStandardDataWhateverTheSeed() {
     assertThat(DataSources.open("fashion-mini", SEED).test().featureArray())
         .isEqualTo(DataSources.open("fashion-mini", SEED + 1).test().featureArray());
   }
@@ -93,7 +93,7 @@ class DataSourcesTest {
   }
 
   @Test
-  void shouldTellFilesByTheirContent(@TempDir Path folder) throws IOException {
+  void shouldDetectFileTypesByTheirContent(@TempDir Path folder) throws IOException {
     Path table = Files.writeString(folder.resolve("a"), "1.5,x\n2.5,y\n".repeat(5));
     Path sparse = Files.writeString(folder.resolve("b"), "1 1:2\n-1 3:1\n".repeat(5));
     Path workbook = Files.writeString(folder.resolve("c.csv"), "PK\003\004 and so on");

@@ -31,7 +31,7 @@ class FashionMiniTest {
     assertThat(FashionMini.make(ORIGINAL, fileName).toBytes()).isEqualTo(embedded(fileName));
   }
 
-  // The first ten labels of Fashion-MNIST's training part, which its tutorials show: ankle boot,
+  // The first ten labels of Fashion-MNIST's training set, which its tutorials show: ankle boot,
   // T-shirt, T-shirt, dress, T-shirt, pullover, sneaker, pullover, sandal, sandal.
   @Test
   void shouldBeginWithTheFirstLabelsOfTheOriginal() throws IOException {

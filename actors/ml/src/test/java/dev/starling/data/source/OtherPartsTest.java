@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Validation and test parts that lie in files of their own. */
+/** Validation and test sets that lie in files of their own. */
 class OtherPartsTest {
   @TempDir Path folder;
   private Path all;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node may train on of its own, held against the held-out data of the run. */
+/** Validation of a node's local training data against the run's held-out data. */
 class OwnDataTest {
   private static final String HELD_OUT = "1,2,cat\n2,1,dog\n3,5,cat\n5,3,dog\n8,1,emu\n1,8,emu\n";
 
@@ -130,7 +130,7 @@ class OwnDataTest {
   }
 
   @Test
-  void shouldRefuseDataThatAreMadeAsHeldOutData() {
+  void shouldRefuseSyntheticHeldOutData() {
     assertThatThrownBy(() -> HeldOutData.open("synthetic:sine", 7, null))
         .hasMessageContaining("synthetic data cannot be the held-out set for node-local data");
   }

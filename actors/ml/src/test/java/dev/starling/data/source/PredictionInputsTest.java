@@ -50,7 +50,7 @@ class PredictionInputsTest {
   }
 
   @Test
-  void shouldTellOfWordsThatTheModelHasNeverSeen() {
+  void shouldWarnOfCategoriesNotSeenInTraining() {
     PredictionInput input =
         PredictionInputs.open(
             "-",
@@ -78,7 +78,7 @@ class PredictionInputsTest {
   }
 
   @Test
-  void shouldWriteNumbersPlainlyWhereCommasPartDecimals() {
+  void shouldWriteNumbersPlainlyWithADecimalComma() {
     Told told = read("height;colour;price\n1,5;red;1.234,5\n2,5;red;-3,25\n", "-");
     assertThat(told.cells())
         .containsExactly(List.of("1.5", "red", "1234.5"), List.of("2.5", "red", "-3.25"));

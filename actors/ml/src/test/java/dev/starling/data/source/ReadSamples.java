@@ -62,7 +62,7 @@ public record ReadSamples(
     return schema.target().classes();
   }
 
-  /** What the target says in each row: a class by its name, or the number. */
+  /** Returns each row's class label or regression target. */
   public List<Object> decodedTargets() {
     return targets.stream()
         .map(target -> classes().isEmpty() ? (Object) target : classes().get(target.intValue()))

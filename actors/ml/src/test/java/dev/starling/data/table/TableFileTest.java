@@ -106,7 +106,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldTurnWordsIntoAFeatureEach() {
+  void shouldOneHotEncodeCategoricalColumns() {
     ReadSamples data = read("colour,big,y\nred,True,1.5\nblue,false,2.5\nred,TRUE,3.5\n", "");
 
     assertThat(data.schema().columns().get(0).categories()).containsExactly("blue", "red");
@@ -115,7 +115,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldGiveGapsAWordOfTheirOwnAndLeaveOutRowsWithoutATarget() {
+  void shouldGiveMissingValuesTheirOwnCategoryAndDropRowsWithoutATarget() {
     ReadSamples data = read("a,b,y\n?,x,1.5\n2,NA,2.5\n3,x,n/a\n4,x,\n5,,7.5\n", "");
 
     assertThat(data.decodedTargets()).containsExactly(1.5, 2.5, 7.5);
@@ -137,7 +137,7 @@ class TableFileTest {
     "'a,y;1,0;2,-;3,NA;4,1;5,1;6,0;7,.', '0 1 1 0'",
     "'a,y;1,x;2,-;3,NA;4,x;5,-;6,?', 'x - x -'",
   })
-  void shouldTellAClassFromAGapByWhatTheOthersAre(String text, String told) {
+  void shouldDistinguishAClassFromAMissingLabelByTheOtherLabels(String text, String told) {
     for (String options : List.of("", "?missing=drop", "?missing=refuse")) {
       assertThat(read(text.replace(';', '\n'), options).decodedTargets())
           .as(options)
@@ -147,7 +147,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldDropOrRefuseRowsWithGapsWhereThatIsWanted() {
+  void shouldDropOrRefuseRowsWithMissingValuesOnRequest() {
     String text = "a,b,y\n?,x,1.5\n2,x,2.5\n3,,3.5\n";
 
     assertThat(read(text, "?missing=drop").decodedTargets()).containsExactly(2.5);
@@ -177,7 +177,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldSayWhichColumnsHoldTooManyWords() {
+  void shouldSayWhichColumnsHaveTooManyCategories() {
     StringBuilder text = new StringBuilder("name,a,ticket,y\n");
     for (int i = 0; i < 150; i++) {
       text.append("n%d,%d,t%d,%d%n".formatted(i, i % 7, i, i % 2));
@@ -222,7 +222,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldNameASlipAmongNumbers() {
+  void shouldNameATypoAmongNumbers() {
     StringBuilder text = new StringBuilder("age,y\n");
     for (int i = 0; i < 300; i++) {
       text.append(i == 17 ? "x17" : i + 0.5).append(',').append(i % 2).append('\n');
@@ -235,7 +235,7 @@ class TableFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"inf", "#DIV/0!", "ca. 3", "\uFF13"})
-  void shouldNameASlipInAShortTableToo(String slip) {
+  void shouldNameATypoInAShortTableToo(String slip) {
     String text = "a,y\n1.5,2\n2.25,3\n%s,4\n4.5,5\n5.5,6\n6.5,7.5\n7.25,8\n".formatted(slip);
 
     assertThatThrownBy(() -> read(text, ""))
@@ -260,7 +260,7 @@ class TableFileTest {
   }
 
   @Test
-  void shouldTakeBothWaysToWriteAnAccentForOneWord() {
+  void shouldTakeBothWaysToWriteAnAccentForOneCategory() {
     String text = "a,y\n1,caf\u00E9\n2,cafe\u0301\n3,bar\0\n4,bar\n";
 
     assertThat(read(text, "").classes()).containsExactly("bar", "caf\u00E9");

@@ -28,7 +28,7 @@ class MicroBatchSchedulerTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void shouldLearnInWhateverOrderPassesComeAndGo(long seed) {
+  void shouldLearnInWhateverOrderMicroBatchesArrive(long seed) {
     try (Pipeline pipeline = new Pipeline(STAGES, model, seed)) {
       for (int turn = 0; turn < 60_000; turn++) {
         pipeline.turn();

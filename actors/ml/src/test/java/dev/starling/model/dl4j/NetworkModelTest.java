@@ -180,7 +180,7 @@ final class NetworkModelTest {
     return Files.writeString(folder.resolve("network.json"), network.toJson());
   }
 
-  /** What Starling leaves alone, and the step that it makes itself. */
+  /** Returns the settings shared by the test networks, with the SGD step that Starling uses. */
   private static NeuralNetConfiguration.Builder settings() {
     return new NeuralNetConfiguration.Builder()
         .seed(1)
