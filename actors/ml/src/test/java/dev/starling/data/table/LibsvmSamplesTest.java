@@ -77,9 +77,9 @@ class LibsvmSamplesTest {
       textBlock =
           """
           1 2:1 1:3        |            | f: row 1 has the index 1 after 2; indices must be in ascending order
-          1 x:1            |            | f: row 1 holds 'x:1' where index:value is needed
-          1 5              |            | f: row 1 holds '5' where index:value is needed
-          1 4:nan          |            | f: row 1, feature 4 holds 'nan' where a finite number is needed
+          1 x:1            |            | f: row 1 contains 'x:1'; expected index:value
+          1 5              |            | f: row 1 contains '5'; expected index:value
+          1 4:nan          |            | f: row 1, feature 4 contains 'nan'; expected a finite number
           1 1:1\\n9 1:1     | ?classes=3 | f: row 2 has the label 9; labels must be between 0 and 2
           '# nothing'      |            | f is empty; at least one sample is needed
           """)

@@ -199,7 +199,7 @@ class TableFileTest {
           1,2\\n5,1\\n3,1\\n1,inf    | ?task=regression | f: row 4, column 2 contains 'inf'; expected a numeric regression target
           1,0\\n2,7                  | ?classes=3 | f: row 2 has the label 7; labels must be between 0 and 2
           1,0\\n2,0.5                | ?classes=3 | f: row 2 has the label 0.5; labels must be between 0 and 2
-          1,1\\n2,1                  | ?task=classification | f: column 2 says '1' in every row, which leaves nothing to learn; name another with --target
+          1,1\\n2,1                  | ?task=classification | f: column 2 is '1' in every row, so there is nothing to learn; choose another target column with --target
           1,0\\n2,0\\n3,1\\n4,1\\n5,-1\\n6,1 | | f: row 5 has the label '-1', which no other row has; correct it, or use --task classification if it is a class and --task regression if the target is numeric
           1,a\\n2,b\\n3,bb\\n4,a\\n5,b  |    | f: row 3 has the label 'bb', which no other row has; correct it, or use --task classification if it is a class
           1,0\\n2,0\\n3,1.5\\n4,1\\n5,1  |    | f: row 3 has the target 1.5 where nearly all others are one of 2 integers; correct it, or use --task regression if the target is numeric
@@ -239,7 +239,7 @@ class TableFileTest {
     String text = "a,y\n1.5,2\n2.25,3\n%s,4\n4.5,5\n5.5,6\n6.5,7.5\n7.25,8\n".formatted(slip);
 
     assertThatThrownBy(() -> read(text, ""))
-        .hasMessageStartingWith("f: row 4, column 'a' holds '" + slip + "' where nearly all");
+        .hasMessageStartingWith("f: row 4, column 'a' contains '" + slip + "' where nearly all");
   }
 
   @Test
