@@ -52,7 +52,8 @@ public final class HeapFullException extends DataException {
    * is unknown, so the advice suggests a much larger heap.
    */
   public static String line(OutOfMemoryError full, long heapBytes) {
-    return ("out of memory (%s): increase the heap with %s, use fewer learners or a smaller model, or split the model with --stages")
+    return ("out of memory (%s): increase the heap with %s, use fewer learners or a smaller"
+            + " model, or split the model with --stages")
         .formatted(full.getMessage(), remedy((heapBytes < LARGE ? 4 : 2) * heapBytes));
   }
 

@@ -78,7 +78,8 @@ public final class Models {
       Model model, int stage, int stages, int rows, float[] classWeights) {
     if (!(model instanceof Network network)) {
       throw new IllegalArgumentException(
-          "run.stages = %d needs a model of dense layers, such as mlp:512,512,512: other models cannot be"
+          ("run.stages = %d needs a model of dense layers, such as mlp:512,512,512: other "
+                      + "models cannot be")
                   .formatted(stages)
               + " split into stages");
     }

@@ -38,7 +38,8 @@ public record ModelFinder(Path theta, Optional<Path> description) {
     if (name.endsWith(ONNX)) {
       throw new DataException(
           named
-              + " is an export for other programs: specify its run directory instead, or the archive 'Model for Starling' from the run's page");
+              + " is an export for other programs: specify its run directory instead, or the "
+              + "archive 'Model for Starling' from the run's page");
     }
     return name.endsWith(DESCRIPTION)
         ? new ModelFinder(

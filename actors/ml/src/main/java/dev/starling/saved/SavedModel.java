@@ -76,7 +76,8 @@ public record SavedModel(Path file, ModelDescription description, float[] theta)
     readTheta(theta);
     return new DataException(
         theta
-            + " has no model.json beside it, which describes its parameters: copy the one from the same run there");
+            + " has no model.json beside it, which describes its parameters: copy the one "
+            + "from the same run there");
   }
 
   private static ModelDescription readDescription(Path file) {

@@ -61,7 +61,8 @@ final class ModelsTest {
       value = {
         "linear|10|the model linear is for regression, but the data have 10 classes; use softmax or"
             + " mlp",
-        "logistic|3|the model logistic is a binary classifier, but the number of classes is 3; use softmax",
+        "logistic|3|the model logistic is a binary classifier, but the number of classes is"
+            + " 3; use softmax",
         "softmax|0|the model softmax is a classifier",
         "mlp:2000000000|10|parameters; at most 2147483647 fit",
         "lenet|10|the model lenet expects square greyscale or RGB images; the data have 4",

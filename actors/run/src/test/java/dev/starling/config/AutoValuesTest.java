@@ -90,7 +90,8 @@ class AutoValuesTest {
       delimiter = '§',
       value = {
         "steps.optimizer=adm § steps.optimizer = adm: must be one of sgd, momentum, adam",
-        "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an option; the syntax is ?name=value&name=value",
+        "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an "
+            + "option; the syntax is ?name=value&name=value",
         "steps.size=big § steps.size = big: must be a number, such as 0.3",
         "steps.optimizer=sgd steps.momentum=0.9 § steps.momentum = 0.9 is nothing for"
             + " steps.optimizer = sgd: say momentum there, or nothing",

@@ -167,7 +167,8 @@ class RunOverOwnDataTest {
       assertThat(run.awaitEnd())
           .isEqualTo(
               new RunEvent.Refused(
-                  "node a: its own data (node --data): the table has 64 feature columns, but the run needs 196 (details: error unlike#1 in the log of node a)",
+                  "node a: its own data (node --data): the table has 64 feature columns, "
+                      + "but the run needs 196 (details: error unlike#1 in the log of node a)",
                   true));
     }
   }

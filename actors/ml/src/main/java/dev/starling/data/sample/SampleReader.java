@@ -239,7 +239,8 @@ public final class SampleReader {
     long count = (long) rows * width;
     if (count > Integer.MAX_VALUE - 8) {
       throw new DataException(
-          "%s has %,d samples of %,d features; the training, validation or test set would exceed 2^31 values"
+          ("%s has %,d samples of %,d features; the training, validation or test set would "
+                  + "exceed 2^31 values")
               .formatted(file.name(), rows, width));
     }
     return new float[(int) count];

@@ -54,7 +54,8 @@ public final class HeldOutData {
           throw new DataException(
               "data '"
                   + spec
-                  + "': synthetic data cannot be the held-out set for node-local data; specify a file or folder");
+                  + "': synthetic data cannot be the held-out set for node-local data; "
+                  + "specify a file or folder");
       default -> new HeldOutData(source, ofImages(source, seed));
     };
   }

@@ -98,7 +98,8 @@ final class LabelGuess {
     Labels labels = textual ? words(texts) : wholeNumbers(texts, values);
     if (labels.classes().size() < 2) {
       throw new DataException(
-          "%s: %s is '%s' in every row, so there is nothing to learn; choose another target column with --target"
+          ("%s: %s is '%s' in every row, so there is nothing to learn; choose another target"
+                  + " column with --target")
               .formatted(file, column, labels.classes().get(0)));
     }
     return labels;
@@ -124,7 +125,8 @@ final class LabelGuess {
     }
     if (words > 0 && !classification && isStray(words, all) && values.length > 2) {
       throw new DataException(
-          ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, or use --task classification if it is a class")
+          ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, "
+                  + "or use --task classification if it is a class")
               .formatted(file, texts.line(firstText), texts.category(firstText)));
     }
     return words > 0;
@@ -176,7 +178,8 @@ final class LabelGuess {
     }
     if (stray > 0 && isStray(stray, all)) {
       throw new DataException(
-          ("%s: row %d has the target %s where nearly all others are one of %d integers; correct it, or use --task regression if the target is numeric")
+          ("%s: row %d has the target %s where nearly all others are one of %d integers; "
+                  + "correct it, or use --task regression if the target is numeric")
               .formatted(file, texts.line(firstStray), texts.category(firstStray), count));
     }
     return stray == 0;
@@ -185,7 +188,8 @@ final class LabelGuess {
   private void requireFew(CategoryIndex texts) {
     if (texts.hasOverflowed()) {
       throw new DataException(
-          ("%s: %s has more than %,d distinct labels, the maximum number of classes; choose another target column with --target")
+          ("%s: %s has more than %,d distinct labels, the maximum number of classes; choose "
+                  + "another target column with --target")
               .formatted(file, column, CLASSES_MAX));
     }
   }
@@ -243,7 +247,8 @@ final class LabelGuess {
   private void requireRepeated(CategoryIndex texts, int index, long count, String otherwise) {
     if (count == 1 && !classification) {
       throw new DataException(
-          ("%s: row %d has the label '%s', which no other row has; correct it, or use --task classification if it is a class%s")
+          ("%s: row %d has the label '%s', which no other row has; correct it, or use --task"
+                  + " classification if it is a class%s")
               .formatted(file, texts.line(index), texts.category(index), otherwise));
     }
   }

@@ -143,7 +143,8 @@ final class TableColumns {
 
   private DataException stray(String name, String description, ColumnSurvey cells) {
     return new DataException(
-        ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, or exclude the column with --without '%s'")
+        ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, or "
+                + "exclude the column with --without '%s'")
             .formatted(
                 survey.file().name(), cells.firstTextLine(), description, cells.firstText(), name));
   }
@@ -155,7 +156,8 @@ final class TableColumns {
     }
     if (cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
       notes.add(
-          ("%s has a different value in most rows and may be an identifier: exclude it with --without '%s'")
+          ("%s has a different value in most rows and may be an identifier: exclude it with "
+                  + "--without '%s'")
               .formatted(survey.format().describe(column), name));
     }
     List<String> categories =

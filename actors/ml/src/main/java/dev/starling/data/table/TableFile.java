@@ -72,7 +72,8 @@ public final class TableFile {
   private static void requireColumns(TextFile file, TableFormat format) {
     if (format.columns() < 2) {
       throw new DataException(
-          "%s: rows have one column; at least a feature and a target are needed, separated by commas,"
+          ("%s: rows have one column; at least a feature and a target are needed, separated "
+                      + "by commas,")
                   .formatted(file.name())
               + " semicolons, tabs, | or spaces");
     }
@@ -98,7 +99,8 @@ public final class TableFile {
             .toList();
     if (!withMissingValues.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
       notes.add(
-          "missing values are imputed (median for numeric columns, a separate category for categorical ones): %s"
+          ("missing values are imputed (median for numeric columns, a separate category for "
+                      + "categorical ones): %s")
                   .formatted(
                       TableColumns.counted(
                           survey,

@@ -124,7 +124,8 @@ final class TableSamples implements SampleFile {
     if (firstMissing.isPresent() && missing == TableOptions.Missing.REFUSE) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d, %s has a missing value (use --missing fill to impute it, or --missing drop to skip the row)"
+              ("%s: row %d, %s has a missing value (use --missing fill to impute it, or "
+                      + "--missing drop to skip the row)")
                   .formatted(file.name(), row.line(), firstMissing.get().name())),
           "row %d has a missing value; use --missing fill or drop",
           row.line());

@@ -38,7 +38,8 @@ final class UnknownCategories {
     List<String> lines = new ArrayList<>();
     if (rows > 0) {
       lines.add(
-          "column '%s': %s %s%s, not seen in training and encoded as all zeros; known categories: %s"
+          ("column '%s': %s %s%s, not seen in training and encoded as all zeros; known "
+                  + "categories: %s")
               .formatted(
                   column.name(),
                   rows == 1 ? "1 row contains" : "%,d rows contain".formatted(rows),

@@ -68,9 +68,12 @@ class DataSourcesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "fashon-mini, unknown data 'fashon-mini' (did you mean fashion-mini?): no such file or built-in data set; known: fashion-mini",
-    "digit, unknown data 'digit' (did you mean digits?): no such file or built-in data set; known: fashion-mini",
-    "cvs:a.csv, unknown data 'cvs:a.csv' (did you mean csv?): no such file or built-in data set; known: fashion-mini",
+    "fashon-mini, unknown data 'fashon-mini' (did you mean fashion-mini?): no such file or "
+        + "built-in data set; known: fashion-mini",
+    "digit, unknown data 'digit' (did you mean digits?): no such file or built-in data set;"
+        + " known: fashion-mini",
+    "cvs:a.csv, unknown data 'cvs:a.csv' (did you mean csv?): no such file or built-in data"
+        + " set; known: fashion-mini",
     "dir/prices.csv, unknown data 'dir/prices.csv': no such file or built-in data set; known: ",
     "cifar-10, unknown data 'cifar-10': no such file or built-in data set; known: ",
     "synthetic:sin, unknown synthetic data 'sin' (did you mean sine?); known: linear",

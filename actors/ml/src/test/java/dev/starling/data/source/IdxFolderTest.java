@@ -135,7 +135,8 @@ class IdxFolderTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/t10k-labels-idx1-ubyte has the label 3 in row 2; labels must be between 0 and 2");
+            "small/t10k-labels-idx1-ubyte has the label 3 in row 2; labels must be between "
+                + "0 and 2");
   }
 
   @Test
@@ -145,7 +146,8 @@ class IdxFolderTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/train-labels-idx1-ubyte has the label 77 in row 3 but no label 3; if this is intended, add ?classes=78");
+            "small/train-labels-idx1-ubyte has the label 77 in row 3 but no label 3; if "
+                + "this is intended, add ?classes=78");
   }
 
   @Test
@@ -158,7 +160,8 @@ class IdxFolderTest {
     assertThatThrownBy(() -> DataSources.open("idx:" + folder + "?classes=7", SEED))
         .isInstanceOf(DataException.class)
         .hasMessage(
-            "small/train-labels-idx1-ubyte has the label 7 in row 3; labels must be between 0 and 6");
+            "small/train-labels-idx1-ubyte has the label 7 in row 3; labels must be between"
+                + " 0 and 6");
   }
 
   @Test

@@ -62,7 +62,8 @@ class PredictionInputsTest {
     input.forEach((cells, features) -> {});
     assertThat(input.warnings())
         .containsExactly(
-            "column 'colour': 3 rows contain 'Red', 'blue', not seen in training and encoded as all zeros; known categories: 'red'");
+            "column 'colour': 3 rows contain 'Red', 'blue', not seen in training and "
+                + "encoded as all zeros; known categories: 'red'");
   }
 
   @Test

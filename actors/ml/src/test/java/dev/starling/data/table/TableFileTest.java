@@ -127,7 +127,8 @@ class TableFileTest {
             "column 'y' is the target (choose another with --target)",
             "categorical columns are one-hot encoded; categories: 1 in column 'b'",
             "2 rows were dropped because of a missing target",
-            "missing values are imputed (median for numeric columns, a separate category for categorical ones): 1"
+            "missing values are imputed (median for numeric columns, a separate category "
+                + "for categorical ones): 1"
                 + " in column 'a', 2 in column 'b' (override with --missing drop or refuse)");
   }
 
@@ -153,7 +154,8 @@ class TableFileTest {
     assertThat(read(text, "?missing=drop").decodedTargets()).containsExactly(2.5);
     assertThatThrownBy(() -> read(text, "?missing=refuse"))
         .hasMessage(
-            "f: row 2, a has a missing value (use --missing fill to impute it, or --missing drop to skip the row)");
+            "f: row 2, a has a missing value (use --missing fill to impute it, or --missing"
+                + " drop to skip the row)");
   }
 
   @Test
@@ -185,7 +187,8 @@ class TableFileTest {
 
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
-            "f: more than 100 categories in 'name', 'ticket'; exclude non-categorical columns with --without 'name,ticket'");
+            "f: more than 100 categories in 'name', 'ticket'; exclude non-categorical "
+                + "columns with --without 'name,ticket'");
     assertThat(read(text.toString(), "?without=name,ticket").names()).containsExactly("a");
   }
 
@@ -230,7 +233,8 @@ class TableFileTest {
 
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
-            "f: row 19, column 'age' contains 'x17' where nearly all others are numbers; correct it, or exclude the column with --without 'age'");
+            "f: row 19, column 'age' contains 'x17' where nearly all others are numbers; "
+                + "correct it, or exclude the column with --without 'age'");
   }
 
   @ParameterizedTest
