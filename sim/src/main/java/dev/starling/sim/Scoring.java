@@ -2,15 +2,16 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
-import dev.starling.measure.ModelRanking;
-import dev.starling.measure.WorstModel;
+import dev.starling.measure.ScoredModels;
 import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
-import dev.starling.summary.Spread;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Scores learners on the validation part, in no virtual time. Of many learners a sample is scored
@@ -22,11 +23,6 @@ final class Scoring {
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
-  private final ModelRanking ranking = new ModelRanking();
-
-  private Spread accuracy;
-  private Spread loss;
-  private double consensusRms;
 
   Scoring(
       RunAssembly assembly,
@@ -41,60 +37,26 @@ final class Scoring {
     scored = draw(cluster.size(), most, assembly.description().seed());
   }
 
-  /** Scores the learners as they are now. */
-  void score() {
-    double[] accuracies = new double[scored.length];
-    double[] losses = new double[scored.length];
-    Arrays.fill(accuracies, Double.NaN);
-    Arrays.fill(losses, Double.NaN);
+  /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
+  ScoredModels score() {
+    List<LearnerScore> scores = new ArrayList<>();
     ModelDistance disagreement = new ModelDistance(workspace.parameters());
-    for (int i = 0; i < scored.length; i++) {
-      Learner learner = cluster.learner(scored[i]);
-      if (learner != null && hasModel(learner)) {
-        Evaluation evaluation =
-            workspace.evaluate(models.of(learner), assembly.data().validation());
-        accuracies[i] = evaluation.accuracy();
-        losses[i] = evaluation.loss();
+    for (int id : scored) {
+      Learner learner = cluster.learner(id);
+      if (learner == null) {
+        continue;
+      }
+      boolean isDiverged = learner.state() == LearnerState.QUARANTINED;
+      Evaluation evaluation = new Evaluation(Double.NaN, Double.NaN, 0);
+      if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
+        evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
       }
-      rank(scored[i], learner, accuracies[i], losses[i]);
+      scores.add(
+          new LearnerScore(
+              id, learner.updatesMade(), evaluation.loss(), evaluation.accuracy(), isDiverged));
     }
-    accuracy = Spread.of(accuracies);
-    loss = Spread.of(losses);
-    consensusRms = disagreement.rms();
-  }
-
-  private void rank(int id, Learner learner, double accuracy, double loss) {
-    if (learner == null) {
-      ranking.forget(id);
-    } else {
-      boolean isDiverged = learner.state() == LearnerState.QUARANTINED;
-      ranking.add(id, accuracy, loss, learner.updatesMade(), isDiverged);
-    }
-  }
-
-  private static boolean hasModel(Learner learner) {
-    return learner.state() != LearnerState.QUARANTINED
-        && learner.state() != LearnerState.AWAITING_MODEL;
-  }
-
-  /** Over the last evaluations. */
-  WorstModel worst() {
-    return ranking.worst(assembly.data().validation().size());
-  }
-
-  /** Null for regression, and when nobody has a score. */
-  Spread accuracy() {
-    return accuracy;
-  }
-
-  /** Null when nobody has a score. */
-  Spread loss() {
-    return loss;
-  }
-
-  double consensusRms() {
-    return consensusRms;
+    return new ScoredModels(scores, disagreement.moments());
   }
 
   private static int[] draw(int learners, int most, long seed) {

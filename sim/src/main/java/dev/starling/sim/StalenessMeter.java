@@ -3,13 +3,11 @@ package dev.starling.sim;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.LinkTable;
-import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.StalenessGrid;
-import dev.starling.measure.StalenessSum;
-import dev.starling.measure.StalenessSummary;
+import dev.starling.measure.StalenessPart;
+import dev.starling.measure.SteadyWindow;
 import dev.starling.version.Origins;
 import java.util.function.DoubleUnaryOperator;
 
@@ -23,10 +21,9 @@ final class StalenessMeter {
   private final VirtualCluster cluster;
   private final DoubleUnaryOperator burnInSeconds;
   private final StalenessGrid grid;
+  private final SteadyWindow window = new SteadyWindow();
   private long index;
   private long churnSeen;
-  private CounterSnapshot windowStart;
-  private CounterSnapshot windowEnd;
   private boolean closed;
 
   /**
@@ -82,7 +79,7 @@ final class StalenessMeter {
 
   /** Returns whether the burn-in has ended and the window has begun. */
   boolean isBurnInOver() {
-    return windowStart != null;
+    return window.hasBegun();
   }
 
   /** Returns the traffic and staleness of each link. */
@@ -95,29 +92,24 @@ final class StalenessMeter {
     return closed;
   }
 
-  StalenessSum sum() {
-    return grid.sum();
+  StalenessPart part() {
+    return grid.part();
   }
 
-  StalenessSummary summary() {
-    return grid.summary();
-  }
-
-  MeasuredWindow window(AchievedGossip carried) {
-    return MeasuredWindow.between(windowStart, windowEnd, carried);
+  SteadyWindow window() {
+    return window;
   }
 
   private void noteWindow() {
     CounterSnapshot now = cluster.snapshot();
     long mixed = now.totals().get(LearnerCounter.PUSHES_MIXED);
-    if (windowStart != null) {
-      windowEnd = now;
+    if (window.hasBegun()) {
+      window.extendTo(now);
     } else if (mixed > 0) {
       double gossipRate = mixed / now.learnerSeconds();
       if (now.seconds() > burnInSeconds.applyAsDouble(gossipRate)) {
         grid.measureFrom(index);
-        windowStart = now;
-        windowEnd = now;
+        window.extendTo(now);
       }
     }
   }

@@ -43,7 +43,7 @@ public final class VirtualCluster implements AutoCloseable {
   private final VirtualSlots all;
   private final DeadlineQueue wakes;
   private final PrefetchScheduler prefetcher;
-  private final VirtualMembership membershipEvents;
+  private final VirtualMembership membership;
   private final Checkpoints checkpoints;
   private final TraceHash trace = new TraceHash();
   private final FaultyNetwork network;
@@ -96,9 +96,9 @@ public final class VirtualCluster implements AutoCloseable {
     prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
     Churn churn = new Churn(options.churn(), learners, seed);
     checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
-    membershipEvents = new VirtualMembership(this, slots, source, churn, checkpoints, roster);
+    membership = new VirtualMembership(this, slots, source, churn, checkpoints, roster);
     try {
-      membershipEvents.placeFirst();
+      membership.placeFirst();
       Learner any = slots[roster.live().nextSetBit(0)].learner();
       FrameCut cut =
           new FrameCut(
@@ -128,7 +128,7 @@ public final class VirtualCluster implements AutoCloseable {
   public void start() {
     all.forEachLive(
         learnerSlot -> {
-          membershipEvents.tellWhoIsThere(learnerSlot);
+          membership.tellWhoIsThere(learnerSlot);
           learnerSlot.start(nowNs);
         });
   }
@@ -149,7 +149,7 @@ public final class VirtualCluster implements AutoCloseable {
    * @return whether it halted
    */
   public boolean runUntil(long untilNs) {
-    long churnNs = membershipEvents.nextNs();
+    long churnNs = membership.nextNs();
     while (!isHalted()) {
       long networkNs = network.nextNs();
       long wakeNs = wakes.nextDeadlineNs();
@@ -165,8 +165,8 @@ public final class VirtualCluster implements AutoCloseable {
       nowNs = Math.max(nowNs, nextNs);
       inputs++;
       if (churnNs == nextNs) {
-        membershipEvents.advance(nowNs);
-        churnNs = membershipEvents.nextNs();
+        membership.advance(nowNs);
+        churnNs = membership.nextNs();
       } else if (networkNs == nextNs) {
         network.advance(nowNs);
       } else {
@@ -180,7 +180,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Whether nothing will ever happen again. */
   public boolean isIdle() {
-    return membershipEvents.nextNs() == Long.MAX_VALUE
+    return membership.nextNs() == Long.MAX_VALUE
         && network.nextNs() == Long.MAX_VALUE
         && wakes.isEmpty();
   }
@@ -232,7 +232,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Sum over all learners, those that have gone included. */
   public LearnerCounters counters() {
-    return all.counters(membershipEvents.departed());
+    return all.counters(membership.departed());
   }
 
   /** What each link has carried. */
@@ -251,7 +251,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Who came back, and with what. */
   public ChurnSummary churn() {
-    return membershipEvents.counters();
+    return membership.counters();
   }
 
   /** What became of the pushes. */

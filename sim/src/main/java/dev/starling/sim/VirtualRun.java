@@ -5,11 +5,13 @@ import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
-import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.ModelDistance;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.metrics.RunStatistics;
 import dev.starling.model.Evaluation;
-import dev.starling.run.EarlyStopping;
 import dev.starling.run.LearnerSource;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -20,7 +22,6 @@ import dev.starling.summary.RunMeasurements;
 import dev.starling.version.Version;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -30,19 +31,18 @@ import java.util.stream.Collectors;
  */
 public final class VirtualRun {
   private static final double NANOS = 1e9;
+  private static final String NODE = "virtual";
 
   private final RunAssembly assembly;
   private final RunDescription run;
-  private final EarlyStopping earlyEnd;
+  private final RunStatistics statistics;
   private final VirtualRunListener listener;
   private final Workspace workspace;
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final StalenessMeter meter;
   private final Scoring scoring;
-  private final RowMaker rows;
   private final List<MetricsRow> metrics = new ArrayList<>();
-  private AchievedGossip carried = AchievedGossip.NONE;
 
   private VirtualRun(
       RunAssembly assembly,
@@ -54,7 +54,7 @@ public final class VirtualRun {
     this.models = models;
     this.assembly = assembly;
     this.run = assembly.description();
-    earlyEnd = new EarlyStopping(run.limits());
+    statistics = new RunStatistics(run);
     this.listener = listener;
     this.workspace = workspace;
     this.cluster = cluster;
@@ -65,7 +65,6 @@ public final class VirtualRun {
             run.measuring().gridSeconds(),
             RunLaw.of(run)::burnInSeconds);
     scoring = new Scoring(assembly, workspace, cluster, models, options.evaluatedLearners());
-    rows = new RowMaker(run, cluster, meter, scoring);
   }
 
   /**
@@ -127,13 +126,12 @@ public final class VirtualRun {
 
   /** Adds a row, and tells whether the run is over. */
   private RunEnd measure(boolean halted) {
-    scoring.score();
-    MetricsRow row = rows.next();
+    statistics.add(NODE, scoring.score(), assembly.data().validation().size());
+    RunProgress progress = report(!meter.isClosed());
+    meter.window().sample(progress.carried());
+    MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);
     metrics.add(row);
-    if (meter.isBurnInOver()) {
-      carried = carried.plus(rows.carried());
-    }
-    listener.onLast(rows.last());
+    listener.onLast(progress.stragglers());
     listener.onRow(row, share());
     if (halted) {
       return RunEnd.UPDATES;
@@ -142,14 +140,31 @@ public final class VirtualRun {
     } else if (isStuck()) {
       return RunEnd.DIVERGED;
     }
-    Optional<EarlyStopping.Cause> early =
-        earlyEnd.after(
-            row.accuracy() == null ? Double.NaN : row.accuracy().min(),
-            row.loss() == null ? Double.NaN : row.loss().max());
-    if (early.isPresent()) {
-      return RunEnd.of(early.get());
+    return statistics
+        .earlyStop(progress)
+        .orElseGet(() -> listener.isInterrupted() ? RunEnd.STOPPED : null);
+  }
+
+  /** Reports all learners as those of one node, and returns the aggregate. */
+  private RunProgress report(boolean isSteady) {
+    LearnerGauges gauges = LearnerGauges.NONE;
+    for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
+      Learner learner = cluster.learner(id);
+      long updates = Version.count(learner.versions().own());
+      gauges =
+          gauges.plus(
+              LearnerGauges.of(learner, updates, learner.state() == LearnerState.QUARANTINED));
     }
-    return listener.isInterrupted() ? RunEnd.STOPPED : null;
+    statistics.add(
+        NodeReport.builder(run.id(), NODE, cluster.snapshot(), gauges)
+            .isSteady(isSteady)
+            .burnInOver(meter.isBurnInOver())
+            .staleness(meter.part())
+            .activities(
+                cluster.activities(
+                    id -> run.clock().updateRate() * run.clock().speedOf(id, run.learners())))
+            .build());
+    return statistics.progress();
   }
 
   /** Whether nobody trains, and those that have not finished can be helped by nobody. */
@@ -198,16 +213,8 @@ public final class VirtualRun {
             run,
             exit,
             cluster.nowNs() / NANOS,
-            cluster.snapshot().totals(),
-            results.stream().mapToLong(LearnerResult::updates).min().orElse(0),
-            results.stream().mapToLong(LearnerResult::updates).max().orElse(0),
-            meter.window(carried),
-            meter.summary(),
-            meter.isBurnInOver(),
-            Double.NaN,
-            carried,
-            rows.stalest(),
-            rows.slowest(),
+            report(false),
+            meter.window().measured(),
             meter::links,
             results.stream().map(result -> result.score(result.validation())).toList(),
             results.stream().map(result -> result.score(result.test())).toList(),

@@ -7,7 +7,7 @@
  *     VirtualCluster  the event queue, and a Slot for each learner
  *       FaultyNetwork   carries pushes: Latency, bandwidth, loss, duplication, reordering, partitions
  *       Churn           who comes, goes and slows down, and when the others hear of it
- *     StalenessMeter, Scoring, RowMaker                 the measurements that a cluster reports too
+ *     StalenessMeter, Scoring   measure what a node measures, for the shared RunStatistics
  *   InputRecorder, InputReplay   one learner's inputs, written down and fed to it again
  * </pre>
  *

@@ -80,7 +80,7 @@ final class BowlCluster implements AutoCloseable {
       cluster.runUntil(meter.nextNs());
       meter.record();
     }
-    return meter.summary();
+    return meter.part().summary();
   }
 
   double meanParameter() {

@@ -25,6 +25,27 @@ public record CounterSnapshot(
   public static final CounterSnapshot ZERO =
       new CounterSnapshot(0, 0, 0, CounterTotals.none(), false);
 
+  /** Returns the snapshot of lanes, which keep the two sums among their counters. */
+  public static CounterSnapshot ofLanes(
+      double seconds, CounterTotals totals, boolean excludesEvaluation) {
+    return new CounterSnapshot(
+        seconds,
+        totals.get(LaneCounter.LEARNER_NS) / 1e9,
+        totals.get(LaneCounter.STALENESS_SAMPLE_MILLIS) / 1e3,
+        totals,
+        excludesEvaluation);
+  }
+
+  /** Returns the sum of the snapshots of two nodes, at the later of their times. */
+  public CounterSnapshot plus(CounterSnapshot other) {
+    return new CounterSnapshot(
+        Math.max(seconds, other.seconds),
+        learnerSeconds + other.learnerSeconds,
+        stalenessSampleSum + other.stalenessSampleSum,
+        totals.copy().addAll(other.totals),
+        excludesEvaluation || other.excludesEvaluation);
+  }
+
   /** Returns updates per second and learner; NaN if no time has passed. */
   public double updateRateSince(CounterSnapshot earlier) {
     return rateSince(earlier, LearnerCounter.UPDATES);

@@ -33,7 +33,7 @@ public record MeasuredWindow(
    *
    * @param start null if the burn-in never ended
    */
-  public static MeasuredWindow between(
+  static MeasuredWindow between(
       CounterSnapshot start, CounterSnapshot end, AchievedGossip carried) {
     if (start == null || end.seconds() <= start.seconds()) {
       return NONE;

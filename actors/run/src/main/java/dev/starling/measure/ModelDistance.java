@@ -40,13 +40,20 @@ public final class ModelDistance {
     }
   }
 
-  /** Returns the distance; NaN without models. */
-  public double rms() {
+  /** Returns the moments of the models added so far. */
+  public ModelMoments moments() {
+    double[] means = new double[sums.length];
     double variance = 0;
     for (int i = 0; i < sums.length; i++) {
       double mean = sums[i] / models;
+      means[i] = first[i] + mean;
       variance += Math.max(0, squares[i] / models - mean * mean);
     }
-    return models == 0 ? Double.NaN : Math.sqrt(variance / Math.max(1, sums.length));
+    return models == 0 ? ModelMoments.NONE : new ModelMoments(models, means, variance);
+  }
+
+  /** Returns the distance; NaN without models. */
+  public double rms() {
+    return moments().rms();
   }
 }

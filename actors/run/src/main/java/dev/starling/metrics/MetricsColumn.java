@@ -3,8 +3,12 @@ package dev.starling.metrics;
 import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
+import dev.starling.measure.Lateness;
+import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessSummary;
+import dev.starling.summary.LatenessMillis;
 import dev.starling.summary.Spread;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -14,97 +18,100 @@ import java.util.function.Function;
  */
 @SuppressWarnings("ImmutableEnumChecker") // The functions hold no state.
 public enum MetricsColumn {
-  SECONDS("seconds", "s", "run time of the sample", Kind.REAL, MetricsSample::seconds),
+  SECONDS("seconds", "s", "run time of the sample", Kind.REAL, always(RunProgress::elapsedSeconds)),
   UPDATES_MEAN(
       "updatesMean",
       "updates",
       "updates per learner, mean over learners",
       Kind.REAL,
-      MetricsSample::updatesMean),
+      always(RunProgress::updatesMean)),
   UPDATES_MIN(
       "updatesMin",
       "updates",
       "updates of the slowest learner",
       Kind.WHOLE,
-      MetricsSample::updatesMin),
+      always(RunProgress::updatesMin)),
   UPDATES_MAX(
       "updatesMax",
       "updates",
       "updates of the fastest learner",
       Kind.WHOLE,
-      MetricsSample::updatesMax),
+      always(RunProgress::updatesMax)),
   UPDATE_RATE(
       "updateRate",
       "updates/s",
       "updates per second of one learner since the last row, mean",
       Kind.INTERVAL,
-      MetricsSample::updateRate),
+      always(RunProgress::updateRate)),
   LATE_MS_P99(
       "lateMsP99",
       "ms",
       "how late updates end on a paced clock, 99th percentile",
       Kind.REAL,
-      sample -> sample.realTime().updateLateMsP99()),
+      sample ->
+          sample.isPaced()
+              ? p99Millis(sample.progress().updateLateness(), sample.progress())
+              : null),
   SLOWEST_LEARNER(
       "slowestLearner",
       "learner",
       "the learner with the fewest updates",
       Kind.WHOLE,
-      sample -> sample.slowest().isKnown() ? sample.slowest().learner() : null),
+      always(now -> now.slowest().isKnown() ? now.slowest().learner() : null)),
   ACCURACY_MIN(
       "accuracyMin",
       "share",
       "validation accuracy of the worst learner",
       Kind.REAL,
-      spread(MetricsSample::accuracy, Spread::min)),
+      always(RunProgress::accuracyMin)),
   ACCURACY_MEDIAN(
       "accuracyMedian",
       "share",
       "validation accuracy, median over learners",
       Kind.REAL,
-      spread(MetricsSample::accuracy, Spread::median)),
+      always(RunProgress::accuracyMedian)),
   ACCURACY_MAX(
       "accuracyMax",
       "share",
       "validation accuracy of the best learner",
       Kind.REAL,
-      spread(MetricsSample::accuracy, Spread::max)),
+      always(RunProgress::accuracyMax)),
   LOSS_MIN(
       "lossMin",
       "loss",
       "validation loss of the best learner",
       Kind.REAL,
-      spread(MetricsSample::loss, Spread::min)),
+      always(RunProgress::lossMin)),
   LOSS_MEDIAN(
       "lossMedian",
       "loss",
       "validation loss, median over learners",
       Kind.REAL,
-      spread(MetricsSample::loss, Spread::median)),
+      always(RunProgress::lossMedian)),
   LOSS_MAX(
       "lossMax",
       "loss",
       "validation loss of the worst learner",
       Kind.REAL,
-      spread(MetricsSample::loss, Spread::max)),
+      always(RunProgress::lossMax)),
   CONSENSUS_RMS(
       "consensusRms",
       "parameter",
       "root mean square distance of the learners' parameters to the mean model",
       Kind.REAL,
-      MetricsSample::consensusRms),
+      always(RunProgress::consensusRms)),
   STALENESS_MEAN(
       "stalenessMean",
       "updates",
       "exact staleness, mean over ordered pairs of learners",
       Kind.REAL,
-      staleness(sample -> sample.staleness().latestMean())),
+      staleness(now -> now.staleness().latestMean())),
   STALENESS_P99(
       "stalenessP99",
       "updates",
       "exact staleness, 99th percentile over pairs",
       Kind.REAL,
-      staleness(sample -> sample.staleness().latestP99())),
+      staleness(now -> now.staleness().latestP99())),
   STALENESS_MAX(
       "stalenessMax",
       "updates",
@@ -116,19 +123,19 @@ public enum MetricsColumn {
       "updates",
       "mean of the learners' own samples since the last row",
       Kind.INTERVAL,
-      staleness(MetricsSample::stalenessLocal)),
+      staleness(RunProgress::stalenessLocal)),
   STALENESS_LAW(
       "stalenessLaw",
       "updates",
       "what the law r H(n-1) / lambda gives for the achieved rates",
       Kind.INTERVAL,
-      staleness(MetricsSample::stalenessLaw)),
+      staleness(RunProgress::stalenessLaw)),
   STALENESS_RECENT(
       "stalenessRecent",
       "updates",
       "exact staleness, mean over pairs and over the grid since the last row",
       Kind.INTERVAL,
-      staleness(MetricsSample::stalenessRecent)),
+      staleness(RunProgress::stalenessRecent)),
   PAIRS_NEVER_HEARD(
       "pairsNeverHeard",
       "pairs",
@@ -140,33 +147,32 @@ public enum MetricsColumn {
       "ms",
       "age of the newest update that a holder knows, mean over pairs that have heard",
       Kind.REAL,
-      staleness(sample -> sample.staleness().age().latestMean() / 1e6)),
+      staleness(now -> now.staleness().age().latestMean() / 1e6)),
   STALEST_LEARNER(
       "stalestLearner",
       "learner",
       "the learner that is stalest as a holder, since the burn-in",
       Kind.WHOLE,
       staleness(
-          sample ->
-              Double.isFinite(sample.stalest().staleness()) ? sample.stalest().learner() : null)),
+          now -> Double.isFinite(now.stalest().staleness()) ? now.stalest().learner() : null)),
   STALEST_MEAN(
       "stalestMean",
       "updates",
       "mean exact staleness of that learner since the burn-in",
       Kind.REAL,
-      staleness(sample -> sample.stalest().staleness())),
+      staleness(now -> now.stalest().staleness())),
   GOSSIP_RATE(
       "gossipRate",
       "pushes/s",
       "lambda achieved: pushes mixed whole per second of one learner",
       Kind.INTERVAL,
-      gossip(MetricsSample::gossipRate)),
+      gossip(RunProgress::gossipRate)),
   GOSSIP_REQUIRED(
       "gossipRequired",
       "pushes/s",
       "lambda that the law asks for the staleness target",
       Kind.INTERVAL,
-      gossip(MetricsSample::gossipRateRequired)),
+      gossip(RunProgress::gossipRateRequired)),
   GOSSIP_BYTES(
       "gossipBytes",
       "bytes",
@@ -196,7 +202,7 @@ public enum MetricsColumn {
       "pushes",
       "pushes sent but not received, those in flight included, since the start",
       Kind.WHOLE,
-      gossip(sample -> sample.totals().pushesLost())),
+      gossip(now -> now.totals().pushesLost())),
   PUSHES_BUSY(
       "pushesBusy",
       "ticks",
@@ -208,61 +214,61 @@ public enum MetricsColumn {
       "frames",
       "frames dropped since the start",
       Kind.WHOLE,
-      gossip(sample -> sample.totals().droppedFrames())),
+      gossip(now -> now.totals().droppedFrames())),
   TICK_LATE_MS_P99(
       "gossipLateMsP99",
       "ms",
       "how late gossip ticks run, 99th percentile",
       Kind.REAL,
-      gossip(sample -> sample.realTime().pushLateMsP99())),
+      gossip(now -> p99Millis(now.tickLateness(), now))),
   CLAMPED_SHARE(
       "clampedShare",
       "share",
       "share of the learners whose pushes link or lane hold back now",
       Kind.REAL,
-      gossip(sample -> sample.carried().clampedShare())),
+      gossip(now -> now.carried().clampedShare())),
   CARRIED_RATE(
       "carriedRate",
       "pushes/s",
       "lambda that link and lane carry now, mean over learners",
       Kind.REAL,
-      gossip(sample -> sample.carried().rate())),
+      gossip(now -> now.carried().rate())),
   PREDICTED_STALENESS(
       "predictedStaleness",
       "updates",
       "staleness that the carried rate will give, as the learners predict it",
       Kind.REAL,
-      gossip(sample -> sample.carried().predictedStaleness())),
+      gossip(now -> now.carried().predictedStaleness())),
   LANE_BUSY_MIN(
       "laneBusyMin",
       "share",
       "share of its time that the idlest lane of any node has worked so far",
       Kind.REAL,
-      spread(sample -> sample.realTime().laneBusy(), Spread::min)),
+      laneBusy(Spread::min)),
   LANE_BUSY_MEDIAN(
       "laneBusyMedian",
       "share",
       "share of its time that a lane has worked so far, median over the lanes of all nodes",
       Kind.REAL,
-      spread(sample -> sample.realTime().laneBusy(), Spread::median)),
+      laneBusy(Spread::median)),
   LANE_BUSY_MAX(
       "laneBusyMax",
       "share",
       "share of its time that the busiest lane of any node has worked so far",
       Kind.REAL,
-      spread(sample -> sample.realTime().laneBusy(), Spread::max)),
+      laneBusy(Spread::max)),
   HEAP_MEGABYTES(
       "heapMegabytes",
       "1e6 bytes",
       "heap in use by the JVM that wrote the row, garbage included",
       Kind.REAL,
-      sample -> sample.realTime().memory().heapMegabytes()),
+      sample -> sample.memory().heapMegabytes()),
   RESIDENT_MEGABYTES(
       "residentMegabytes",
       "1e6 bytes",
       "resident memory of that process, parameters and mapped logs included",
       Kind.REAL,
-      sample -> sample.realTime().memory().residentMegabytes());
+      sample -> sample.memory().residentMegabytes());
 
   /** The type of a column's cells. */
   enum Kind {
@@ -322,28 +328,37 @@ public enum MetricsColumn {
     }
   }
 
-  private static Function<MetricsSample, Number> staleness(Function<MetricsSample, Number> value) {
-    return sample -> sample.staleness() == null ? null : value.apply(sample);
+  private static Function<MetricsSample, Number> always(Function<RunProgress, Number> value) {
+    return sample -> value.apply(sample.progress());
+  }
+
+  /** Leaves the cell empty for a single learner. */
+  private static Function<MetricsSample, Number> staleness(Function<RunProgress, Number> value) {
+    return sample -> sample.hasPeers() ? value.apply(sample.progress()) : null;
   }
 
   /** Leaves the cell empty until staleness has been measured at one instant. */
   private static Function<MetricsSample, Number> latestInstant(
       Function<StalenessSummary, Number> value) {
     return staleness(
-        sample ->
-            Double.isNaN(sample.staleness().latestMean()) ? null : value.apply(sample.staleness()));
+        now -> Double.isNaN(now.staleness().latestMean()) ? null : value.apply(now.staleness()));
   }
 
-  private static Function<MetricsSample, Number> gossip(Function<MetricsSample, Number> value) {
-    return sample -> sample.gossips() ? value.apply(sample) : null;
+  /** Leaves the cell empty in a run without gossip. */
+  private static Function<MetricsSample, Number> gossip(Function<RunProgress, Number> value) {
+    return sample -> sample.gossips() ? value.apply(sample.progress()) : null;
   }
 
   private static Function<MetricsSample, Number> gossipTotal(Counter counter) {
-    return gossip(sample -> sample.totals().get(counter));
+    return gossip(now -> now.totals().get(counter));
   }
 
-  private static Function<MetricsSample, Number> spread(
-      Function<MetricsSample, Spread> section, Function<Spread, Number> value) {
-    return sample -> section.apply(sample) == null ? null : value.apply(section.apply(sample));
+  private static Function<MetricsSample, Number> laneBusy(Function<Spread, Number> value) {
+    return always(now -> Optional.ofNullable(Spread.of(now.laneBusy())).map(value).orElse(null));
+  }
+
+  /** Returns null without lanes, as in the simulator, where nothing can be late. */
+  private static Double p99Millis(Lateness lateness, RunProgress now) {
+    return now.lanes() == 0 ? null : LatenessMillis.of(lateness).p99();
   }
 }

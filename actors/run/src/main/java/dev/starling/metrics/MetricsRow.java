@@ -1,5 +1,8 @@
 package dev.starling.metrics;
 
+import dev.starling.measure.RunProgress;
+import dev.starling.run.RunDescription;
+import dev.starling.run.RunLaw;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.Spread;
 import java.util.Collections;
@@ -37,8 +40,19 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     }
   }
 
-  /** Returns the row that both hosts write for a sample. */
-  public static MetricsRow of(MetricsSample sample) {
+  /** Returns the row that both hosts write for a progress. */
+  public static MetricsRow of(RunProgress progress, RunDescription run, Memory memory) {
+    boolean gossips = RunLaw.of(run).gossips();
+    return of(
+        new MetricsSample(progress, run.learners() > 1, gossips, run.clock().isPaced(), memory));
+  }
+
+  /** Returns the row of a run whose description is unknown, except for its number of learners. */
+  public static MetricsRow of(RunProgress progress, int learners, Memory memory) {
+    return of(new MetricsSample(progress, learners > 1, learners > 1, false, memory));
+  }
+
+  private static MetricsRow of(MetricsSample sample) {
     Map<MetricsColumn, Number> cells = new EnumMap<>(MetricsColumn.class);
     for (MetricsColumn column : MetricsColumn.values()) {
       cells.put(column, column.of(sample));
@@ -265,5 +279,8 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
    * @param residentMegabytes resident set size: heap, parameters and mapped logs; null if the
    *     operating system does not report it
    */
-  public record Memory(Double heapMegabytes, Double residentMegabytes) {}
+  public record Memory(Double heapMegabytes, Double residentMegabytes) {
+    /** The empty cells of a simulation. */
+    public static final Memory NONE = new Memory(null, null);
+  }
 }

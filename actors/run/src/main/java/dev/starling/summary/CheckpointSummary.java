@@ -1,5 +1,8 @@
 package dev.starling.summary;
 
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+
 /**
  * What the checkpoints of a run cost. Immutable.
  *
@@ -11,9 +14,22 @@ package dev.starling.summary;
  */
 public record CheckpointSummary(
     long saved, Double bytes, Double laneMicros, long skipped, long failed) {
+  private static final double NS_PER_MICRO = 1e3;
+
   /** Drops what is not finite. */
   public CheckpointSummary {
     bytes = Finite.orNull(bytes);
     laneMicros = Finite.orNull(laneMicros);
+  }
+
+  static CheckpointSummary of(RunMeasurements measured) {
+    CounterTotals totals = measured.totals();
+    long taken = totals.get(LaneCounter.CHECKPOINTS);
+    return new CheckpointSummary(
+        taken,
+        totals.get(LaneCounter.CHECKPOINT_BYTES) / (double) taken,
+        totals.get(LaneCounter.CHECKPOINT_NS) / NS_PER_MICRO / taken,
+        totals.get(LaneCounter.CHECKPOINTS_SKIPPED),
+        totals.get(LaneCounter.CHECKPOINTS_FAILED));
   }
 }

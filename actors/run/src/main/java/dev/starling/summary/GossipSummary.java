@@ -1,6 +1,12 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.MeasuredWindow;
+import dev.starling.run.RunDescription;
+import dev.starling.run.RunLaw;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,5 +61,28 @@ public record GossipSummary(
   /** Frames dropped for whatever reason. */
   public long droppedFrames() {
     return dropped.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  static GossipSummary of(RunMeasurements measured) {
+    RunDescription run = measured.run();
+    RunLaw law = RunLaw.of(run);
+    CounterTotals totals = measured.totals();
+    MeasuredWindow window = measured.window();
+    boolean hasConfiguredRate = run.gossip().isFixedRate() && !run.gossip().isByUpdates();
+    return new GossipSummary(
+        measured.gossipRate(),
+        hasConfiguredRate ? run.gossip().rate() : null,
+        law.requiredGossipRate(measured.updateRate()),
+        totals.get(LearnerCounter.PUSHES_SENT),
+        totals.get(LearnerCounter.PUSHES_MIXED),
+        totals.get(LearnerCounter.PUSHES_PARTIAL),
+        totals.pushesLost(),
+        totals.get(LearnerCounter.PUSHES_BUSY),
+        totals.droppedByReason(),
+        totals.get(LaneCounter.BYTES_SENT),
+        measured.host().isRealTime() ? LatenessMillis.of(measured.last().tickLateness()) : null,
+        Clamp.everHeld(window.isEmpty() ? measured.last().carried() : window.carried()),
+        Packing.of(
+            totals.get(LearnerCounter.PUSHES_PACKED), totals.get(LearnerCounter.UPDATES_SLOWED)));
   }
 }

@@ -1,5 +1,10 @@
 package dev.starling.summary;
 
+import dev.starling.measure.MeasuredWindow;
+import dev.starling.measure.StalenessSummary;
+import dev.starling.run.RunDescription;
+import dev.starling.run.RunLaw;
+
 /**
  * Staleness in updates: the time average over ordered pairs of learners after the burn-in.
  *
@@ -40,6 +45,14 @@ public record MeasuredStaleness(
     Long neverHeard,
     InformationAge age,
     LaggingLearner stalest) {
+  /** With fewer updates per learner in the window, staleness is flagged as {@code tooShort}. */
+  private static final double ENOUGH_UPDATES = 500;
+
+  /** Above this ratio of the fastest to the slowest learner, the prediction is an upper bound. */
+  private static final double EVEN_RATES = 1.05;
+
+  private static final double NS_PER_SECOND = 1e9;
+
   /** Drops what is not finite, and a {@code tooShort} that is false. */
   public MeasuredStaleness {
     mean = Finite.orNull(mean);
@@ -56,5 +69,33 @@ public record MeasuredStaleness(
     local = Finite.orNull(local);
     tooShort = Boolean.TRUE.equals(tooShort) ? Boolean.TRUE : null;
     neverHeard = coverage == null ? null : neverHeard;
+  }
+
+  static MeasuredStaleness of(RunMeasurements measured) {
+    RunDescription run = measured.run();
+    RunLaw law = RunLaw.of(run);
+    MeasuredWindow window = measured.window();
+    StalenessSummary exact = measured.staleness();
+    boolean ratesDiffer =
+        run.clock().speeds().stream().distinct().count() > 1
+            || measured.last().updatesMax() > EVEN_RATES * measured.last().updatesMin();
+    return new MeasuredStaleness(
+        exact.mean(),
+        exact.standardError(),
+        exact.p50(),
+        exact.p99(),
+        exact.rows() == 0 ? null : (Double) (double) exact.max(),
+        exact.worstHolder(),
+        law.staleness(measured.updateRate(), measured.gossipRate()),
+        ratesDiffer,
+        run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
+        exact.coverage(),
+        exact.windowNs() / NS_PER_SECOND,
+        window.isEmpty() ? measured.last().stalenessLocal() : window.stalenessLocal(),
+        !measured.last().burnInOver() || window.updatesPerLearner() < ENOUGH_UPDATES,
+        exact.neverHeard(),
+        InformationAge.of(
+            exact.age(), law.staleness(1, measured.gossipRate()), run.measuring().gridSeconds()),
+        LaggingLearner.of(measured.last().stalest()));
   }
 }

@@ -1,5 +1,7 @@
 package dev.starling.summary;
 
+import dev.starling.measure.NodeMemory;
+
 /**
  * Memory that the run took on its nodes, measured: at its end less what was taken when its data had
  * been loaded and no learner was there yet.
@@ -18,4 +20,18 @@ public record MemorySummary(
     double logBytesPerLearner,
     long heapBytes,
     long offHeapBytes,
-    long logBytes) {}
+    long logBytes) {
+
+  /** Returns null if no node has measured its memory. */
+  static MemorySummary of(NodeMemory taken, double learners) {
+    return taken.equals(NodeMemory.NONE)
+        ? null
+        : new MemorySummary(
+            taken.heapBytes() == 0 ? null : (Double) (taken.heapBytes() / learners),
+            taken.offHeapBytes() / learners,
+            taken.logBytes() / learners,
+            taken.heapBytes(),
+            taken.offHeapBytes(),
+            taken.logBytes());
+  }
+}

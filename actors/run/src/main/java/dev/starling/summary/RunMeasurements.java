@@ -1,12 +1,12 @@
 package dev.starling.summary;
 
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LinkTable;
 import dev.starling.measure.MeasuredWindow;
+import dev.starling.measure.NodeOutages;
+import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
 import java.util.List;
@@ -19,15 +19,8 @@ import java.util.function.Supplier;
  * {@link RunSummariser} derives the summary from them.
  *
  * @param seconds run time, in the host's time
- * @param totals counts of all learners and lanes, including those that have left
- * @param updatesMin updates of the slowest learner
- * @param updatesMax updates of the fastest learner
- * @param staleness exact staleness within the window; over the whole run if the window is empty
- * @param isBurnInOver whether {@code staleness} leaves out the burn-in on every node
- * @param stalenessLocal used in place of the window's value if the window is empty; NaN if unknown
- * @param carried used in place of the window's value if the window is empty
- * @param stalest the stalest learner while all learners were training
- * @param slowest the slowest learner while all learners were training
+ * @param last the progress after the clocks have stopped
+ * @param window the steady-state part of the run; empty if the run was too short
  * @param links builds the table of traffic and staleness per link, which is large
  * @param validation scores of the learners present at the end, by ascending id
  * @param test scores of the same learners on the test set
@@ -38,16 +31,8 @@ public record RunMeasurements(
     RunDescription run,
     RunEnd end,
     double seconds,
-    CounterTotals totals,
-    long updatesMin,
-    long updatesMax,
+    RunProgress last,
     MeasuredWindow window,
-    StalenessSummary staleness,
-    boolean isBurnInOver,
-    double stalenessLocal,
-    AchievedGossip carried,
-    LearnerDiagnosis stalest,
-    LearnerDiagnosis slowest,
     Supplier<LinkTable> links,
     List<LearnerScore> validation,
     List<LearnerScore> test,
@@ -59,6 +44,16 @@ public record RunMeasurements(
     validation = List.copyOf(validation);
     test = List.copyOf(test);
     finished = Set.copyOf(finished);
+  }
+
+  /** Returns the counts of all learners and lanes, including those that have left. */
+  public CounterTotals totals() {
+    return last.totals();
+  }
+
+  /** Returns exact staleness after the burn-in, or else over the whole run. */
+  public StalenessSummary staleness() {
+    return last.staleness();
   }
 
   /** Returns updates per second and learner in the window, or else over the whole run. */
@@ -84,7 +79,7 @@ public record RunMeasurements(
   }
 
   private double overallRate(LearnerCounter counter) {
-    return totals.get(counter) / (seconds * run.learners());
+    return totals().get(counter) / (seconds * run.learners());
   }
 
   /**
@@ -93,28 +88,21 @@ public record RunMeasurements(
    *
    * @param name {@code cluster} or {@code virtual}
    * @param nodeOfLearner HOST:PORT by learner id; empty if the run had a single node
-   * @param lanes worker threads of all nodes; 0 in the simulator
    */
   public record Host(
       String name,
-      int nodes,
       Map<Integer, String> nodeOfLearner,
-      int lanes,
-      LatenessMillis updateLateness,
-      LatenessMillis pushLateness,
-      MemorySummary memory,
       ChurnSummary churn,
-      List<DepartureSummary> departures,
-      List<ArrivalSummary> arrivals,
+      List<NodeDeparture> departures,
+      List<NodeArrival> arrivals,
       ReturnsSummary returns,
-      List<OutageSummary> outages,
+      List<NodeOutages> outages,
       UnlistedEvents unlisted) {
 
-    /** Returns the simulator's part, which has no threads, memory or nodes to report. */
+    /** Returns the simulator's part, which has no nodes to report. */
     public static Host virtual(ChurnSummary churn) {
       ChurnSummary section = churn.departures() == 0 ? null : churn;
-      return new Host(
-          "virtual", 1, Map.of(), 0, null, null, null, section, null, null, null, null, null);
+      return new Host("virtual", Map.of(), section, null, null, null, null, null);
     }
 
     /** Returns whether the run took place in real time. */

@@ -2,11 +2,7 @@ package dev.starling.summary;
 
 import dev.starling.baseline.Baselines;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
-import dev.starling.measure.MeasuredWindow;
-import dev.starling.measure.StalenessSummary;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import java.util.Arrays;
@@ -14,31 +10,18 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Derives the keys of {@code summary.json} from a {@link RunMeasurements}. Both hosts use this
- * class, so each key has one definition. Diverged learners are left out of accuracy and loss.
+ * class, so each key has one definition. The keys of a section are derived in that section's
+ * record, such as {@link GossipSummary#of}. Diverged learners are left out of accuracy and loss.
  */
 public final class RunSummariser {
-  /** With fewer updates per learner in the window, staleness is flagged as {@code tooShort}. */
-  private static final double ENOUGH_UPDATES = 500;
-
-  /** Above this ratio of the fastest to the slowest learner, the prediction is an upper bound. */
-  private static final double EVEN_RATES = 1.05;
-
-  private static final double NS_PER_SECOND = 1e9;
-  private static final double NS_PER_MICRO = 1e3;
 
   private final RunMeasurements measured;
   private final RunDescription run;
-  private final RunLaw law;
-  private final CounterTotals totals;
-  private final MeasuredWindow window;
   private final RunMeasurements.Host host;
 
   private RunSummariser(RunMeasurements measured) {
     this.measured = measured;
     run = measured.run();
-    law = RunLaw.of(run);
-    totals = measured.totals();
-    window = measured.window();
     host = measured.host();
   }
 
@@ -61,13 +44,14 @@ public final class RunSummariser {
         .consensus(new ConsensusSummary(measured.consensusRms()))
         .stages(stages())
         .bounds(BaselineSummary.of(baselines))
-        .updates(updates())
-        .gossip(law.gossips() ? gossip() : null)
-        .staleness(measured.hasStaleness() ? staleness() : null)
+        .updates(UpdateSummary.of(measured))
+        .gossip(RunLaw.of(run).gossips() ? GossipSummary.of(measured) : null)
+        .staleness(measured.hasStaleness() ? MeasuredStaleness.of(measured) : null)
         .divergence(divergence())
-        .lanes(host.isRealTime() && !window.isEmpty() ? lanes() : null)
-        .checkpoints(host.isRealTime() && run.checkpoints().isOn() ? checkpoints() : null)
-        .memory(host.memory())
+        .lanes(host.isRealTime() && !measured.window().isEmpty() ? LaneShares.of(measured) : null)
+        .checkpoints(
+            host.isRealTime() && run.checkpoints().isOn() ? CheckpointSummary.of(measured) : null)
+        .memory(MemorySummary.of(measured.last().memory(), run.learners()))
         .churn(host.churn())
         .departures(host.departures())
         .arrivals(host.arrivals())
@@ -84,9 +68,9 @@ public final class RunSummariser {
         version,
         host.name(),
         run.learners(),
-        host.nodes(),
+        measured.last().nodes(),
         measured.seconds(),
-        measured.updatesMin(),
+        measured.last().updatesMin(),
         measured.end().word(),
         run.data().source(),
         run.model(),
@@ -113,78 +97,6 @@ public final class RunSummariser {
     return StagesSummary.of(run.stages(), delays);
   }
 
-  private UpdateSummary updates() {
-    // The updates that a node made between its last report and its loss are not in the totals, but
-    // may survive in the learners' own counts.
-    long ofLearners = measured.validation().stream().mapToLong(LearnerScore::updates).sum();
-    LatenessMillis lateness = host.updateLateness();
-    return new UpdateSummary(
-        Math.max(totals.get(LearnerCounter.UPDATES), ofLearners),
-        measured.updateRate(),
-        configuredUpdateRate(),
-        lateness == null ? null : (Double) lateness.p99(),
-        lateness,
-        LaggingLearner.of(measured.slowest()));
-  }
-
-  /**
-   * Returns the mean rate of the paced clocks; null if they are not paced or their rates change.
-   */
-  private Double configuredUpdateRate() {
-    if (!run.clock().isPaced() || run.churn().changesSpeeds()) {
-      return null;
-    }
-    double sum = 0;
-    for (int learner = 0; learner < run.learners(); learner++) {
-      sum += run.clock().speedOf(learner, run.learners());
-    }
-    return run.clock().updateRate() * sum / run.learners();
-  }
-
-  private GossipSummary gossip() {
-    boolean hasConfiguredRate = run.gossip().isFixedRate() && !run.gossip().isByUpdates();
-    return new GossipSummary(
-        measured.gossipRate(),
-        hasConfiguredRate ? run.gossip().rate() : null,
-        law.requiredGossipRate(measured.updateRate()),
-        totals.get(LearnerCounter.PUSHES_SENT),
-        totals.get(LearnerCounter.PUSHES_MIXED),
-        totals.get(LearnerCounter.PUSHES_PARTIAL),
-        totals.pushesLost(),
-        totals.get(LearnerCounter.PUSHES_BUSY),
-        totals.droppedByReason(),
-        totals.get(LaneCounter.BYTES_SENT),
-        host.pushLateness(),
-        Clamp.everHeld(window.isEmpty() ? measured.carried() : window.carried()),
-        Packing.of(
-            totals.get(LearnerCounter.PUSHES_PACKED), totals.get(LearnerCounter.UPDATES_SLOWED)));
-  }
-
-  private MeasuredStaleness staleness() {
-    StalenessSummary exact = measured.staleness();
-    boolean ratesDiffer =
-        run.clock().speeds().stream().distinct().count() > 1
-            || measured.updatesMax() > EVEN_RATES * measured.updatesMin();
-    return new MeasuredStaleness(
-        exact.mean(),
-        exact.standardError(),
-        exact.p50(),
-        exact.p99(),
-        exact.rows() == 0 ? null : (Double) (double) exact.max(),
-        exact.worstHolder(),
-        law.staleness(measured.updateRate(), measured.gossipRate()),
-        ratesDiffer,
-        run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
-        exact.coverage(),
-        exact.windowNs() / NS_PER_SECOND,
-        window.isEmpty() ? measured.stalenessLocal() : window.stalenessLocal(),
-        !measured.isBurnInOver() || window.updatesPerLearner() < ENOUGH_UPDATES,
-        exact.neverHeard(),
-        InformationAge.of(
-            exact.age(), law.staleness(1, measured.gossipRate()), run.measuring().gridSeconds()),
-        LaggingLearner.of(measured.stalest()));
-  }
-
   private DivergenceSummary divergence() {
     return DivergenceSummary.of(
         measured.test().stream()
@@ -192,30 +104,6 @@ public final class RunSummariser {
             .map(LearnerScore::learner)
             .map(id -> new DivergenceSummary.Diverged(id, host.nodeOfLearner().get(id)))
             .toList(),
-        totals.get(LearnerCounter.QUARANTINES));
-  }
-
-  private LaneShares lanes() {
-    return new LaneShares(
-        host.lanes(),
-        laneShare(LaneCounter.STEP_NS),
-        laneShare(LaneCounter.POLL_NS),
-        laneShare(LaneCounter.SEND_NS),
-        laneShare(LaneCounter.EVALUATION_NS),
-        laneShare(LaneCounter.IDLE_NS) + laneShare(LaneCounter.HELD_BACK_NS));
-  }
-
-  private double laneShare(LaneCounter timeNs) {
-    return window.totals().get(timeNs) / (double) window.totals().get(LaneCounter.LANE_NS);
-  }
-
-  private CheckpointSummary checkpoints() {
-    long taken = totals.get(LaneCounter.CHECKPOINTS);
-    return new CheckpointSummary(
-        taken,
-        totals.get(LaneCounter.CHECKPOINT_BYTES) / (double) taken,
-        totals.get(LaneCounter.CHECKPOINT_NS) / NS_PER_MICRO / taken,
-        totals.get(LaneCounter.CHECKPOINTS_SKIPPED),
-        totals.get(LaneCounter.CHECKPOINTS_FAILED));
+        measured.totals().get(LearnerCounter.QUARANTINES));
   }
 }

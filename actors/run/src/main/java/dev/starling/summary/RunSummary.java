@@ -1,5 +1,7 @@
 package dev.starling.summary;
 
+import dev.starling.measure.NodeOutages;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -54,6 +56,7 @@ import java.util.Objects;
  * @param unlisted how many more departures, arrivals and outages there were; null when none
  * @param stages of the model; null where each learner holds all of it
  */
+@RecordBuilder
 public record RunSummary(
     RunIdentity run,
     List<Problem> problems,
@@ -76,10 +79,10 @@ public record RunSummary(
     LaneShares lanes,
     CheckpointSummary checkpoints,
     ResumeSummary resumed,
-    List<DepartureSummary> departures,
-    List<ArrivalSummary> arrivals,
+    List<NodeDeparture> departures,
+    List<NodeArrival> arrivals,
     ReturnsSummary returns,
-    List<OutageSummary> outages,
+    List<NodeOutages> outages,
     UnlistedEvents unlisted,
     StagesSummary stages) {
 
@@ -94,38 +97,12 @@ public record RunSummary(
 
   /** Begins with what ran; all else is absent until it is given. */
   public static RunSummaryBuilder builder(RunIdentity run) {
-    return new RunSummaryBuilder(run);
+    return RunSummaryBuilder.builder().run(run);
   }
 
   /** Begins with all that this one has. */
   public RunSummaryBuilder toBuilder() {
-    return new RunSummaryBuilder(run)
-        .problems(problems)
-        .target(target)
-        .accuracy(accuracy)
-        .loss(loss)
-        .rmse(rmse)
-        .r2(r2)
-        .classes(classes)
-        .fit(fit)
-        .consensus(consensus)
-        .bounds(bounds)
-        .updates(updates)
-        .gossip(gossip)
-        .staleness(staleness)
-        .settling(settling)
-        .divergence(divergence)
-        .memory(memory)
-        .churn(churn)
-        .lanes(lanes)
-        .checkpoints(checkpoints)
-        .resumed(resumed)
-        .departures(departures)
-        .arrivals(arrivals)
-        .returns(returns)
-        .outages(outages)
-        .unlisted(unlisted)
-        .stages(stages);
+    return RunSummaryBuilder.builder(this);
   }
 
   /** Learners that ended with a model that had diverged. */

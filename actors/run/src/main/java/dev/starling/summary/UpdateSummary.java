@@ -1,5 +1,10 @@
 package dev.starling.summary;
 
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LearnerScore;
+import dev.starling.run.RunDescription;
+
 /**
  * The update process.
  *
@@ -23,5 +28,38 @@ public record UpdateSummary(
     rate = Finite.orNull(rate);
     configuredRate = Finite.orNull(configuredRate);
     lateMsP99 = Finite.orNull(lateMsP99);
+  }
+
+  static UpdateSummary of(RunMeasurements measured) {
+    RunDescription run = measured.run();
+    CounterTotals totals = measured.totals();
+    // The updates that a node made between its last report and its loss are not in the totals, but
+    // may survive in the learners' own counts.
+    long ofLearners = measured.validation().stream().mapToLong(LearnerScore::updates).sum();
+    LatenessMillis lateness =
+        measured.host().isRealTime() && run.clock().isPaced()
+            ? LatenessMillis.of(measured.last().updateLateness())
+            : null;
+    return new UpdateSummary(
+        Math.max(totals.get(LearnerCounter.UPDATES), ofLearners),
+        measured.updateRate(),
+        configuredUpdateRate(run),
+        lateness == null ? null : (Double) lateness.p99(),
+        lateness,
+        LaggingLearner.of(measured.last().slowest()));
+  }
+
+  /**
+   * Returns the mean rate of the paced clocks; null if they are not paced or their rates change.
+   */
+  private static Double configuredUpdateRate(RunDescription run) {
+    if (!run.clock().isPaced() || run.churn().changesSpeeds()) {
+      return null;
+    }
+    double sum = 0;
+    for (int learner = 0; learner < run.learners(); learner++) {
+      sum += run.clock().speedOf(learner, run.learners());
+    }
+    return run.clock().updateRate() * sum / run.learners();
   }
 }

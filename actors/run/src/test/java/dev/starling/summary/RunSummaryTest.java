@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.measure.NodeOutages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -263,10 +264,14 @@ class RunSummaryTest {
         .lanes(new LaneShares(2, 0.4, 0.25, 0.2, 0.05, 0.1))
         .checkpoints(new CheckpointSummary(12, 5e5, 80.0, 0, 0))
         .resumed(new ResumeSummary(1, 12.5, 15, 1, 8))
-        .departures(List.of(new DepartureSummary("b", "lost", 9.0, 1.0, 3.0, 0.2, 8, 7, 1)))
-        .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
+        .departures(
+            List.of(
+                new NodeDeparture("b", "lost", 9.0, 1.0, 3.0, 0.2, 8, 0, 7, 1),
+                new NodeDeparture(
+                    "c", "left", 9.0, Double.NaN, Double.NaN, Double.NaN, 0, 0, 0, 0)))
+        .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
         .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.81)), 0, 1))
-        .outages(List.of(new OutageSummary("c", 2, 3.4)))
+        .outages(List.of(new NodeOutages("c", 2, 3.4)))
         .unlisted(new UnlistedEvents(2, 1, 0))
         .build();
   }

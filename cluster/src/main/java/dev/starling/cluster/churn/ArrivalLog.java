@@ -1,5 +1,6 @@
 package dev.starling.cluster.churn;
 
+import dev.starling.summary.NodeArrival;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class ArrivalLog {
       notKept++;
       return Optional.empty();
     }
-    NodeArrival come = new NodeArrival(node, atSeconds, nowSeconds, 0, Double.NaN);
+    NodeArrival come = new NodeArrival(node, atSeconds, nowSeconds - atSeconds, 0, Double.NaN);
     kept.add(come);
     return Optional.of(come);
   }

@@ -2,6 +2,7 @@ package dev.starling.cluster.churn;
 
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.summary.NodeDeparture;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,10 @@
 package dev.starling.cluster.churn;
 
 import dev.starling.actor.ControlMessage;
+import dev.starling.measure.NodeOutages;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.ReturnsSummary;
 import java.util.List;
 
 /**
@@ -40,6 +44,12 @@ public record MembershipEvents(
     returns = List.copyOf(returns);
     missing = List.copyOf(missing);
     outages = List.copyOf(outages);
+  }
+
+  /** Returns the summary's section {@code returns}; null if no learner was lost or has moved. */
+  public ReturnsSummary returnsSummary() {
+    return ReturnsSummary.of(
+        returns.stream().map(LearnerReturn::summary).toList(), notKept, missingCount());
   }
 
   /** Learners that do not live again, listed or not. */

@@ -3,6 +3,7 @@ package dev.starling.cluster.churn;
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.summary.NodeDeparture;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.starling.cluster.churn;
 
+import dev.starling.measure.NodeOutages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

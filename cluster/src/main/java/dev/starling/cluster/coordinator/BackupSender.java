@@ -67,8 +67,8 @@ final class BackupSender {
         all.stream().map(node -> NodeAddress.text(node.address())).toList(),
         slots.indicesIn(all),
         all.stream().map(RunNode::name).toList(),
-        all.stream().map(node -> run.ledger().counted(node.name())).toList(),
-        run.ledger().countedByGone(),
+        all.stream().map(node -> run.statistics().counted(node.name())).toList(),
+        run.statistics().countedByGone(),
         membershipEvents,
         run.spared().addresses());
   }

@@ -2,11 +2,12 @@ package dev.starling.cluster.coordinator;
 
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
+import dev.starling.metrics.RunStatistics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Collects what the nodes of a run report at its end. Used by one thread. */
 final class NodeResults {
@@ -32,13 +33,11 @@ final class NodeResults {
     return byLearner(CoordinatorMessage.NodeEnded::test);
   }
 
-  /** The last scores of each node, as it would have told them in mid-run. */
-  Stream<CoordinatorMessage.Scored> scored(String runId) {
-    return ends.stream()
-        .map(
-            end ->
-                new CoordinatorMessage.Scored(
-                    runId, end.report().node(), end.validation(), 0, end.consensus()));
+  /** Makes the final validation scores the latest ones of {@code statistics}. */
+  void addScoresTo(RunStatistics statistics) {
+    for (CoordinatorMessage.NodeEnded end : ends) {
+      statistics.add(end.report().node(), new ScoredModels(end.validation(), end.consensus()), 0);
+    }
   }
 
   private List<LearnerScore> byLearner(

@@ -10,12 +10,13 @@ import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.data.DataException;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
+import dev.starling.measure.ScoredModels;
 import dev.starling.summary.RunEnd;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -174,7 +175,7 @@ final class RunLifecycle {
               node.prepared(prepared.route());
               run.stageAffinity().hear(node, prepared);
               run.spared().hear(node, prepared);
-              run.ledger().welcome(node.name());
+              run.statistics().welcome(node.name());
               node.heard(coordinator.clock().nanoTime());
               if (run.phase() == RunPhase.ENDING) {
                 adoptClock(node, prepared.elapsedNs());
@@ -344,7 +345,9 @@ final class RunLifecycle {
   }
 
   void onScored(CoordinatorMessage.Scored scored) {
-    run.ledger().add(scored);
+    run.statistics()
+        .add(
+            scored.node(), new ScoredModels(scored.scores(), scored.consensus()), scored.samples());
     run.learnerSlots().noteScores(scored.scores(), clock.nowSeconds());
   }
 
@@ -361,7 +364,7 @@ final class RunLifecycle {
                 }
                 run.tell(new RunEvent.Progressed(progress));
                 records.handOutNowAndThen();
-                run.ledger().endReached(progress).ifPresent(this::end);
+                run.statistics().endReached(progress).ifPresent(this::end);
               }
             });
   }

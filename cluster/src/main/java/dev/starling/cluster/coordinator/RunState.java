@@ -7,13 +7,15 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
+import dev.starling.measure.SteadyWindow;
+import dev.starling.metrics.RunStatistics;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
@@ -50,7 +52,8 @@ final class RunState {
   private final UnheardLearners unheard = new UnheardLearners();
   private final NodeResults ends = new NodeResults();
   private final ChurnSchedule churn;
-  private final RunStatistics ledger;
+  private final RunStatistics statistics;
+  private final SteadyWindow window = new SteadyWindow();
 
   private long records;
   private RunPhase phase = RunPhase.PREPARING;
@@ -78,7 +81,7 @@ final class RunState {
     dataAffinity = new DataAffinity(description.learners(), description.data().placement());
     stageAffinity = new StageAffinity(description);
     churn = new ChurnSchedule(description.churn(), description.learners());
-    ledger = new RunStatistics(description, churn);
+    statistics = new RunStatistics(description);
     if (description.checkpoints().isResumed()) {
       slots.resume(description.checkpoints().firstIncarnation());
       churn.resume(slots.incarnations());
@@ -113,8 +116,8 @@ final class RunState {
     return phase.compareTo(RunPhase.RUNNING) < 0;
   }
 
-  RunStatistics ledger() {
-    return ledger;
+  RunStatistics statistics() {
+    return statistics;
   }
 
   StageAffinity stageAffinity() {
@@ -140,9 +143,9 @@ final class RunState {
   /** Takes over a run whose clocks another coordinator has started. */
   void resume(RunBackup record) {
     records = record.sequence();
-    ledger.addGone(record.countedByGone());
+    statistics.addGone(record.countedByGone());
     for (int node = 0; node < record.nodes().size(); node++) {
-      ledger.expect(record.nodes().get(node), record.counted().get(node));
+      statistics.expect(record.nodes().get(node), record.counted().get(node));
     }
     phase = RunPhase.RUNNING;
     slots.resume(record);
@@ -157,7 +160,7 @@ final class RunState {
    */
   void missAbsentOf(RunBackup record, double nowSeconds) {
     BitSet absent = absentOf(record);
-    absent.stream().forEach(node -> ledger.giveUp(record.nodes().get(node)));
+    absent.stream().forEach(node -> statistics.giveUp(record.nodes().get(node)));
     record.learnersOnNoneBut(absent).forEach(unheard::add);
     if (isPinned()) {
       record.learnersOnNoneBut(absent).forEach(learner -> unseat(learner, nowSeconds));
@@ -261,8 +264,8 @@ final class RunState {
     noteLoss(homeless.stream(), false, nowSeconds);
     homeless.or(dataAffinity.of(gone));
     homeless.stream().forEach(learner -> unseat(learner, nowSeconds));
-    ledger.giveUp(NodeAddress.text(gone.address()));
-    ledger.forget(gone.name());
+    statistics.giveUp(NodeAddress.text(gone.address()));
+    statistics.forget(gone.name());
     return homeless;
   }
 
@@ -342,7 +345,7 @@ final class RunState {
   /** A node has reported; returns whether the run can be looked at as a whole. */
   boolean report(RunNode node, NodeReport report) {
     hear(node, report);
-    return round.hear(node, nodes.values(), ledger.latestProgress().isEmpty());
+    return round.hear(node, nodes.values(), statistics.latestProgress().isEmpty());
   }
 
   /** All that comes, goes and changes speed up to now; nodes say anew whether they are through. */
@@ -393,12 +396,22 @@ final class RunState {
   RunProgress progress() {
     IntPredicate comesBack =
         learner -> beginsAtOnce(learner) && !dataAffinity.isAway(learner, nodes.values());
-    return ledger.progress(unheard.leastUpdates(slots.updates(), comesBack));
+    return measure(unheard.leastUpdates(slots.updates(), comesBack));
+  }
+
+  /** Aggregates the reports, and extends the window if all learners are past the burn-in. */
+  private RunProgress measure(long leastUnheard) {
+    RunProgress progress = statistics.progress(leastUnheard);
+    if (progress.burnInOver() && progress.running() == churn.live().cardinality()) {
+      window.extendTo(progress.counts());
+      window.sample(progress.carried());
+    }
+    return progress;
   }
 
   private void hear(RunNode node, NodeReport report) {
-    ledger.hearFrom(NodeAddress.text(node.address()));
-    ledger.add(report);
+    statistics.hearFrom(NodeAddress.text(node.address()));
+    statistics.add(report);
     book.outages().hear(report.outages());
     unheard.hear(slots.on(node), report.learners());
   }
@@ -416,14 +429,14 @@ final class RunState {
   }
 
   RunResult result() {
-    ends.scored(id()).forEach(ledger::add);
-    RunProgress last = ledger.progress();
+    ends.addScoresTo(statistics);
+    RunProgress last = measure(Long.MAX_VALUE);
     return new RunResult(
         id(),
         reason,
         ends.seconds(),
         last,
-        ledger.window(),
+        window.measured(),
         last.consensusRms(),
         ends.validation(),
         ends.test(),

@@ -6,12 +6,12 @@ import akka.cluster.Member;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.churn.MembershipLog;
-import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.measure.NodeOutages;
+import dev.starling.measure.NodeReport;
+import dev.starling.summary.NodeDeparture;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -100,7 +100,7 @@ public final class StatusAnswer {
               reachable.contains(node.reporter()),
               node.state().name(),
               run.isRunning() ? node.silentSeconds(nowNs, interval) : 0,
-              run.ledger()
+              run.statistics()
                   .latest(node.name())
                   .map(NodeReport::withoutStaleness)
                   .map(List::of)
@@ -114,7 +114,7 @@ public final class StatusAnswer {
         run.phase().name(),
         run.size(),
         run.description().gossip().stalenessTarget(),
-        run.ledger().latestProgress().map(List::of).orElse(List.of()),
+        run.statistics().latestProgress().map(List::of).orElse(List.of()),
         departures,
         outages,
         "");

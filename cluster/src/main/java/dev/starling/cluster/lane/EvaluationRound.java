@@ -1,12 +1,12 @@
 package dev.starling.cluster.lane;
 
 import dev.starling.cluster.measure.ConsensusSample;
-import dev.starling.cluster.measure.LaneScores;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ScoredModels;
 import dev.starling.model.Evaluation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class EvaluationRound implements Runnable {
   private final List<LearnerScore> scores = new ArrayList<>();
   private final ConsensusSample consensus;
   private final Runnable onScored;
-  private final CompletableFuture<LaneScores> answer;
+  private final CompletableFuture<ScoredModels> answer;
 
   /**
    * @param onScored called after each learner
@@ -38,7 +38,7 @@ final class EvaluationRound implements Runnable {
       LaneRun run,
       DataSet part,
       Runnable onScored,
-      CompletableFuture<LaneScores> answer) {
+      CompletableFuture<ScoredModels> answer) {
     this.lane = lane;
     this.run = run;
     this.part = part;
@@ -52,7 +52,7 @@ final class EvaluationRound implements Runnable {
   public void run() {
     LearnerSlot next = waiting.poll();
     if (next == null) {
-      answer.complete(new LaneScores(scores, consensus.moments()));
+      answer.complete(new ScoredModels(scores, consensus.moments()));
       return;
     }
     try {

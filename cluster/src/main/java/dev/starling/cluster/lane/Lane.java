@@ -9,11 +9,11 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.IdleWait;
 import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.measure.LaneScores;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.data.DataSet;
 import dev.starling.learning.Learner;
 import dev.starling.measure.LinkTable;
+import dev.starling.measure.ScoredModels;
 import dev.starling.params.ParameterVector;
 import dev.starling.timeline.Timeline;
 import dev.starling.timeline.Track;
@@ -281,8 +281,8 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
    *
    * @param onScored called on the lane after each learner
    */
-  public CompletionStage<LaneScores> score(DataSet part, Runnable onScored) {
-    CompletableFuture<LaneScores> answer = new CompletableFuture<>();
+  public CompletionStage<ScoredModels> score(DataSet part, Runnable onScored) {
+    CompletableFuture<ScoredModels> answer = new CompletableFuture<>();
     execute(() -> new EvaluationRound(this, run, part, onScored, answer).run());
     return answer;
   }

@@ -48,7 +48,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private final LaneLog log;
   private final Workspace workspace;
   private final SlotTable slots;
-  private final LaneMembership membershipEvents;
+  private final LaneMembership membership;
   private final LaneCheckpoints checkpoints;
   private final LaneReturns returns;
   private final BitSet finished = new BitSet();
@@ -76,7 +76,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     know(prepared.liveAtFirst());
     workspace = prepared.assembly().newNodeWorkspace();
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
-    membershipEvents = new LaneMembership(slots);
+    membership = new LaneMembership(slots);
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
   }
@@ -99,8 +99,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return slots;
   }
 
-  LaneMembership membershipEvents() {
-    return membershipEvents;
+  LaneMembership membership() {
+    return membership;
   }
 
   boolean isPaced() {
@@ -167,7 +167,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
               log,
               cursors.apply(built),
               state.source() == StateSource.CHECKPOINT ? null : logOf(built, incarnation));
-      membershipEvents.admit(slot, isThere);
+      membership.admit(slot, isThere);
     } catch (RuntimeException fault) {
       built.close();
       throw fault;
@@ -210,7 +210,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   /** Applies joins, departures and speed changes, and sets the reachable peers to {@code known}. */
   void change(List<LearnerChange> changes, BitSet known) {
     know(known);
-    membershipEvents.apply(changes, known, this, laneClock.nanoTime());
+    membership.apply(changes, known, this, laneClock.nanoTime());
   }
 
   private void know(BitSet reachable) {
@@ -398,7 +398,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   @Override
   public void close() {
-    membershipEvents.dismissAll();
+    membership.dismissAll();
     workspace.close();
   }
 

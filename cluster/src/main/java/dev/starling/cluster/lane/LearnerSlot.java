@@ -292,7 +292,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   public void leave() {
     if (!left) {
       left = true;
-      run.membershipEvents().dismiss(this);
+      run.membership().dismiss(this);
       if (!away) {
         closeLearner(laneClock.nanoTime());
       }

@@ -1,5 +1,6 @@
 package dev.starling.cluster.measure;
 
+import dev.starling.measure.ModelMoments;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;

@@ -8,13 +8,9 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
 import dev.starling.cluster.churn.MembershipEvents;
-import dev.starling.cluster.churn.NodeArrival;
-import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.churn.UnlistedLosses;
 import dev.starling.cluster.lane.LearnerChange;
 import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
@@ -31,17 +27,25 @@ import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeCounts;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.BatchSums;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
+import dev.starling.measure.Lateness;
 import dev.starling.measure.LatestRow;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LearnerSums;
 import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTotals;
 import dev.starling.measure.MeasuredWindow;
+import dev.starling.measure.ModelMoments;
+import dev.starling.measure.NodeMemory;
+import dev.starling.measure.NodeOutages;
+import dev.starling.measure.NodeReport;
 import dev.starling.measure.OwnVersions;
 import dev.starling.measure.RowMaxima;
+import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
 import dev.starling.measure.StalenessSummary;
@@ -51,6 +55,8 @@ import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 
 /**
  * The ids of all control messages. An id is never given to another type, in no version: nodes of
@@ -141,7 +147,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(209, UnlistedLosses.class)
         .record(210, NodeOutages.class)
         .record(149, NodeReport.class)
-        .record(150, StalenessReport.class)
+        .record(272, CounterSnapshot.class)
+        .record(273, LearnerGauges.class)
         .record(151, LearnerScore.class)
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)

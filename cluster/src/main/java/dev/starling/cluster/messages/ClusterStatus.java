@@ -1,8 +1,10 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.churn.NodeDeparture;
-import dev.starling.cluster.churn.NodeOutages;
+import dev.starling.measure.NodeOutages;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
+import dev.starling.summary.NodeDeparture;
 import java.util.List;
 
 /**

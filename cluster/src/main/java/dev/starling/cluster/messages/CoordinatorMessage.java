@@ -4,10 +4,11 @@ import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
-import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.ModelMoments;
+import dev.starling.measure.NodeReport;
 import dev.starling.run.RunDescription;
 import java.util.List;
 

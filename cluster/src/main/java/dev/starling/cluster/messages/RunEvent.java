@@ -1,8 +1,9 @@
 package dev.starling.cluster.messages;
 
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.churn.NodeArrival;
-import dev.starling.cluster.churn.NodeDeparture;
+import dev.starling.measure.RunProgress;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 
 /**
  * What the submitter of a run hears, or who follows it instead: at most one refusal, or progress
@@ -100,7 +101,7 @@ public sealed interface RunEvent extends ControlMessage {
 
     @Override
     public double atSeconds() {
-      return node.beginSeconds();
+      return node.atSeconds() + node.beginSeconds();
     }
   }
 

@@ -2,14 +2,15 @@ package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
-import dev.starling.cluster.messages.Lateness;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.learning.message.LearnerCounter;
-import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
+import dev.starling.measure.Lateness;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.NodeMemory;
+import dev.starling.measure.NodeReport;
 import dev.starling.measure.StalenessPart;
 import dev.starling.run.RunLaw;
 import java.util.ArrayList;
@@ -60,26 +61,12 @@ final class NodeAccumulator {
    */
   NodeReport report(List<LaneSnapshot> lanes, long atNs, boolean clocksRun, NodeMemory memory) {
     CounterTotals totals = CounterTotals.none();
-    int learners = 0;
-    int running = 0;
-    int quarantined = 0;
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    double gossipRates = 0;
-    double networkRates = 0;
-    AchievedGossip carried = AchievedGossip.NONE;
+    LearnerGauges gauges = LearnerGauges.NONE;
     Histogram lateness = null;
     Histogram tickLateness = null;
     List<LearnerActivity> activities = new ArrayList<>();
     for (LaneSnapshot lane : lanes) {
-      learners += lane.learners();
-      running += lane.running();
-      quarantined += lane.quarantined();
-      least = Math.min(least, lane.updatesMin());
-      most = Math.max(most, lane.updatesMax());
-      gossipRates += lane.gossipRateSum();
-      networkRates += lane.networkRateSum();
-      carried = carried.plus(lane.carried());
+      gauges = gauges.plus(lane.gauges());
       totals.addAll(lane.totals());
       activities.addAll(lane.activities());
       if (lateness == null) {
@@ -92,12 +79,12 @@ final class NodeAccumulator {
     }
     double elapsedSeconds = (atNs - startNs) / NANOS;
     if (clocksRun) {
-      proposeWhenDue(totals, learners, elapsedSeconds, atNs);
+      proposeWhenDue(totals, gauges.learners(), elapsedSeconds, atNs);
       beginMeasuringWhenAgreed();
     }
     StalenessPart staleness = staleness();
-    if (!slowest.isKnown() || (clocksRun && running == learners)) {
-      // A learner that has finished is neither slow nor stale.
+    boolean isSteady = gauges.running() == gauges.learners();
+    if (!slowest.isKnown() || (clocksRun && isSteady)) {
       double[] byHolder = staleness.byHolder();
       stalest = LearnerDiagnosis.stalest(activities, byHolder);
       slowest = LearnerDiagnosis.slowest(activities, byHolder);
@@ -105,17 +92,9 @@ final class NodeAccumulator {
     return new NodeReport(
         run.description().id(),
         node,
-        elapsedSeconds,
-        lanes.size(),
-        learners,
-        running,
-        quarantined,
-        least,
-        most,
-        gossipRates,
-        networkRates,
-        carried,
-        totals,
+        CounterSnapshot.ofLanes(elapsedSeconds, totals, !run.description().clock().isPaced()),
+        gauges,
+        isSteady,
         lateness == null ? Lateness.NONE : Lateness.of(lateness),
         tickLateness == null ? Lateness.NONE : Lateness.of(tickLateness),
         memory,

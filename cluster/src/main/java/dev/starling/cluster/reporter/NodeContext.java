@@ -8,6 +8,7 @@ import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.data.DataSet;
+import dev.starling.measure.ScoredModels;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeData;
 import java.util.ArrayList;
@@ -69,8 +70,8 @@ public record NodeContext(
    *
    * @param onScored called on a lane after each learner
    */
-  CompletionStage<NodeScores> score(DataSet part, Runnable onScored) {
-    return onEachLane(lane -> lane.score(part, onScored)).thenApply(NodeScores::of);
+  CompletionStage<ScoredModels> score(DataSet part, Runnable onScored) {
+    return onEachLane(lane -> lane.score(part, onScored)).thenApply(ScoredModels::merge);
   }
 
   /** Asks every lane the same; the answers are in the order of the lanes. */

@@ -4,7 +4,8 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.NodeMemory;
+import dev.starling.measure.NodeMemory;
+import dev.starling.measure.ScoredModels;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -53,14 +54,14 @@ final class PeriodicReports {
     isOver = true;
   }
 
-  private void onScores(NodeScores scores) {
+  private void onScores(ScoredModels scores) {
     scoring = false;
     if (!isOver) {
       coordinator.accept(
           new CoordinatorMessage.Scored(
               tasks.runId(),
               node.name(),
-              scores.learners(),
+              scores.scores(),
               run.assembly().curvePart().size(),
               scores.consensus()));
       report();

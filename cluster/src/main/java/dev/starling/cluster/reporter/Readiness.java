@@ -1,8 +1,8 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.measure.NodeStrength;
-import dev.starling.cluster.messages.NodeMemory;
 import dev.starling.learning.stage.StageLoad;
+import dev.starling.measure.NodeMemory;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.aeron.DataPlane;
-import dev.starling.cluster.churn.NodeOutages;
+import dev.starling.measure.NodeOutages;
 
 /**
  * The outages of a node's data plane since the clocks of a run started there. Used by the node's

@@ -4,8 +4,9 @@ import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.NodeReport;
+import dev.starling.measure.NodeMemory;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.ScoredModels;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -109,16 +110,15 @@ final class RunShutdown {
   private void score(Stopped stopped) {
     NodeMemory taken = stopped.memory().since(memoryBefore);
     NodeReport report = tally.report(stopped.lanes(), stopNs, false, taken);
-    CompletionStage<NodeScores> validation =
+    CompletionStage<ScoredModels> validation =
         node.score(run.assembly().data().validation(), scores::incrementAndGet);
-    CompletionStage<NodeScores> test =
+    CompletionStage<ScoredModels> test =
         node.score(run.assembly().data().test(), scores::incrementAndGet);
     tasks.whenDone(
         validation.thenCombine(
             test,
             (v, t) ->
-                new CoordinatorMessage.NodeEnded(
-                    report, v.learners(), t.learners(), v.consensus())),
+                new CoordinatorMessage.NodeEnded(report, v.scores(), t.scores(), v.consensus())),
         ended -> {
           tasks.cancelTimed();
           next.accept(ended);

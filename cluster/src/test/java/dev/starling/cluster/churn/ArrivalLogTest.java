@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.summary.NodeArrival;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class ArrivalLogTest {
     move(3, "d", 26);
     move(4, "d", 36);
     move(5, "e", 40);
-    assertThat(book.list().arrivals()).containsExactly(new NodeArrival("d", 20, 21.5, 2, 36));
+    assertThat(book.list().arrivals()).containsExactly(new NodeArrival("d", 20, 1.5, 2, 14.5));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.membership.Membership;
+import dev.starling.summary.NodeDeparture;
 import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

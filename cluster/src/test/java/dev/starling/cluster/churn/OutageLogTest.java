@@ -3,6 +3,7 @@ package dev.starling.cluster.churn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.membership.Membership;
+import dev.starling.measure.NodeOutages;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 

@@ -10,23 +10,19 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.cluster.churn.MembershipLog;
-import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.messages.CoordinatorMessage;
-import dev.starling.cluster.messages.Lateness;
 import dev.starling.cluster.messages.MessageParts;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunBackup;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LearnerDiagnosis;
-import dev.starling.measure.StalenessPart;
+import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.NodeReport;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,30 +185,16 @@ class RunStateTest {
   }
 
   private static NodeReport report(String node, int learners, long updatesMin) {
-    return new NodeReport(
-        "kept",
-        node,
-        1,
-        1,
-        learners,
-        learners,
-        0,
-        updatesMin,
-        updatesMin,
-        0,
-        0,
-        AchievedGossip.NONE,
-        CounterTotals.none(),
-        Lateness.NONE,
-        Lateness.NONE,
-        NodeMemory.NONE,
-        new NodeOutages(node, 0, 0),
-        true,
-        StalenessPart.NONE,
-        LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE,
-        List.of(),
-        new double[0]);
+    return NodeReport.builder(
+            "kept",
+            node,
+            CounterSnapshot.ofLanes(1, CounterTotals.none(), false),
+            new LearnerGauges(
+                learners, learners, 0, updatesMin, updatesMin, 0, 0, AchievedGossip.NONE))
+        .isSteady(true)
+        .burnInOver(true)
+        .laneBusy(new double[1])
+        .build();
   }
 
   private static BitSet learners(int... ids) {

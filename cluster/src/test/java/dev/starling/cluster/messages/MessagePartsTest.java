@@ -7,14 +7,14 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.starling.cluster.churn.NodeOutages;
-import dev.starling.cluster.measure.ModelMoments;
 import dev.starling.cluster.membership.MemberRig;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
-import dev.starling.measure.StalenessPart;
+import dev.starling.measure.ModelMoments;
+import dev.starling.measure.NodeReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -82,30 +82,15 @@ class MessagePartsTest {
             .mapToObj(learner -> new LearnerScore(learner, learner + 1L, 0.5, 0.25, false))
             .toList();
     NodeReport report =
-        new NodeReport(
-            "run",
-            "node",
-            1,
-            1,
-            learners,
-            learners,
-            0,
-            1,
-            learners,
-            0,
-            0,
-            AchievedGossip.NONE,
-            CounterTotals.none(),
-            Lateness.NONE,
-            Lateness.NONE,
-            NodeMemory.NONE,
-            new NodeOutages("node", 0, 0),
-            true,
-            StalenessPart.NONE,
-            LearnerDiagnosis.NONE,
-            LearnerDiagnosis.NONE,
-            List.of(),
-            new double[0]);
+        NodeReport.builder(
+                "run",
+                "node",
+                CounterSnapshot.ofLanes(1, CounterTotals.none(), false),
+                new LearnerGauges(learners, learners, 0, 1, learners, 0, 0, AchievedGossip.NONE))
+            .isSteady(true)
+            .burnInOver(true)
+            .laneBusy(new double[1])
+            .build();
     return new CoordinatorMessage.NodeEnded(report, scores, scores, ModelMoments.NONE);
   }
 }

@@ -3,12 +3,12 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.RunProgress;
 import dev.starling.params.ParameterVector;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.aeron.DataPlane;
-import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.measure.NodeOutages;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
 import java.util.Arrays;

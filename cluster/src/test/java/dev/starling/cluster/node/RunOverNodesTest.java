@@ -6,11 +6,11 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerScore;
+import dev.starling.measure.NodeReport;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.util.Arrays;
@@ -57,7 +57,7 @@ class RunOverNodesTest {
           .extracting(LearnerScore::updates)
           .containsOnly(200L);
       assertThat(result.progress().totals().get(LearnerCounter.UPDATES)).isEqualTo(200L * LEARNERS);
-      assertThat(result.progress().staleness().exact().mean()).isBetween(0.1, 5.0);
+      assertThat(result.progress().staleness().mean()).isBetween(0.1, 5.0);
       Map<Integer, float[]> models = new TreeMap<>();
       client.readModels(result, models::put);
       assertThat(models).hasSize(LEARNERS);

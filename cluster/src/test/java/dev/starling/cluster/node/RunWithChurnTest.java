@@ -51,7 +51,7 @@ class RunWithChurnTest {
             .isLessThan(always);
       }
       assertThat(result.progress().learners()).isEqualTo(5);
-      assertThat(result.progress().staleness().exact().coverage()).isEqualTo(1);
+      assertThat(result.progress().staleness().coverage()).isEqualTo(1);
       assertThat(result.progress().totals().get(LearnerCounter.QUARANTINES)).isZero();
     }
     assertThat(ParameterVector.liveBytes()).as("bytes of θ left behind").isZero();
@@ -85,7 +85,7 @@ class RunWithChurnTest {
         describe("rows", new RunDescription.Limits(0, 3, 0), events.toArray(new ChurnEvent[0]));
     try (ClusterNode node = TestRun.startNode(1)) {
       StalenessSummary staleness =
-          TestRun.resultOf(new TestRun().run(node, run)).progress().staleness().exact();
+          TestRun.resultOf(new TestRun().run(node, run)).progress().staleness();
       assertThat(staleness.rows()).isPositive();
       assertThat(staleness.rowsDropped()).isZero();
     }

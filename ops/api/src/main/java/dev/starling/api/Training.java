@@ -2,8 +2,8 @@ package dev.starling.api;
 
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.config.RunConfig;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.NodePorts;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.summary.DepartureSummary;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.RunSummary;
 import java.nio.file.Path;
@@ -160,7 +160,7 @@ class LanFailureTest {
     assertThat(summary.run().updatesPerLearner()).isBetween((long) MID_RUN, (long) updates);
     assertEveryLearnerCountsOnce(run, summary);
     assertThat(summary.departures()).hasSize(1);
-    DepartureSummary gone = summary.departures().get(0);
+    NodeDeparture gone = summary.departures().get(0);
     assertThat(gone.node()).isEqualTo(LanCluster.nodeName(victim));
     assertThat(gone.cause()).isEqualTo("lost");
     assertThat(gone.detectionSeconds()).isPositive();
@@ -178,8 +178,7 @@ class LanFailureTest {
   }
 
   /** The node that comes later takes over learners of the others too; these have moved. */
-  private static void assertEveryLostLearnerIsItselfAgain(
-      RunSummary summary, DepartureSummary gone) {
+  private static void assertEveryLostLearnerIsItselfAgain(RunSummary summary, NodeDeparture gone) {
     assertThat(summary.returns().missing()).isZero();
     List<ReturnedLearner> lost =
         summary.returns().learners().stream().filter(each -> each.cause().equals("lost")).toList();
@@ -245,8 +244,8 @@ class LanFailureTest {
     assertThat(summary.run().exit()).isEqualTo("interrupted");
     assertThat(summary.run().nodes()).isEqualTo(3);
     assertEveryLearnerCountsOnce(run, summary);
-    assertThat(summary.departures()).extracting(DepartureSummary::node).containsExactly(name);
-    DepartureSummary gone = summary.departures().get(0);
+    assertThat(summary.departures()).extracting(NodeDeparture::node).containsExactly(name);
+    NodeDeparture gone = summary.departures().get(0);
     assertThat(gone.cause()).isEqualTo("lost");
     assertThat(gone.recoverySeconds()).isBetween(0.0, MAX_RECOVERY_SECONDS);
     assertNoUpdateIsTakenBack(run.rows(), gone, 0);
@@ -293,7 +292,7 @@ class LanFailureTest {
 
   /** A learner that comes back has no fewer updates than the slowest had when its node went. */
   private static void assertNoUpdateIsTakenBack(
-      List<MetricsRow> rows, DepartureSummary gone, int forgotten) {
+      List<MetricsRow> rows, NodeDeparture gone, int forgotten) {
     double lastWord = gone.atSeconds() - gone.decisionSeconds() - gone.detectionSeconds();
     long before =
         rows.stream()

@@ -1,12 +1,12 @@
 package dev.starling.ops.web;
 
-import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.tls.ReloadingIdentity;
 import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.measure.RunProgress;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ProcessMemory;
-import dev.starling.ops.results.MetricsRows;
+import dev.starling.summary.NodeDeparture;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class ClusterPage implements AutoCloseable {
       if (progress.elapsedSeconds() > shownSeconds) {
         shownSeconds = progress.elapsedSeconds();
         board.add(progress);
-        board.add(MetricsRows.of(progress, status.learners(), ProcessMemory.now()));
+        board.add(MetricsRow.of(progress, status.learners(), ProcessMemory.now()));
       }
     }
   }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.NodeReport;
 import dev.starling.ops.nodes.StatusText;
 
 /** Writes a cluster's nodes as JSON for the live page. Stateless. */

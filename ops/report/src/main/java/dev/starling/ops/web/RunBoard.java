@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.LastLearners;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.text.ProblemText;
 import dev.starling.ops.text.SummaryText;
@@ -104,8 +104,7 @@ public final class RunBoard {
   synchronized void add(RunProgress next) {
     progress = next;
     last =
-        new LastLearners(
-            next.worst(), next.slowest(), next.stalest(), next.staleness().exact().byHolder());
+        new LastLearners(next.worst(), next.slowest(), next.stalest(), next.staleness().byHolder());
   }
 
   /** Sets the current stragglers of a virtual-time run. */

@@ -1,8 +1,8 @@
 package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.LastLearners;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;

@@ -1,7 +1,7 @@
 package dev.starling.ops.web;
 
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import java.time.Instant;
 import java.util.Optional;

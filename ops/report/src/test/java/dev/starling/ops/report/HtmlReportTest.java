@@ -2,17 +2,17 @@ package dev.starling.ops.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.NodeOutages;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.SplitTable;
-import dev.starling.summary.ArrivalSummary;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
-import dev.starling.summary.DepartureSummary;
 import dev.starling.summary.MeasuredStaleness;
-import dev.starling.summary.OutageSummary;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunIdentity;
@@ -170,10 +170,10 @@ class HtmlReportTest {
     ReportInput sample = SampleRun.input();
     RunSummary summary =
         sample.summary().toBuilder()
-            .departures(List.of(new DepartureSummary("b", "lost", 9.0, 6.1, 6.2, 1.3, 1, 0, 1)))
-            .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
+            .departures(List.of(new NodeDeparture("b", "lost", 9.0, 6.1, 6.2, 1.3, 1, 1, 0, 1)))
+            .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
             .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.79)), 0, 0))
-            .outages(List.of(new OutageSummary("c", 2, 3.4)))
+            .outages(List.of(new NodeOutages("c", 2, 3.4)))
             .unlisted(new UnlistedEvents(2, 1, 0))
             .build();
     ReportInput input =

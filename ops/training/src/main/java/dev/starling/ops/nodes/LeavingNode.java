@@ -1,9 +1,9 @@
 package dev.starling.ops.nodes;
 
-import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.NumberFormats;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -3,15 +3,15 @@ package dev.starling.ops.nodes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.cluster.messages.NodeReport;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
+import dev.starling.summary.NodeDeparture;
 import java.util.Locale;
 
 /** Formats a cluster's status as JSON, omitting unknown values. Stateless. */

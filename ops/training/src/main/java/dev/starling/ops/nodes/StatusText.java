@@ -1,14 +1,14 @@
 package dev.starling.ops.nodes;
 
-import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.cluster.messages.NodeReport;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.NodeReport;
+import dev.starling.measure.RunProgress;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;

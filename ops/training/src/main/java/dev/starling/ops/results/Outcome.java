@@ -1,18 +1,16 @@
 package dev.starling.ops.results;
 
 import dev.starling.cluster.churn.MembershipEvents;
-import dev.starling.cluster.messages.Lateness;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.LinkTable;
+import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 import dev.starling.sim.VirtualOutcome;
-import dev.starling.summary.LatenessMillis;
-import dev.starling.summary.MemorySummary;
 import dev.starling.summary.RunMeasurements;
+import dev.starling.summary.UnlistedEvents;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +24,6 @@ import java.util.stream.Collectors;
  */
 public record Outcome(
     RunMeasurements measured, Optional<RunHashes> hashes, Optional<DrawHashes> draws) {
-  private static final double NS_PER_MS = 1e6;
 
   /** Returns the outcome of a simulation. */
   public static Outcome of(VirtualOutcome simulated) {
@@ -43,16 +40,8 @@ public record Outcome(
             run,
             result.end(),
             result.seconds(),
-            last.totals(),
-            last.updatesMin(),
-            last.updatesMax(),
+            last,
             result.window(),
-            last.staleness().exact(),
-            last.staleness().burnInOver(),
-            last.stalenessLocal(),
-            last.carried(),
-            last.stalest(),
-            last.slowest(),
             () -> links,
             result.validation(),
             result.test(),
@@ -61,7 +50,7 @@ public record Outcome(
                 .map(LearnerScore::learner)
                 .collect(Collectors.toSet()),
             result.consensusRms(),
-            host(run, result));
+            host(result));
     MembershipEvents events = result.membershipEvents();
     boolean haveMoved =
         !events.returns().isEmpty()
@@ -72,8 +61,7 @@ public record Outcome(
     return new Outcome(measured, Optional.empty(), Optional.of(draws));
   }
 
-  private static RunMeasurements.Host host(RunDescription run, RunResult result) {
-    RunProgress last = result.progress();
+  private static RunMeasurements.Host host(RunResult result) {
     MembershipEvents events = result.membershipEvents();
     Map<Integer, String> nodeOfLearner = new HashMap<>();
     if (result.nodes().size() > 1) {
@@ -83,34 +71,17 @@ public record Outcome(
     }
     return new RunMeasurements.Host(
         "cluster",
-        last.nodes(),
         nodeOfLearner,
-        last.lanes(),
-        run.clock().isPaced() ? millis(last.updateLateness()) : null,
-        millis(last.tickLateness()),
-        memory(last.memory(), run.learners()),
         null,
-        MembershipSummary.departures(events),
-        MembershipSummary.arrivals(events),
-        MembershipSummary.returns(events),
-        MembershipSummary.outages(events),
-        MembershipSummary.unlisted(events));
+        nullIfEmpty(events.departures()),
+        nullIfEmpty(events.arrivals()),
+        events.returnsSummary(),
+        nullIfEmpty(events.outages()),
+        UnlistedEvents.of(
+            events.departuresNotKept(), events.arrivalsNotKept(), events.outagesNotKept()));
   }
 
-  private static LatenessMillis millis(Lateness late) {
-    return new LatenessMillis(
-        late.p50Ns() / NS_PER_MS, late.p99Ns() / NS_PER_MS, late.maxNs() / NS_PER_MS);
-  }
-
-  private static MemorySummary memory(NodeMemory taken, double learners) {
-    return taken.equals(NodeMemory.NONE)
-        ? null
-        : new MemorySummary(
-            taken.heapBytes() == 0 ? null : (Double) (taken.heapBytes() / learners),
-            taken.offHeapBytes() / learners,
-            taken.logBytes() / learners,
-            taken.heapBytes(),
-            taken.offHeapBytes(),
-            taken.logBytes());
+  private static <T> List<T> nullIfEmpty(List<T> events) {
+    return events.isEmpty() ? null : events;
   }
 }

@@ -1,9 +1,9 @@
 package dev.starling.ops.text;
 
-import dev.starling.summary.ArrivalSummary;
-import dev.starling.summary.DepartureSummary;
+import dev.starling.measure.NodeOutages;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.NumberFormats;
-import dev.starling.summary.OutageSummary;
 import dev.starling.summary.ReturnsSummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.UnlistedEvents;
@@ -32,7 +32,7 @@ final class MembershipText {
     }
   }
 
-  private static void departure(DepartureSummary gone, SummaryLines lines) {
+  private static void departure(NodeDeparture gone, SummaryLines lines) {
     if (gone.cause().equals("failed")) {
       lines.add("departed", "node %s failed and left the run", gone.node());
       return;
@@ -57,7 +57,7 @@ final class MembershipText {
         NumberFormats.count(gone.fromPush()));
   }
 
-  private static void arrival(ArrivalSummary come, SummaryLines lines) {
+  private static void arrival(NodeArrival come, SummaryLines lines) {
     lines.add(
         "joined",
         "node %s at %s s, started training %s s later; %s moved there%s",
@@ -68,7 +68,7 @@ final class MembershipText {
         come.learners() == 0 ? "" : " within " + seconds(come.takeoverSeconds()) + " s");
   }
 
-  private static void outage(OutageSummary each, SummaryLines lines) {
+  private static void outage(NodeOutages each, SummaryLines lines) {
     lines.add(
         "outages",
         "node %s: %s of its media driver, %s s in all",
@@ -86,8 +86,8 @@ final class MembershipText {
         NumberFormats.count(more.outages()));
   }
 
-  private static String recovery(Double seconds) {
-    return seconds == null
+  private static String recovery(double seconds) {
+    return Double.isNaN(seconds)
         ? "have not all recovered"
         : "recovered " + seconds(seconds) + " s later";
   }

@@ -2,10 +2,10 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.ProcessMemory;
 import dev.starling.ops.request.TrainRequest;
-import dev.starling.ops.results.MetricsRows;
 import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunAssembly;
@@ -77,7 +77,7 @@ final class FollowedRun implements AutoCloseable {
         follower.follow(
             progress -> {
               rows.onProgress(progress);
-              rows.accept(MetricsRows.of(progress, run, ProcessMemory.now()));
+              rows.accept(MetricsRow.of(progress, run, ProcessMemory.now()));
               view.show(progress);
               if (interruption.isRequested()) {
                 // Repeat the request: the first may have arrived before the coordinator knew the
@@ -96,7 +96,8 @@ final class FollowedRun implements AutoCloseable {
               view.show(how, share);
             });
     interruption.note();
-    rows.accept(MetricsRows.last(result.progress(), run, ProcessMemory.now()));
+    // The final row may follow the previous one so closely that its rates are noise.
+    rows.accept(MetricsRow.of(result.progress(), run, ProcessMemory.now()).withoutRates());
     LearnerModels models = new LearnerModels(directory, run.stages());
     RunResult scored = result;
     if (run.isStaged()) {

@@ -1,9 +1,9 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.RunProgress;
 import dev.starling.measure.Symptom;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;
@@ -121,9 +121,9 @@ final class LiveLine implements ProgressLine {
             ? ""
             : " pred " + NumberFormats.fixed(now.stalenessLaw(), 2);
     return "S "
-        + NumberFormats.fixed(now.staleness().exact().latestMean(), 2)
+        + NumberFormats.fixed(now.staleness().latestMean(), 2)
         + " p99 "
-        + NumberFormats.fixed(now.staleness().exact().latestP99(), 0)
+        + NumberFormats.fixed(now.staleness().latestP99(), 0)
         + law;
   }
 

@@ -1,7 +1,7 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.RunProgress;
 import dev.starling.ops.terminal.Console;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;

@@ -1,7 +1,7 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NumberFormats;

@@ -1,6 +1,6 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.RunProgress;
 
 /** Renders a run's progress as one line of text. Not thread-safe. */
 interface ProgressLine {

@@ -2,8 +2,8 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.measure.RunProgress;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.RunFailedException;
 import java.util.concurrent.BlockingQueue;

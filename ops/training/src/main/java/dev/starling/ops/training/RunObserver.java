@@ -1,8 +1,8 @@
 package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.ClusterStatus;
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.measure.LastLearners;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

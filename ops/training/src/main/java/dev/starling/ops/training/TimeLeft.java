@@ -1,6 +1,6 @@
 package dev.starling.ops.training;
 
-import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 
 /** Estimates the remaining time of a run. Immutable. */

@@ -2,17 +2,15 @@ package dev.starling.ops.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.churn.NodeOutages;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
-import dev.starling.cluster.messages.Lateness;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.NodeReport;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.LearnerDiagnosis;
-import dev.starling.measure.StalenessPart;
+import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.NodeOutages;
+import dev.starling.measure.NodeReport;
 import dev.starling.ops.training.LiveLineTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,29 +78,15 @@ class StatusTextTest {
   }
 
   private static NodeReport report(String node) {
-    return new NodeReport(
-        "a-run",
-        node,
-        12,
-        1,
-        4,
-        4,
-        0,
-        1000,
-        1001,
-        0,
-        0,
-        AchievedGossip.NONE,
-        CounterTotals.none().add(LearnerCounter.UPDATES, 12_000),
-        Lateness.NONE,
-        Lateness.NONE,
-        NodeMemory.NONE,
-        new NodeOutages(node, 0, 0),
-        true,
-        StalenessPart.NONE,
-        LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE,
-        List.of(),
-        new double[0]);
+    return NodeReport.builder(
+            "a-run",
+            node,
+            CounterSnapshot.ofLanes(
+                12, CounterTotals.none().add(LearnerCounter.UPDATES, 12_000), false),
+            new LearnerGauges(4, 4, 0, 1000, 1001, 0, 0, AchievedGossip.NONE))
+        .isSteady(true)
+        .burnInOver(true)
+        .laneBusy(new double[1])
+        .build();
   }
 }

@@ -2,8 +2,8 @@ package dev.starling.ops.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.NodeOutages;
 import dev.starling.summary.AccuracySummary;
-import dev.starling.summary.ArrivalSummary;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.Clamp;
 import dev.starling.summary.ClassScore;
@@ -13,8 +13,8 @@ import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.LaneShares;
 import dev.starling.summary.MeasuredStaleness;
+import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NumberFormats;
-import dev.starling.summary.OutageSummary;
 import dev.starling.summary.Problem;
 import dev.starling.summary.ReturnedLearner;
 import dev.starling.summary.ReturnsSummary;
@@ -148,9 +148,9 @@ class SummaryTextTest {
     assertThat(
             text(
                 run.toBuilder()
-                    .arrivals(List.of(new ArrivalSummary("d", 20.0, 1.5, 2, 14.5)))
+                    .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
                     .returns(ReturnsSummary.of(List.of(worse, better), 0, 1))
-                    .outages(List.of(new OutageSummary("c", 1, 1.23)))
+                    .outages(List.of(new NodeOutages("c", 1, 1.23)))
                     .unlisted(new UnlistedEvents(2, 1, 0))
                     .build()))
         .endsWith(

@@ -2,16 +2,17 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.messages.Lateness;
-import dev.starling.cluster.messages.NodeMemory;
-import dev.starling.cluster.messages.RunProgress;
-import dev.starling.cluster.messages.StalenessReport;
 import dev.starling.config.RunConfig;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeSummary;
+import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import dev.starling.measure.Lateness;
 import dev.starling.measure.LearnerDiagnosis;
+import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.NodeMemory;
+import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
 import dev.starling.measure.WorstModel;
@@ -113,20 +114,13 @@ public class LiveLineTest {
     totals.add(LaneCounter.DROPPED_ABSENT, 2);
     totals.add(LaneCounter.DROPPED_FOREIGN, 1);
     return new RunProgress(
-        seconds,
+        CounterSnapshot.ofLanes(seconds, totals, false),
         1,
-        2,
-        16,
-        16,
-        0,
+        new LearnerGauges(16, 16, 0, updates, updates + 1, 16 * updates + 8, 16 * 276.9, carried),
         updates,
-        updates + 0.5,
-        updates + 1,
         83.4,
         276.1,
-        276.9,
         276.7,
-        carried,
         0.8121 + offset,
         0.8456 + offset,
         0.861 + offset,
@@ -134,42 +128,40 @@ public class LiveLineTest {
         0.433,
         0.461,
         0.002,
+        true,
         staleness(),
         1.002,
         0.997,
         1.004,
-        totals,
         Lateness.NONE,
         Lateness.NONE,
         NodeMemory.NONE,
         new LearnerDiagnosis(12, 100, 1.93, 1000, 1001, Symptom.UNSENT_PUSHES, 0.31),
         new LearnerDiagnosis(3, 100, 1.0, 990, 1001, Symptom.NONE, 0),
         new WorstModel(7, false, true, 0.03, 0.01, 1000, 990, 1001),
-        new double[0]);
+        new double[2]);
   }
 
-  private static StalenessReport staleness() {
+  private static StalenessSummary staleness() {
     double[] none = {};
-    return new StalenessReport(
-        true,
-        new StalenessSummary(
-            500,
-            0,
-            10_000_000_000L,
-            1.004,
-            0.006,
-            1,
-            5,
-            14,
-            3.3,
-            1,
-            none,
-            none,
-            1.011,
-            5,
-            6,
-            0,
-            AgeSummary.NONE,
-            none));
+    return new StalenessSummary(
+        500,
+        0,
+        10_000_000_000L,
+        1.004,
+        0.006,
+        1,
+        5,
+        14,
+        3.3,
+        1,
+        none,
+        none,
+        1.011,
+        5,
+        6,
+        0,
+        AgeSummary.NONE,
+        none);
   }
 }

@@ -2,11 +2,11 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.churn.NodeArrival;
-import dev.starling.cluster.churn.NodeDeparture;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.config.RunConfig;
 import dev.starling.ops.terminal.Console;
+import dev.starling.summary.NodeArrival;
+import dev.starling.summary.NodeDeparture;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LiveViewTest {
   private static final String CLEAR = "\r\u001b[K";
   private static final RunEvent.Attended ARRIVED_AT_21_5 =
-      new RunEvent.Arrived(new NodeArrival("d", 20, 21.5, 0, Double.NaN));
+      new RunEvent.Arrived(new NodeArrival("d", 20, 1.5, 0, Double.NaN));
 
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 

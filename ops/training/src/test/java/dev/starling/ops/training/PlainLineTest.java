@@ -2,8 +2,8 @@ package dev.starling.ops.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.starling.cluster.messages.RunProgress;
 import dev.starling.config.RunConfig;
+import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import java.util.List;

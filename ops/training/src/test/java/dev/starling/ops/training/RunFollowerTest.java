@@ -3,12 +3,12 @@ package dev.starling.ops.training;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.cluster.churn.NodeArrival;
 import dev.starling.cluster.messages.RunEvent;
-import dev.starling.cluster.messages.RunProgress;
+import dev.starling.measure.RunProgress;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Failure;
 import dev.starling.ops.process.RunFailedException;
+import dev.starling.summary.NodeArrival;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class RunFollowerTest {
     RunProgress progress = LiveLineTest.progress(1, 10, 0);
     follower.onEvent(new RunEvent.Begun(1, 16));
     follower.onEvent(new RunEvent.Progressed(progress));
-    RunEvent.Arrived arrived = new RunEvent.Arrived(new NodeArrival("d", 20, 21.5, 0, Double.NaN));
+    RunEvent.Arrived arrived = new RunEvent.Arrived(new NodeArrival("d", 20, 1.5, 0, Double.NaN));
     follower.onEvent(arrived);
     follower.onEvent(new RunEvent.Scoring(0.4));
     follower.onEvent(new RunEvent.Failed("learner 3 failed: no memory"));

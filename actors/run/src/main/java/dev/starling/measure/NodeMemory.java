@@ -1,6 +1,5 @@
-package dev.starling.cluster.messages;
+package dev.starling.measure;
 
-import dev.starling.actor.ControlMessage;
 import dev.starling.params.ParameterVector;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -13,8 +12,7 @@ import java.lang.management.ManagementFactory;
  *     gradients, optimizer state, what lanes work on
  * @param logBytes of files mapped into memory: the transport's logs, as driver and client map them
  */
-public record NodeMemory(long heapBytes, long offHeapBytes, long logBytes)
-    implements ControlMessage {
+public record NodeMemory(long heapBytes, long offHeapBytes, long logBytes) {
   /** Not measured. */
   public static final NodeMemory NONE = new NodeMemory(0, 0, 0);
 

@@ -1,4 +1,4 @@
-package dev.starling.cluster.measure;
+package dev.starling.measure;
 
 /**
  * Mean and spread of a set of models, in a form that merges exactly over lanes and nodes. The merge
@@ -6,11 +6,11 @@ package dev.starling.cluster.measure;
  * cancel when the models agree in most digits. Immutable by agreement: the array is not copied.
  *
  * @param models number of models in the set
- * @param mean the mean model, at the parameters that {@link ConsensusSample} selects
- * @param squaredDistance sum over models and those parameters of the squared distance to the mean
+ * @param mean the mean model; on a node, only a fixed sample of its parameters
+ * @param variance variance over the models, summed over those parameters
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record ModelMoments(int models, double[] mean, double squaredDistance) {
+public record ModelMoments(int models, double[] mean, double variance) {
   /** The empty set. */
   public static final ModelMoments NONE = new ModelMoments(0, new double[0], 0);
 
@@ -40,7 +40,7 @@ public record ModelMoments(int models, double[] mean, double squaredDistance) {
     return new ModelMoments(
         models + other.models,
         merged,
-        squaredDistance + other.squaredDistance + betweenMeans * models * otherShare);
+        (1 - otherShare) * (variance + otherShare * betweenMeans) + otherShare * other.variance);
   }
 
   /**
@@ -48,6 +48,6 @@ public record ModelMoments(int models, double[] mean, double squaredDistance) {
    * distance to the mean model. NaN without models or without parameters.
    */
   public double rms() {
-    return Math.sqrt(squaredDistance / ((double) models * mean.length));
+    return Math.sqrt(variance / mean.length);
   }
 }

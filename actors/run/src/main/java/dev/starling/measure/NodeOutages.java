@@ -1,6 +1,5 @@
-package dev.starling.cluster.churn;
+package dev.starling.measure;
 
-import dev.starling.actor.ControlMessage;
 import java.util.Locale;
 
 /**
@@ -10,7 +9,7 @@ import java.util.Locale;
  * @param count of outages, with one that went on as the node's clocks started
  * @param seconds of all of them
  */
-public record NodeOutages(String node, int count, double seconds) implements ControlMessage {
+public record NodeOutages(String node, int count, double seconds) {
 
   /** In one line. */
   public String text() {

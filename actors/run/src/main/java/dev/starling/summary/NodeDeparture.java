@@ -1,6 +1,6 @@
-package dev.starling.cluster.churn;
+package dev.starling.summary;
 
-import dev.starling.actor.ControlMessage;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,15 +25,14 @@ import java.util.Locale;
 public record NodeDeparture(
     String node,
     String cause,
-    double atSeconds,
-    double detectionSeconds,
-    double decisionSeconds,
-    double recoverySeconds,
+    @OptionalNumber double atSeconds,
+    @OptionalNumber double detectionSeconds,
+    @OptionalNumber double decisionSeconds,
+    @OptionalNumber double recoverySeconds,
     int learners,
-    int live,
+    @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) int live,
     int fromCheckpoint,
-    int fromPush)
-    implements ControlMessage {
+    int fromPush) {
 
   /** How it left, in one line: what can be said when it has just gone. */
   public String goneText() {

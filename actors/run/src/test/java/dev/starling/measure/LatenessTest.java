@@ -1,4 +1,4 @@
-package dev.starling.cluster.messages;
+package dev.starling.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.starling.cluster.measure;
+package dev.starling.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;

@@ -1,6 +1,5 @@
-package dev.starling.cluster.messages;
+package dev.starling.measure;
 
-import dev.starling.actor.ControlMessage;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
@@ -17,7 +16,7 @@ import org.HdrHistogram.HistogramIterationValue;
  * @param counts events in each bucket
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record Lateness(long[] bucketsNs, long[] counts) implements ControlMessage {
+public record Lateness(long[] bucketsNs, long[] counts) {
   /** Nothing ran. */
   public static final Lateness NONE = new Lateness(new long[0], new long[0]);
 

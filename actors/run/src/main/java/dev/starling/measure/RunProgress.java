@@ -1,0 +1,105 @@
+package dev.starling.measure;
+
+/**
+ * The state of a whole run at one moment, aggregated from its {@link NodeReport}s. Accuracies and
+ * losses are from the last evaluation on the validation set, over the learners that have not
+ * diverged. An unknown number is NaN. "Interval" is the time since the previous progress.
+ *
+ * @param counts the totals of all nodes, including departed ones
+ * @param gauges the current state of the learners that are present
+ * @param updatesMin fewest updates of a learner, including lost learners that are expected back
+ * @param updateRate r: updates per second and learner in the interval
+ * @param gossipRate λ: fully mixed pushes per second and learner in the interval
+ * @param gossipRateRequired the λ that the staleness target requires at {@code updateRate}
+ * @param consensusRms {@link ModelMoments#rms} over all nodes
+ * @param burnInOver whether {@code staleness} leaves out the burn-in; false for a single learner
+ * @param staleness exact staleness since the end of the burn-in, or since the start during it
+ * @param stalenessLaw the analytical prediction for the two rates; NaN off the complete graph
+ * @param stalenessLocal mean of the learners' own samples in the interval
+ * @param stalenessRecent mean exact staleness in the interval
+ * @param updateLateness lateness of paced updates
+ * @param tickLateness lateness of gossip ticks
+ * @param memory memory taken by the run; measured only at its end
+ * @param stalest the stalest learner in the steady state
+ * @param slowest the slowest learner in the steady state
+ * @param worst the worst model over the last evaluations
+ * @param laneBusy {@link NodeReport#laneBusy} of all nodes, in no particular order
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record RunProgress(
+    CounterSnapshot counts,
+    int nodes,
+    LearnerGauges gauges,
+    long updatesMin,
+    double updateRate,
+    double gossipRate,
+    double gossipRateRequired,
+    double accuracyMin,
+    double accuracyMedian,
+    double accuracyMax,
+    double lossMin,
+    double lossMedian,
+    double lossMax,
+    double consensusRms,
+    boolean burnInOver,
+    StalenessSummary staleness,
+    double stalenessLaw,
+    double stalenessLocal,
+    double stalenessRecent,
+    Lateness updateLateness,
+    Lateness tickLateness,
+    NodeMemory memory,
+    LearnerDiagnosis stalest,
+    LearnerDiagnosis slowest,
+    WorstModel worst,
+    double[] laneBusy) {
+
+  public double elapsedSeconds() {
+    return counts.seconds();
+  }
+
+  public CounterTotals totals() {
+    return counts.totals();
+  }
+
+  /** Returns the number of worker threads of all nodes; 0 in the simulator. */
+  public int lanes() {
+    return laneBusy.length;
+  }
+
+  public int learners() {
+    return gauges.learners();
+  }
+
+  public int running() {
+    return gauges.running();
+  }
+
+  public int quarantined() {
+    return gauges.quarantined();
+  }
+
+  /** Returns the mean updates of the learners that are present; 0 without any. */
+  public double updatesMean() {
+    return (double) gauges.updatesSum() / Math.max(1, learners());
+  }
+
+  public long updatesMax() {
+    return gauges.updatesMax();
+  }
+
+  /** Returns the mean gossip rate λ that the learners request now. */
+  public double gossipRateAsked() {
+    return gauges.gossipRateSum() / learners();
+  }
+
+  /** Returns the current back-pressure on gossip. */
+  public AchievedGossip carried() {
+    return gauges.carried();
+  }
+
+  /** Returns the worst, slowest and stalest learners. */
+  public LastLearners stragglers() {
+    return new LastLearners(worst, slowest, stalest, staleness.byHolder());
+  }
+}

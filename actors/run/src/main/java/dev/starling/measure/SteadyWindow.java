@@ -1,0 +1,36 @@
+package dev.starling.measure;
+
+/**
+ * Accumulates a {@link MeasuredWindow}. The host extends the window for as long as the run is in
+ * its steady state: a coordinator at each round of reports, the simulator at each instant of the
+ * staleness grid. Used by one thread.
+ */
+public final class SteadyWindow {
+  private CounterSnapshot start;
+  private CounterSnapshot end;
+  private AchievedGossip carried = AchievedGossip.NONE;
+
+  /** Moves the end of the window to {@code now}; the first call also sets its start. */
+  public void extendTo(CounterSnapshot now) {
+    if (start == null) {
+      start = now;
+    }
+    end = now;
+  }
+
+  /** Adds a sample of the back-pressure; ignored before the window has begun. */
+  public void sample(AchievedGossip now) {
+    if (hasBegun()) {
+      carried = carried.plus(now);
+    }
+  }
+
+  public boolean hasBegun() {
+    return start != null;
+  }
+
+  /** Returns the window so far; {@link MeasuredWindow#NONE} if it spans no time. */
+  public MeasuredWindow measured() {
+    return MeasuredWindow.between(start, end, carried);
+  }
+}

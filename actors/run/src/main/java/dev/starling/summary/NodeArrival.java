@@ -1,0 +1,37 @@
+package dev.starling.summary;
+
+import java.util.Locale;
+
+/**
+ * A node that joined a running run, and the learners that it took over before the next membership
+ * change. Times are measured by the coordinator.
+ *
+ * @param node the node's name
+ * @param atSeconds run time at which the node was asked to take part
+ * @param beginSeconds time from then until its data were loaded and its clocks started
+ * @param learners learners that have moved to the node
+ * @param takeoverSeconds time from the start of its clocks until the last of those learners
+ *     resumed; NaN without any
+ */
+public record NodeArrival(
+    String node,
+    @OptionalNumber double atSeconds,
+    @OptionalNumber double beginSeconds,
+    int learners,
+    @OptionalNumber double takeoverSeconds) {
+
+  /** That its clocks run, in one line. */
+  public String text() {
+    return String.format(
+        Locale.ROOT,
+        "node %s has joined: its clocks ran %.1f s after it was asked to take part",
+        node,
+        beginSeconds);
+  }
+
+  /** One more learner goes on there. */
+  public NodeArrival withLearner(double nowSeconds) {
+    return new NodeArrival(
+        node, atSeconds, beginSeconds, learners + 1, nowSeconds - atSeconds - beginSeconds);
+  }
+}
