@@ -31,7 +31,8 @@ class SimulateEndToEndTest {
     Capture run = simulate(out, "--updates", "300", "--average", "--set", "bounds.cache=" + folder);
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out())
-        .contains("4 learners share 1258 samples", "centralised ", "staleness ", "hashes ");
+        .contains(
+            "4 learners share 1258 training samples", "centralised ", "staleness ", "hashes ");
     assertThat(run.err()).contains("100 %", "300 updates");
 
     RunDirectory directory = RunDirectory.open(out);

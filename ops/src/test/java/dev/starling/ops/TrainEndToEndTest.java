@@ -34,7 +34,8 @@ class TrainEndToEndTest {
     Capture run = train(out, options.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out())
-        .contains("2 learners share 1258 samples", "accuracy ", "centralised ", "staleness ")
+        .contains(
+            "2 learners share 1258 training samples", "accuracy ", "centralised ", "staleness ")
         .contains(out.toString());
 
     RunDirectory directory = RunDirectory.open(out);
