@@ -27,7 +27,7 @@ final class EvaluatedModels implements AutoCloseable {
   /** The model of {@code learner}, valid until the next call. */
   ParameterVector of(Learner learner) {
     if (whole == null) {
-      return learner.parameters();
+      return learner.model();
     }
     int offset = 0;
     int member = learner.passes().orElseThrow().place().firstOfCluster();

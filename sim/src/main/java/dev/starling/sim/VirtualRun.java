@@ -243,7 +243,7 @@ public final class VirtualRun {
         state,
         evaluate(learner, state, assembly.data().validation()),
         evaluate(learner, state, assembly.data().test()),
-        Fingerprint.of(learner.parameters()),
+        Fingerprint.of(learner.model()),
         learner.passes().map(MicroBatchScheduler::meanDelay).orElse(Double.NaN));
   }
 

@@ -28,6 +28,9 @@ public record AlgorithmSettings(
   /** The keys under {@code algorithm} that every algorithm has. */
   public static final List<String> COMMON_KEYS = List.of("name", "mixing", "compression");
 
+  /** The name of push gossip with an {@link Anchor}. */
+  public static final String ANCHORED_GOSSIP = "anchored-gossip";
+
   /** Gossip without compression. */
   public static final AlgorithmSettings GOSSIP =
       new AlgorithmSettings(
@@ -35,6 +38,11 @@ public record AlgorithmSettings(
 
   public AlgorithmSettings {
     values = List.copyOf(values);
+  }
+
+  /** Returns whether each learner keeps an {@link Anchor}. */
+  public boolean isAnchored() {
+    return name.equals(ANCHORED_GOSSIP);
   }
 
   /** Returns the value of an integer setting. */

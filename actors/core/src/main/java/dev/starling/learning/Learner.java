@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.Anchor;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -133,6 +134,7 @@ public final class Learner implements AutoCloseable {
     requireCreated();
     parts.restore(saved, nowNs);
     updates.onRestored(theta);
+
     state = activeState();
     protocol.onStart(state == LearnerState.FINISHED, nowNs, effects);
     if (state == LearnerState.RUNNING) {
@@ -251,6 +253,9 @@ public final class Learner implements AutoCloseable {
     // If the learner already knew of peers, their progress during its absence shows in their
     // version counts.
     boolean knewNobody = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
+    if (silence.isActive(nowNs)) {
+      parts.anchor().ifPresent(Anchor::onReturned);
+    }
     GossipProtocol.Mixed mixed = protocol.onFrame(frame, replacing, nowNs, effects);
     if (!replacing) {
       updates.onMixed(theta);
@@ -314,9 +319,25 @@ public final class Learner implements AutoCloseable {
     return state;
   }
 
-  /** Returns θ. The learner keeps ownership; do not use it after {@link #close()}. */
+  /**
+   * Returns θ, the model that is pushed and mixed. The learner keeps ownership; do not use it after
+   * {@link #close()}.
+   */
   public ParameterVector parameters() {
     return theta;
+  }
+
+  /**
+   * Returns the model to evaluate and save: the anchor under anchored gossip, otherwise θ. Owned
+   * like {@link #parameters()}.
+   */
+  public ParameterVector model() {
+    return parts.anchor().isPresent() ? parts.anchor().get().model() : theta;
+  }
+
+  /** Returns the anchor, for measurements; empty unless the algorithm is anchored gossip. */
+  public Optional<Anchor> anchor() {
+    return parts.anchor();
   }
 
   /**
@@ -521,6 +542,7 @@ public final class Learner implements AutoCloseable {
     counters.increment(LearnerCounter.RESTARTS);
     countHeard();
     updates.reset();
+    parts.anchor().ifPresent(anchor -> anchor.resetTo(theta));
     resume(nowNs, effects);
   }
 

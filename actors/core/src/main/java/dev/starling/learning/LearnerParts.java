@@ -1,5 +1,7 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
@@ -36,6 +38,7 @@ import dev.starling.topology.Topology;
 import dev.starling.version.Origins;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -54,7 +57,8 @@ record LearnerParts(
     LivePeers peers,
     FirstModels firstModels,
     ReturnSilence silence,
-    GossipProtocol protocol) {
+    GossipProtocol protocol,
+    Optional<Anchor> anchor) {
 
   /**
    * Creates the components of a new learner. {@link Learner}'s constructors describe the
@@ -98,10 +102,24 @@ record LearnerParts(
             streams.named("gossip-window"),
             topology.isComplete(),
             readers);
+
+    Anchor anchor = anchorOf(settings.gossip(), task.parameters(), topology, shared);
     Method method =
-        method(settings, task.parameters(), seed, incarnation, topology, versions, peers, shared);
+        method(
+            settings,
+            task.parameters(),
+            seed,
+            incarnation,
+            topology,
+            versions,
+            peers,
+            shared,
+            anchor);
     ParameterVector theta =
         initialised(task, RandomStream.named(seed, "init", settings.commonInit() ? 0 : id));
+    if (anchor != null) {
+      anchor.resetTo(theta);
+    }
     UpdateProcess updates =
         new UpdateProcess(
             settings.updates(),
@@ -117,7 +135,8 @@ record LearnerParts(
                     method.isFairToSpeeds() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,
-                streams.named("data-order")),
+                streams.named("data-order"),
+                anchor),
             guard,
             versions,
             peers,
@@ -137,7 +156,8 @@ record LearnerParts(
             check,
             rates,
             gossip,
-            counters);
+            counters,
+            anchor);
     GossipProtocol protocol = method.protocol().apply(model);
     return new LearnerParts(
         theta,
@@ -152,7 +172,8 @@ record LearnerParts(
         silence,
         task.passes()
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
-            .orElse(protocol));
+            .orElse(protocol),
+        Optional.ofNullable(anchor));
   }
 
   void save(StateWriter out, long nowNs) {
@@ -165,6 +186,7 @@ record LearnerParts(
     peers.save(out);
     protocol.save(out);
     counters.save(out);
+    anchor.ifPresent(each -> each.save(out));
   }
 
   /**
@@ -182,6 +204,7 @@ record LearnerParts(
     peers.restore(saved);
     protocol.restore(saved);
     counters.restore(saved);
+    anchor.ifPresent(each -> each.restore(saved));
   }
 
   /** Returns hashes of the seeded random draws so far. */
@@ -199,7 +222,19 @@ record LearnerParts(
   void close() {
     protocol.close();
     updates.close();
+    anchor.ifPresent(Anchor::close);
     theta.close();
+  }
+
+  /** Creates the anchor; returns null unless the algorithm is anchored gossip. */
+  private static Anchor anchorOf(
+      GossipSettings gossip, int parameters, Topology topology, SharedParts shared) {
+    Optional<AlgorithmSettings> anchored = gossip.algorithm().filter(AlgorithmSettings::isAnchored);
+    if (anchored.isEmpty()) {
+      return null;
+    }
+    return new Anchor(
+        anchored.get(), topology.size(), shared.borrowScratch(parameters), shared::giveBack);
   }
 
   /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
@@ -211,7 +246,8 @@ record LearnerParts(
       Topology topology,
       VersionVector versions,
       LivePeers peers,
-      SharedParts shared) {
+      SharedParts shared,
+      Anchor anchor) {
     GossipSettings gossip = settings.gossip();
     Optimizer local = Optimizers.of(settings.optimizer(), parameters);
     return switch (gossip.protocol()) {
@@ -226,7 +262,8 @@ record LearnerParts(
       case PACKED_PUSH -> {
         CompressedPush push =
             new CompressedPush(
-                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions),
+                anchor);
         yield new Method(
             push,
             false,

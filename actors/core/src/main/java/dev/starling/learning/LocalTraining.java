@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -28,6 +29,9 @@ final class LocalTraining implements AutoCloseable {
    */
   private final boolean decouplesDecay;
 
+  /** Null unless the algorithm is anchored gossip. */
+  private final Anchor anchor;
+
   private RandomStream order;
 
   private double stepSize;
@@ -35,6 +39,7 @@ final class LocalTraining implements AutoCloseable {
 
   /**
    * @param optimizer owned by this object from now on
+   * @param anchor borrowed; null unless the algorithm is anchored gossip
    */
   LocalTraining(
       LocalTask task,
@@ -42,8 +47,10 @@ final class LocalTraining implements AutoCloseable {
       Optimizer optimizer,
       ObjectiveScale scale,
       DivergenceGuard guard,
-      RandomStream order) {
+      RandomStream order,
+      Anchor anchor) {
     this.task = task;
+    this.anchor = anchor;
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
     this.scale = scale;
@@ -66,21 +73,34 @@ final class LocalTraining implements AutoCloseable {
    * diverged.
    *
    * @param step number of mini-batches that the learner has trained on so far
+   * @param endsUpdate whether this is the last mini-batch of an update
    * @return the loss before the step
    */
-  double step(ParameterVector theta, long step) {
+  double step(ParameterVector theta, long step, boolean endsUpdate) {
     if (optimizer instanceof RoundAlgorithm algorithm && algorithm.isIdle()) {
       return lastLoss;
     }
     task.beforeStep(step, decouplesDecay);
-    double loss = task.nextBatch(theta, order);
+    ParameterVector point = anchor == null ? theta : anchor.beginStep(theta);
+    double loss = task.nextBatch(point, order);
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
-      optimizer.step(theta, task.gradient(), stepSize);
-      task.afterStep(theta, stepSize);
+      optimizer.step(point, task.gradient(), stepSize);
+      task.afterStep(point, stepSize);
+    }
+    if (anchor != null) {
+      anchor.endStep(theta, endsUpdate);
     }
     return loss;
+  }
+
+  /** Restores the task's local parameters in θ and in the anchor, after mixing has changed them. */
+  void putBackOwn(ParameterVector theta) {
+    task.putBackOwn(theta);
+    if (anchor != null) {
+      task.putBackOwn(anchor.model());
+    }
   }
 
   /** Prefetch hook for {@link LearnerPrefetcher}. */

@@ -4,6 +4,7 @@ import dev.starling.learning.mixing.DivergenceGuard;
 import dev.starling.learning.push.PushBlocks;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.params.ParameterVector;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,6 +18,22 @@ public final class SharedParts {
   private final Map<LearnerSettings, LearnerSettings> settings = new HashMap<>();
   private final Map<DivergenceSettings, DivergenceGuard> guards = new HashMap<>();
 
+  private final Map<Integer, Scratch> scratch = new HashMap<>();
+
+  /** Lends a vector that is valid during one input only; end the loan with {@link #giveBack}. */
+  ParameterVector borrowScratch(int length) {
+    Scratch lent = scratch.computeIfAbsent(length, Scratch::new);
+    lent.borrowers++;
+    return lent.vector;
+  }
+
+  /** Ends a loan of {@link #borrowScratch}; the last one frees the vector. */
+  void giveBack(ParameterVector vector) {
+    if (--scratch.get(vector.length()).borrowers == 0) {
+      scratch.remove(vector.length()).vector.close();
+    }
+  }
+
   PushBlocks pushBlocks() {
     return pushBlocks;
   }
@@ -28,5 +45,14 @@ public final class SharedParts {
 
   DivergenceGuard guard(DivergenceSettings bounds) {
     return guards.computeIfAbsent(bounds, DivergenceGuard::new);
+  }
+
+  private static final class Scratch {
+    private final ParameterVector vector;
+    private int borrowers;
+
+    Scratch(int length) {
+      vector = ParameterVector.allocate(length);
+    }
   }
 }

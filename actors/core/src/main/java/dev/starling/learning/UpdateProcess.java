@@ -165,7 +165,8 @@ final class UpdateProcess implements AutoCloseable {
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
     double loss = 0;
     while (stepsDone < until && guard.isSane(loss)) {
-      loss = training.step(theta, (updatesMade() + lead) * settings.stepsPerUpdate() + stepsDone);
+      long step = (updatesMade() + lead) * settings.stepsPerUpdate() + stepsDone;
+      loss = training.step(theta, step, stepsDone + 1 == settings.stepsPerUpdate());
       counters.increment(LearnerCounter.STEPS);
       stepsDone++;
       effects.record(LearnerEffects.Measure.BATCH_LOSS, loss);
@@ -281,7 +282,7 @@ final class UpdateProcess implements AutoCloseable {
   /** Must be called after peers' models are mixed into θ. */
   void onMixed(ParameterVector theta) {
     if (hasOwnParameters) {
-      training.task().putBackOwn(theta);
+      training.putBackOwn(theta);
     }
   }
 

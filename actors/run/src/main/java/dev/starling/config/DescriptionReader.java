@@ -8,6 +8,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -248,9 +249,24 @@ final class DescriptionReader {
             Compressors.NONE,
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
       }
-      return AlgorithmSettings.GOSSIP.packedBy(settings.get(Keys.COMPRESSION));
+      if (!algorithm.values().isAnchored()) {
+        return AlgorithmSettings.GOSSIP.packedBy(settings.get(Keys.COMPRESSION));
+      }
+      requirePlainPushes();
     }
     return algorithm.values();
+  }
+
+  /** Refuses the options of plain gossip that anchored gossip does not have. */
+  private void requirePlainPushes() {
+    for (Key<?> key : List.of(Keys.PROTOCOL, Keys.MIXING, Keys.WEIGHT)) {
+      if (!settings.isDefault(key)) {
+        throw settings.refused(
+            key.name(),
+            "anchored-gossip always pushes and mixes with the weight 0.5; remove this option, or"
+                + " use --algorithm gossip");
+      }
+    }
   }
 
   private void requireDefault(String key, String defaultValue, String reason) {

@@ -25,8 +25,9 @@ final class IdleKeys {
           new Rule("clock.compute-delay", "clock.kind", "paced"),
           new Rule("clock.lead", "clock.kind", "natural"),
           new Rule("clock.spare-slow-nodes", "clock.kind", "natural"),
-          new Rule("gossip.rate", "algorithm.name", "gossip", "exchange"),
-          new Rule("gossip.staleness-target", "algorithm.name", "gossip", "exchange"),
+          new Rule("gossip.rate", "algorithm.name", "anchored-gossip", "gossip", "exchange"),
+          new Rule(
+              "gossip.staleness-target", "algorithm.name", "anchored-gossip", "gossip", "exchange"),
           new Rule("gossip.mixing", "algorithm.name", "gossip"),
           new Rule("gossip.protocol", "algorithm.name", "gossip", "exchange"),
           new Rule("data.validation", "data.placement", "shared"),

@@ -63,6 +63,15 @@ final class Settings {
     return text(key.name()).equals(Key.AUTO) ? Optional.empty() : Optional.of(get(key));
   }
 
+  /** Returns whether a key has its default value, which must not be {@code auto}. */
+  boolean isDefault(Key<?> key) {
+    return key.isNumber()
+        ? decimal(key.name(), "must be a number, such as ")
+                .compareTo(new BigDecimal(key.defaultText()))
+            == 0
+        : text(key.name()).equals(key.defaultText());
+  }
+
   /** Checks the type of every value, including those that this run does not use. */
   void requireTypes() {
     for (Key<?> key : Keys.all()) {

@@ -2,6 +2,7 @@ package dev.starling.run;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.StalenessLaw;
@@ -18,6 +19,8 @@ final class LearnerPlan {
   private LearnerPlan() {}
 
   static LearnerSettings of(RunDescription run, double meanSamples, int learner) {
+    double scaleCap =
+        run.gossip().algorithm().isAnchored() ? Anchor.SCALE_CAP : Objective.DEFAULT_SCALE_CAP;
     return LearnerSettings.defaults()
         .withUpdates(
             new UpdateSettings(
@@ -27,8 +30,7 @@ final class LearnerPlan {
                 pace(run, learner),
                 lead(run)))
         .withOptimizer(run.steps().optimizer())
-        .withObjective(
-            new Objective(run.steps().pooled(), meanSamples, Objective.DEFAULT_SCALE_CAP))
+        .withObjective(new Objective(run.steps().pooled(), meanSamples, scaleCap))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
         .withMixing(run.gossip().mixing())
         .withCapacity(capacity(run.gossip()))
@@ -45,6 +47,9 @@ final class LearnerPlan {
       case GOSSIP -> {
         if (gossip.isPackedPush()) {
           yield GossipSettings.packedPush(algorithm);
+        }
+        if (algorithm.isAnchored()) {
+          yield GossipSettings.anchoredPush(algorithm);
         }
         yield gossip.isExchange() ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
       }

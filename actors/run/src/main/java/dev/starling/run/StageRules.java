@@ -38,7 +38,7 @@ final class StageRules {
         stages,
         "learners that stay: no churn.events and churn.trace");
     require(
-        gossip.algorithm().timing() != Timing.ASYNCHRONOUS,
+        gossip.algorithm().timing() != Timing.ASYNCHRONOUS && !gossip.algorithm().isAnchored(),
         stages,
         "--algorithm gossip, or one in rounds such as local-sgd");
   }

@@ -74,7 +74,7 @@ final class EvaluationRound implements Runnable {
     Evaluation evaluation =
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
     if (hasModel && !slot.isQuarantined()) {
-      consensus.add(learner.parameters());
+      consensus.add(learner.model());
     }
     scores.add(
         new LearnerScore(

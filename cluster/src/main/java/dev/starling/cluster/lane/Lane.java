@@ -308,7 +308,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
     return ask(
         () -> {
           LearnerSlot slot = run == null ? null : run.learnerSlots().get(learner);
-          return slot == null ? null : copy(slot.learner().parameters(), from, most);
+          return slot == null ? null : copy(slot.learner().model(), from, most);
         });
   }
 

@@ -338,7 +338,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
     long before = log.track().turnTo(Occupation.EVALUATE, learner.id(), Span.NOBODY);
     long startNs = clock.nanoTime();
-    Evaluation evaluation = workspace.evaluate(learner.parameters(), part);
+    Evaluation evaluation = workspace.evaluate(learner.model(), part);
     log.spendWithin(LaneCounter.EVALUATION_NS, clock.nanoTime() - startNs);
     log.track().turnBack(before);
     // This may be the run's last event, and another lane may begin the next run first.

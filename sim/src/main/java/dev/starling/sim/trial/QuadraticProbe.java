@@ -29,7 +29,7 @@ final class QuadraticProbe {
     double sum = 0;
     double largest = 0;
     for (int id = cluster.live().nextSetBit(0); id >= 0; id = cluster.live().nextSetBit(id + 1)) {
-      ParameterVector theta = cluster.learner(id).parameters();
+      ParameterVector theta = cluster.learner(id).model();
       double y = theta.get(theta.length() - 1);
       products += y * optima[id];
       squares += y * y;

@@ -53,7 +53,7 @@ final class TargetProbe implements AutoCloseable {
     for (int looked = 0; looked < cluster.size(); looked++) {
       Learner learner = cluster.learner(suspect);
       if (learner != null && learner.state() != LearnerState.AWAITING_MODEL) {
-        if (!(workspace.evaluate(learner.parameters(), test).accuracy() >= ACCURACY)) {
+        if (!(workspace.evaluate(learner.model(), test).accuracy() >= ACCURACY)) {
           return false;
         }
         isAnybodyThere = true;

@@ -1,5 +1,6 @@
 package dev.starling.algorithm.async;
 
+import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.GraphRequirement;
 import dev.starling.algorithm.compress.Compressor;
 import dev.starling.algorithm.compress.Compressors;
@@ -40,8 +41,19 @@ public final class CompressedPush extends AsyncAlgorithm {
   private final float[] first;
   private final float[] values;
 
+  /** Null unless the algorithm is anchored gossip. */
+  private final Anchor anchor;
+
   public CompressedPush(AsyncSetup setup) {
+    this(setup, null);
+  }
+
+  /**
+   * @param anchor also receives each model; borrowed, and null for plain gossip
+   */
+  public CompressedPush(AsyncSetup setup, Anchor anchor) {
     super(setup.unpacked());
+    this.anchor = anchor;
     int length = setup.parameters();
     isAdaptive = setup.settings().compression().equals(Compressors.ADAPTIVE);
     compressors =
@@ -188,7 +200,12 @@ public final class CompressedPush extends AsyncAlgorithm {
       replace(heard.of(source), message);
     }
     double boldness = message.kind() == WHOLE ? 1 : compressorOf(message.kind()).boldness();
-    Kernels.mix(theta, 0, message.part(), (float) (Math.sqrt(boldness) / 2));
+    float weight = (float) (Math.sqrt(boldness) / 2);
+    if (anchor == null) {
+      Kernels.mix(theta, 0, message.part(), weight);
+    } else {
+      anchor.mix(theta, 0, message.part(), weight);
+    }
   }
 
   /**

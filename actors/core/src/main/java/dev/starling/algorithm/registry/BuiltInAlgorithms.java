@@ -13,6 +13,8 @@ import static dev.starling.algorithm.registry.AlgorithmSpec.synchronous;
 
 import dev.starling.algorithm.AdaGossip;
 import dev.starling.algorithm.AdaptivePga;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.ChocoSgd;
 import dev.starling.algorithm.CombineThenAdapt;
 import dev.starling.algorithm.DiLoCo;
@@ -58,6 +60,13 @@ final class BuiltInAlgorithms {
             .from("Mitra and Ulukus, arXiv 2404.19749")
             .sends("log n", ON_AVERAGE)
             .with(COMPRESSION),
+        gossip(
+                AlgorithmSettings.ANCHORED_GOSSIP,
+                "gossip that takes its gradients near a moving average of the received models")
+            .ownRule("gossip, with an anchor and pending steps")
+            .sends("log n", ON_AVERAGE)
+            .with(COMPRESSION)
+            .withSettings(Anchor.ANCHOR_RATE, Anchor.MAX_LAG, Anchor.LOCAL_WEIGHT),
         gossip("exchange", "two random learners average their models")
             .from("randomized pairwise gossip, Boyd et al. 2006")
             .sends("3 log n", YES)

@@ -1,11 +1,14 @@
 package dev.starling.learning.mixing;
 
+import dev.starling.algorithm.Anchor;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.settings.GossipMixingRule;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
@@ -24,6 +27,9 @@ public final class MixedModel {
   private final GossipProcess gossip;
   private final LearnerCounters counters;
 
+  /** Null unless the algorithm is anchored gossip. */
+  private final Anchor anchor;
+
   public MixedModel(
       ParameterVector theta,
       VersionVector versions,
@@ -34,8 +40,10 @@ public final class MixedModel {
       ModelCheck check,
       UpdateRateEstimator rates,
       GossipProcess gossip,
-      LearnerCounters counters) {
+      LearnerCounters counters,
+      Anchor anchor) {
     this.theta = theta;
+    this.anchor = anchor;
     this.versions = versions;
     this.mixing = mixing;
     this.firstModels = firstModels;
@@ -77,6 +85,15 @@ public final class MixedModel {
 
   public LearnerCounters counters() {
     return counters;
+  }
+
+  /** Mixes a slice of a received model into θ with the weight w, and into the anchor, if any. */
+  public void mix(int offset, ParameterView received, double weight) {
+    if (anchor == null) {
+      Kernels.mix(theta, offset, received, (float) weight);
+    } else {
+      anchor.mix(theta, offset, received, weight);
+    }
   }
 
   /** Returns the estimate r̂ of {@link UpdateRateEstimator}. */

@@ -161,8 +161,10 @@ public final class PushProtocol implements GossipProtocol {
   private void mix(IncomingPush push, int offset, ParameterView received, boolean replacing) {
     if (replacing) {
       Kernels.clear(model.theta(), offset, received.length());
+      Kernels.mix(model.theta(), offset, received, (float) push.weight());
+    } else {
+      model.mix(offset, received, push.weight());
     }
-    Kernels.mix(model.theta(), offset, received, (float) push.weight());
     push.advanceParameters(received.length());
     counters.increment(LearnerCounter.FRAMES_MIXED);
   }

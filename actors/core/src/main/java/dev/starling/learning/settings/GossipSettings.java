@@ -34,7 +34,10 @@ public record GossipSettings(
   public GossipSettings {
     LearnerSettings.requireAtLeast("exchange slots", exchangeSlots, 1);
     LearnerSettings.requireAtLeast("exchange timeout in ns", exchangeTimeoutNs, 1);
-    if (algorithm.isPresent() == (protocol == Protocol.PUSH || protocol == Protocol.EXCHANGE)) {
+    boolean isPlain = protocol == Protocol.PUSH || protocol == Protocol.EXCHANGE;
+    boolean isAnchoredPush =
+        protocol == Protocol.PUSH && algorithm.filter(AlgorithmSettings::isAnchored).isPresent();
+    if (algorithm.isPresent() == isPlain && !isAnchoredPush) {
       throw new IllegalArgumentException(protocol + " with the algorithm " + algorithm);
     }
   }
@@ -63,6 +66,11 @@ public record GossipSettings(
   /** Returns the number of learners that receive a model per gossip event. */
   public int readersPerEvent() {
     return protocol == Protocol.EXCHANGE ? 2 : 1;
+  }
+
+  /** Returns uncompressed push gossip with an anchor, configured by {@code algorithm}. */
+  public static GossipSettings anchoredPush(AlgorithmSettings algorithm) {
+    return following(Protocol.PUSH, algorithm);
   }
 
   private static GossipSettings following(Protocol protocol, AlgorithmSettings algorithm) {

@@ -37,7 +37,7 @@ final class LearnerModels {
   void keep(Learner learner) {
     if (fault == null) {
       try {
-        keep(learner.id(), learner.parameters().toArray());
+        keep(learner.id(), learner.model().toArray());
       } catch (RuntimeException cannotWrite) {
         fault = cannotWrite;
       }

@@ -1,0 +1,249 @@
+package dev.starling.algorithm;
+
+import dev.starling.params.AnchorKernels;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+import dev.starling.params.StateReader;
+import dev.starling.params.StateWriter;
+import java.util.function.Consumer;
+
+/**
+ * The state that anchored gossip adds to push gossip; Starling's own method. Besides the model y,
+ * which is pushed and mixed as in plain gossip, a learner keeps the <em>anchor</em> z, a moving
+ * average of the models that it receives, and the <em>pending steps</em> p, which it has computed
+ * but not yet applied to y. The anchor is the model that is evaluated and saved.
+ *
+ * <pre>
+ *  own step:       x = z + ν·(y − z);   p ← p + (the optimizer's step at x);   release
+ *  y_j arrives:    z ← z + a·(y_j − z);   y ← y + w·(y_j − y);   release
+ *  release:        y ← y − q·p;   p ← (1 − q)·p;   q = 1/(1 + R)
+ * </pre>
+ *
+ * <p>R is a moving average of the models received per own update. The gradient is thus taken near
+ * the consensus, not at a model that has drifted toward the learner's own data, and a slow
+ * learner's long step enters y in parts, between the models that it receives.
+ *
+ * <p>The anchor trails the received models by 1/(a·R) updates. To keep this lag below a bound L
+ * when few models arrive, a rises up to ½; if that does not suffice, the anchor also follows the
+ * learner's own y. A learner that hears from nobody therefore runs SGD with an exponential moving
+ * average. L starts low and grows with the updates, so that the anchor of a short run keeps up.
+ *
+ * <p>Owns z and p. Used by one thread.
+ */
+public final class Anchor implements AutoCloseable {
+  public static final Setting ANCHOR_RATE =
+      Setting.ofDouble(
+          "anchor-rate",
+          0.02,
+          "(0, 0.5]",
+          "Weight of each received model in the anchor; raised as far as max-lag requires.");
+
+  public static final Setting MAX_LAG =
+      Setting.ofDouble(
+          "max-lag",
+          16,
+          "[1, inf)",
+          "Updates by which the anchor may trail the pushed models when few of them arrive.");
+
+  public static final Setting LOCAL_WEIGHT =
+      Setting.ofDouble(
+          "local-weight",
+          0.2,
+          "(0, 1]",
+          "Weight of the learner's pushed model, against the anchor, in the point where the"
+              + " gradient is taken; at least 1/n is used.");
+
+  /** Cap of the objective scale. Pending steps spread a long step out, so it can be high. */
+  public static final double SCALE_CAP = 40;
+
+  private static final double MAX_ANCHOR_RATE = 0.5;
+
+  /** Weight of the latest update in R. */
+  private static final double RECEIPT_SMOOTHING = 0.1;
+
+  /** The lag bound L as a share of the updates made so far, until it reaches {@link #MAX_LAG}. */
+  private static final double LAG_PER_UPDATE = 0.25;
+
+  /** Fewer pending steps than this are applied at once, which spares later passes over p. */
+  private static final double NEGLIGIBLE_STEPS = 1e-4;
+
+  private final double minRate;
+  private final double maxLag;
+  private final float localWeight;
+  private final ParameterVector anchor;
+  private final ParameterVector pending;
+  private final ParameterVector point;
+  private final Consumer<ParameterVector> giveBack;
+
+  /** R. */
+  private double receiptsPerUpdate;
+
+  /** Models received since the last own update; a partial push counts by its share. */
+  private double receipts;
+
+  private long updates;
+
+  /** The sum over the learner's steps of the share that is still in p. */
+  private double pendingSteps;
+
+  /** Models received since a return with an outdated anchor; negative otherwise. */
+  private double receiptsSinceReturn = -1;
+
+  /**
+   * @param learners n
+   * @param point scratch memory for x, as long as the model; borrowed, and used only between {@link
+   *     #beginStep} and {@link #endStep}, so the learners of a thread can share it
+   * @param giveBack called once with {@code point} when this object is closed
+   */
+  public Anchor(
+      AlgorithmSettings settings,
+      int learners,
+      ParameterVector point,
+      Consumer<ParameterVector> giveBack) {
+    this.giveBack = giveBack;
+    minRate = settings.getDouble(ANCHOR_RATE);
+    maxLag = settings.getDouble(MAX_LAG);
+    // Among few learners, the own model is a large part of the consensus.
+    localWeight = (float) Math.max(settings.getDouble(LOCAL_WEIGHT), 1.0 / learners);
+    this.point = point;
+    anchor = ParameterVector.allocate(point.length());
+    pending = ParameterVector.allocate(point.length());
+  }
+
+  /** Returns z; this object keeps ownership. */
+  public ParameterVector model() {
+    return anchor;
+  }
+
+  /** Sets z = y and p = 0, at the start and after y has been replaced. */
+  public void resetTo(ParameterVector y) {
+    anchor.copyFrom(y);
+    discardPending();
+  }
+
+  /**
+   * Marks y, z and p as outdated. The next model replaces y and discards p, and the m-th model
+   * enters z with a weight of at least 1/m.
+   */
+  public void onReturned() {
+    receiptsSinceReturn = 0;
+  }
+
+  /** Returns x, at which the caller must take the gradient and the optimizer's step. */
+  public ParameterVector beginStep(ParameterVector y) {
+    AnchorKernels.beginStep(y, anchor, pending, point, localWeight);
+    return point;
+  }
+
+  /**
+   * Adds the change of x since {@link #beginStep} to p, and releases a share of p into y.
+   *
+   * @param endsUpdate whether this is the last step of an update
+   */
+  public void endStep(ParameterVector y, boolean endsUpdate) {
+    double ownWeight = 0;
+    if (endsUpdate) {
+      updates++;
+      receiptsPerUpdate +=
+          Math.max(RECEIPT_SMOOTHING, 1.0 / updates) * (receipts - receiptsPerUpdate);
+      receipts = 0;
+      ownWeight = Math.max(0, 1 / lagBound() - MAX_ANCHOR_RATE * receiptsPerUpdate);
+    }
+    double share = releasedShare();
+    AnchorKernels.endStep(y, anchor, pending, point, (float) share, (float) ownWeight);
+    pendingSteps = (pendingSteps + 1) * (1 - share);
+  }
+
+  /**
+   * Mixes a slice of a received model into y and z, and releases that slice of p.
+   *
+   * @param weight w
+   */
+  public void mix(ParameterVector y, int offset, ParameterView received, double weight) {
+    boolean replaces = receiptsSinceReturn >= 0 && receiptsSinceReturn < 1;
+    if (replaces && pendingSteps > 0) {
+      discardPending();
+    } else if (pendingSteps > 0 && pendingSteps < NEGLIGIBLE_STEPS) {
+      Kernels.axpy(-1, pending, y);
+      discardPending();
+    }
+    double share = pendingSteps > 0 ? releasedShare() : 0;
+    double rate =
+        receiptsSinceReturn < 0 ? rate() : Math.max(rate(), 1 / (receiptsSinceReturn + 1));
+    AnchorKernels.mix(
+        y,
+        anchor,
+        pending,
+        offset,
+        received,
+        replaces ? 1 : (float) weight,
+        (float) rate,
+        (float) share);
+    double part = (double) received.length() / anchor.length();
+    receipts += part;
+    if (offset + received.length() == anchor.length()) {
+      pendingSteps *= 1 - share;
+      receiptsSinceReturn += receiptsSinceReturn < 0 ? 0 : 1;
+    }
+  }
+
+  /** Returns the mean age of the models in the anchor, in own updates, at the current rates. */
+  public double lagUpdates() {
+    return Math.min(lagBound(), 1 / (minRate * receiptsPerUpdate));
+  }
+
+  /** Returns how many of the learner's steps are not yet in y; a step counts by its share. */
+  public double pendingSteps() {
+    return pendingSteps;
+  }
+
+  public void save(StateWriter out) {
+    out.putDouble(receiptsPerUpdate);
+    out.putDouble(receipts);
+    out.putLong(updates);
+    out.putDouble(pendingSteps);
+    out.putDouble(receiptsSinceReturn);
+    out.putParameters(anchor);
+    out.putParameters(pending);
+  }
+
+  public void restore(StateReader in) {
+    receiptsPerUpdate = in.getDouble();
+    receipts = in.getDouble();
+    updates = in.getLong();
+    pendingSteps = in.getDouble();
+    receiptsSinceReturn = in.getDouble();
+    in.getParameters(anchor);
+    in.getParameters(pending);
+  }
+
+  @Override
+  public void close() {
+    if (!anchor.isClosed()) {
+      anchor.close();
+      pending.close();
+      giveBack.accept(point);
+    }
+  }
+
+  /** Returns a. */
+  private double rate() {
+    return Math.max(minRate, Math.min(MAX_ANCHOR_RATE, 1 / (lagBound() * receiptsPerUpdate)));
+  }
+
+  /** Returns L, in updates. */
+  private double lagBound() {
+    return Math.min(maxLag, 1 + LAG_PER_UPDATE * updates);
+  }
+
+  /** Returns q. */
+  private double releasedShare() {
+    return 1 / (1 + receiptsPerUpdate);
+  }
+
+  private void discardPending() {
+    pending.fill(0);
+    pendingSteps = 0;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.starling.params;
+
+import org.bytedeco.openblas.global.openblas;
+
+/**
+ * The fused passes of anchored gossip over the pushed model y, the anchor z and the pending steps
+ * p. Each pass works in blocks that stay in the CPU cache, so it reads every vector from memory
+ * once. All vectors must be distinct and of equal length. Allocates nothing; stateless.
+ */
+public final class AnchorKernels {
+  /** Parameters per block: 16 KiB of each operand. */
+  private static final int BLOCK = 4096;
+
+  private AnchorKernels() {}
+
+  /**
+   * Mixes a received slice r, which starts at {@code offset}, and releases pending steps:
+   *
+   * <pre>  z ← (1−a)·z + a·r     y ← (1−w)·y + w·r − q·p     p ← (1−q)·p</pre>
+   *
+   * @param q 0 leaves p unread
+   */
+  public static void mix(
+      ParameterVector y,
+      ParameterVector z,
+      ParameterVector p,
+      int offset,
+      ParameterView received,
+      float w,
+      float a,
+      float q) {
+    for (int from = 0; from < received.length(); from += BLOCK) {
+      int count = Math.min(BLOCK, received.length() - from);
+      FloatCursor slice = received.cursorAt(from);
+      FloatCursor pushed = y.cursorAt(offset + from, count);
+      blend(count, a, slice, z.cursorAt(offset + from, count));
+      blend(count, w, slice, pushed);
+      if (q > 0) {
+        release(count, q, p.cursorAt(offset + from, count), pushed);
+      }
+    }
+  }
+
+  /**
+   * Begins a step: x ← (1−ν)·z + ν·y and p ← p + x. {@link #endStep} subtracts x again after the
+   * optimizer has moved it, which leaves the step in p. The round trip also rounds the negligible
+   * entries of p to zero, before they decay to subnormal numbers, which are slow on many CPUs.
+   */
+  public static void beginStep(
+      ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
+    int length = x.length();
+    for (int from = 0; from < length; from += BLOCK) {
+      int count = Math.min(BLOCK, length - from);
+      FloatCursor point = x.cursorAt(from, count);
+      openblas.cblas_scopy(count, z.cursorAt(from, count), 1, point, 1);
+      blend(count, nu, y.cursorAt(from, count), point);
+      openblas.cblas_saxpy(count, 1, point, 1, p.cursorAt(from, count), 1);
+    }
+  }
+
+  /**
+   * Ends a step: p ← p − x, then y ← y − q·p and p ← (1−q)·p, then z ← (1−b)·z + b·y.
+   *
+   * @param b 0 leaves z unread
+   */
+  public static void endStep(
+      ParameterVector y,
+      ParameterVector z,
+      ParameterVector p,
+      ParameterVector x,
+      float q,
+      float b) {
+    int length = x.length();
+    for (int from = 0; from < length; from += BLOCK) {
+      int count = Math.min(BLOCK, length - from);
+      FloatCursor pending = p.cursorAt(from, count);
+      FloatCursor pushed = y.cursorAt(from, count);
+      openblas.cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
+      release(count, q, pending, pushed);
+      if (b > 0) {
+        blend(count, b, pushed, z.cursorAt(from, count));
+      }
+    }
+  }
+
+  /** target ← (1−weight)·target + weight·source. */
+  private static void blend(int count, float weight, FloatCursor source, FloatCursor target) {
+    openblas.cblas_sscal(count, 1 - weight, target, 1);
+    openblas.cblas_saxpy(count, weight, source, 1, target, 1);
+  }
+
+  private static void release(int count, float q, FloatCursor pending, FloatCursor pushed) {
+    openblas.cblas_saxpy(count, -q, pending, 1, pushed, 1);
+    openblas.cblas_sscal(count, 1 - q, pending, 1);
+  }
+}
