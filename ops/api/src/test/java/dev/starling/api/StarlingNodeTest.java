@@ -243,7 +243,7 @@ class StarlingNodeTest {
     assertThatThrownBy(() -> TrainingData.ofClasses(rows, List.of("1.0", "2")))
         .hasMessageContaining("use that spelling");
     assertThatThrownBy(() -> TrainingData.ofClasses(rows, List.of("a ", "b")))
-        .hasMessageContaining("blanks");
+        .hasMessageContaining("leading or trailing whitespace");
     assertThatThrownBy(() -> TrainingData.ofNumbers(new float[][] {{Float.NaN}}, new double[] {1}))
         .hasMessageContaining("feature 0 is missing (NaN) in all samples");
   }
