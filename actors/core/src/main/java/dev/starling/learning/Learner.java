@@ -41,6 +41,9 @@ import java.util.Optional;
  * <p>Owns θ until {@link #close()}. Used by one thread.
  */
 public final class Learner implements AutoCloseable {
+  private static final String MODEL_DIVERGED = "the model is no longer finite and within its bound";
+  private static final String MESSAGE_DIVERGED = "its outgoing message is no longer finite";
+
   private final int id;
   private final LearnerSettings settings;
   private final LearnerParts parts;
@@ -208,12 +211,7 @@ public final class Learner implements AutoCloseable {
     } else if (updates.isUpdateComplete()) {
       updates.countUpdate(nowNs, effects);
       rates.onOwnUpdate(nowNs);
-      if (protocol.isByUpdates()) {
-        mixRound(nowNs, effects);
-      } else {
-        nextUpdate(nowNs, effects);
-        gossip.onOwnUpdate(nowNs, effects);
-      }
+      endUpdate(nowNs, effects);
     }
   }
 
@@ -450,7 +448,7 @@ public final class Learner implements AutoCloseable {
     if (peer < 0) {
       counters.increment(LearnerCounter.PUSHES_WITHOUT_PEER);
     } else if (!check.isSane()) {
-      quarantine("the model is no longer finite and within its bound", nowNs, effects);
+      quarantine(MODEL_DIVERGED, nowNs, effects);
     } else {
       protocol.begin(peer, nowNs, effects);
     }
@@ -486,22 +484,27 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** Hands a completed update to the protocol; the next update starts when the round is mixed. */
-  private void mixRound(long nowNs, LearnerEffects effects) {
-    if (check.isSane()) {
-      isInRound = true;
-      protocol.onUpdate(updates.isFinished(), nowNs, effects);
-      endRound(nowNs, effects);
+  /** Hands a completed update to the protocol, which may delay the next one for a round. */
+  private void endUpdate(long nowNs, LearnerEffects effects) {
+    isInRound = true;
+    if (protocol.onUpdate(check, updates.isFinished(), nowNs, effects)) {
+      continueIfMixed(nowNs, effects);
+      protocol.advanceGossipClock(gossip, nowNs, effects);
     } else {
-      quarantine("the model is no longer finite and within its bound", nowNs, effects);
+      quarantine(protocol.isBroken() ? MESSAGE_DIVERGED : MODEL_DIVERGED, nowNs, effects);
     }
   }
 
-  /** Starts the next update if it was waiting for a round that has now ended. */
+  /** Reacts to the protocol's state after an input: a diverged message, or the end of a round. */
   private void endRound(long nowNs, LearnerEffects effects) {
     if (protocol.isBroken()) {
-      quarantine("what it would send is no longer finite", nowNs, effects);
+      quarantine(MESSAGE_DIVERGED, nowNs, effects);
     }
+    continueIfMixed(nowNs, effects);
+  }
+
+  /** Starts the next update if it was waiting for a round that has now ended. */
+  private void continueIfMixed(long nowNs, LearnerEffects effects) {
     if (isInRound && !protocol.isWaiting()) {
       isInRound = false;
       nextUpdate(nowNs, effects);

@@ -101,7 +101,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   }
 
   @Override
-  public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
+  public void sendUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
     isResting = isLast;
     share(nowNs, effects);
     restUntilNext(nowNs, effects);

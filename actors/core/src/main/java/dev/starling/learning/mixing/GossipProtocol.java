@@ -47,19 +47,19 @@ public interface GossipProtocol extends AutoCloseable {
     clock.resume(nowNs, effects);
   }
 
+  /** Reports a completed update to the gossip clock, if this protocol uses that clock. */
+  default void advanceGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    clock.onOwnUpdate(nowNs, effects);
+  }
+
   /** Tells the update-rate estimate how many learners it averages over. */
   default void countHeard(UpdateRateEstimator rates, LivePeers peers, VersionVector versions) {
     rates.heard(peers.countHeard(versions));
   }
 
-  /** Whether the learner communicates after each update, rather than on its gossip clock. */
-  default boolean isByUpdates() {
-    return false;
-  }
-
-  /** Whether the protocol schedules its own ticks instead of using the gossip clock. */
+  /** Whether the gossip timer currently serves the protocol's timeouts, not the gossip clock. */
   default boolean keepsOwnTime() {
-    return isByUpdates();
+    return false;
   }
 
   /**
@@ -100,8 +100,16 @@ public interface GossipProtocol extends AutoCloseable {
   /** Signals that a mini-batch and its optimizer step are done. */
   default void onStepped(long nowNs, LearnerEffects effects) {}
 
-  /** Signals that an update is complete; {@code isLast} marks the learner's final one. */
-  default void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {}
+  /**
+   * Signals that an update is complete.
+   *
+   * @param check must pass before the protocol sends the model
+   * @param isLast whether this is the learner's final update
+   * @return false if the protocol found that the model or its message has diverged
+   */
+  default boolean onUpdate(ModelCheck check, boolean isLast, long nowNs, LearnerEffects effects) {
+    return true;
+  }
 
   /** Signals that the learner has ended its final update and schedules no further step. */
   default void onFinished(long nowNs, LearnerEffects effects) {}

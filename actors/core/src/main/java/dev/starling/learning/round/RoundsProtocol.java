@@ -127,7 +127,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   }
 
   @Override
-  public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
+  public void sendUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
     lifecycle.rest(isLast);
     lifecycle.onUpdate();
     timeout.hear(nowNs);

@@ -11,6 +11,8 @@ import dev.starling.learning.mixing.GossipProcess;
 import dev.starling.learning.mixing.GossipProtocol;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
+import dev.starling.learning.mixing.ModelCheck;
+import dev.starling.learning.mixing.UpdateDrivenProtocol;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
@@ -73,7 +75,7 @@ public final class StageProtocol implements GossipProtocol {
     sender.to(effects).sendNext(model.versions().own());
     // Forward passes continue during a round. In other modes the learner schedules the next step,
     // since it may be too far ahead.
-    if (between.isByUpdates()) {
+    if (between instanceof UpdateDrivenProtocol) {
       effects.wakeAt(Wake.STEP, nowNs);
     }
   }
@@ -126,8 +128,13 @@ public final class StageProtocol implements GossipProtocol {
   }
 
   @Override
-  public boolean isByUpdates() {
-    return between.isByUpdates();
+  public void advanceGossipClock(GossipProcess clock, long nowNs, LearnerEffects effects) {
+    between.advanceGossipClock(clock, nowNs, effects);
+  }
+
+  @Override
+  public boolean keepsOwnTime() {
+    return between.keepsOwnTime();
   }
 
   @Override
@@ -177,9 +184,12 @@ public final class StageProtocol implements GossipProtocol {
   }
 
   @Override
-  public void onUpdate(boolean isLast, long nowNs, LearnerEffects effects) {
-    passes.beforeChange(model.theta());
-    between.onUpdate(isLast, nowNs, sender.to(effects));
+  public boolean onUpdate(ModelCheck sanity, boolean isLast, long nowNs, LearnerEffects effects) {
+    // Only a round can change θ here.
+    if (between instanceof UpdateDrivenProtocol && sanity.isSane()) {
+      passes.beforeChange(model.theta());
+    }
+    return between.onUpdate(sanity, isLast, nowNs, sender.to(effects));
   }
 
   @Override
