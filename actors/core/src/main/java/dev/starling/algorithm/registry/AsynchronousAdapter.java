@@ -19,14 +19,9 @@ final class AsynchronousAdapter extends AsyncAlgorithm {
   AsynchronousAdapter(
       AsyncSetup setup, Function<AlgorithmContext, ? extends AsynchronousAlgorithm> constructor) {
     super(setup);
-    try {
-      delegate =
-          new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
-              .construct(constructor, this::vector);
-    } catch (RuntimeException e) {
-      close();
-      throw e;
-    }
+    delegate =
+        new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
+            .construct(constructor, this, this::vector);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.starling.algorithm.registry;
 
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.LocalAlgorithm;
 import dev.starling.algorithm.NeighbourDraw;
 import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.custom.AlgorithmContext;
@@ -27,11 +28,21 @@ final class LearnerContext implements AlgorithmContext {
     this.seed = seed;
   }
 
-  /** Runs the user's constructor, which may allocate from {@code vectors}. */
-  <T> T construct(Function<AlgorithmContext, T> constructor, Supplier<ParameterVector> vectors) {
+  /**
+   * Runs the user's constructor, which may allocate from {@code vectors}.
+   *
+   * @param adapter owns those vectors; closed if the constructor fails
+   */
+  <T> T construct(
+      Function<AlgorithmContext, T> constructor,
+      LocalAlgorithm adapter,
+      Supplier<ParameterVector> vectors) {
     allocator = vectors;
     try {
       return constructor.apply(this);
+    } catch (RuntimeException e) {
+      adapter.close();
+      throw e;
     } finally {
       allocator = null;
     }

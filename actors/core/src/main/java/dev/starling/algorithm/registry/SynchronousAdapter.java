@@ -21,18 +21,14 @@ final class SynchronousAdapter extends RoundAlgorithm {
   SynchronousAdapter(
       RoundSetup setup, Function<AlgorithmContext, ? extends SynchronousAlgorithm> constructor) {
     super(setup);
-    try {
-      delegate =
-          new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
-              .construct(constructor, this::vector);
-      period = delegate.syncPeriod();
-      if (period < 1) {
-        throw new IllegalArgumentException(
-            delegate.getClass().getName() + ".syncPeriod must be at least 1, was " + period);
-      }
-    } catch (RuntimeException e) {
+    delegate =
+        new LearnerContext(setup.settings(), setup.topology(), setup.self(), setup.seed())
+            .construct(constructor, this, this::vector);
+    period = delegate.syncPeriod();
+    if (period < 1) {
       close();
-      throw e;
+      throw new IllegalArgumentException(
+          delegate.getClass().getName() + ".syncPeriod must be at least 1, was " + period);
     }
   }
 
