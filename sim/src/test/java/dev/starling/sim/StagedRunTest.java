@@ -12,6 +12,7 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
@@ -116,7 +117,7 @@ class StagedRunTest {
                 new OptimizerSettings(StepSchedule.cosine(0.3, UPDATES, 0), 0, 0),
                 false,
                 true),
-            new RunDescription.Clock("natural", 10, 0, List.of(1.0), 2, false),
+            new RunDescription.Clock("natural", UpdatePace.poisson(10), List.of(1.0), 2, false),
             new RunDescription.Gossip(
                 "push",
                 "law",

@@ -80,7 +80,8 @@ class LearningRulesTest {
   @Test
   void shouldRefuseSettingsOutOfRange() {
     assertThatThrownBy(() -> new GossipMixingRule.Uniform(0)).hasMessageContaining("(0, 1]");
-    assertThatThrownBy(() -> new UpdatePace(2, 600_000_000)).hasMessageContaining("leaves no time");
+    assertThatThrownBy(() -> new UpdateSettings(1, 0, false, new UpdatePace(2, 600_000_000)))
+        .hasMessageContaining("leaves no time");
     assertThatThrownBy(() -> new Objective(true, 0, 0.5)).hasMessageContaining("cap");
     assertThatThrownBy(() -> new OptimizerSettings(StepSchedule.constant(1), 1, 0))
         .hasMessageContaining("momentum");

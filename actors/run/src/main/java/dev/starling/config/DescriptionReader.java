@@ -14,6 +14,8 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.model.Models;
 import dev.starling.run.Checkpoints;
@@ -150,14 +152,14 @@ final class DescriptionReader {
 
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
-        settings.get(Keys.TAU),
+        new UpdateSettings(
+            settings.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
             schedule(limits),
             settings.get(Keys.MOMENTUM),
             settings.get(Keys.WEIGHT_DECAY)),
-        settings.get(Keys.ATOMIC),
         settings.get(Keys.OBJECTIVE).equals("pooled"));
   }
 
@@ -197,8 +199,9 @@ final class DescriptionReader {
   private RunDescription.Clock clock() {
     return new RunDescription.Clock(
         settings.get(Keys.CLOCK),
-        settings.get(Keys.UPDATE_RATE),
-        settings.get(Keys.COMPUTE_DELAY),
+        new UpdatePace(
+            settings.get(Keys.UPDATE_RATE),
+            (long) (settings.get(Keys.COMPUTE_DELAY) * NANOS_PER_SECOND)),
         settings.get(Keys.SPEEDS),
         settings.get(Keys.LEAD),
         settings.get(Keys.SPARE_SLOW_NODES));

@@ -10,11 +10,9 @@ import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.UpdatePace;
-import dev.starling.learning.settings.UpdateSettings;
 
 /** Turns a run's description into the settings of one learner. */
 final class LearnerPlan {
-  private static final double NANOS = 1e9;
 
   private LearnerPlan() {}
 
@@ -23,12 +21,11 @@ final class LearnerPlan {
         run.gossip().algorithm().isAnchored() ? Anchor.SCALE_CAP : Objective.DEFAULT_SCALE_CAP;
     return LearnerSettings.defaults()
         .withUpdates(
-            new UpdateSettings(
-                run.steps().perUpdate(),
-                run.limits().updates(),
-                run.steps().atomic(),
-                pace(run, learner),
-                lead(run)))
+            run.steps()
+                .updates()
+                .withLimit(run.limits().updates())
+                .withPace(pace(run, learner))
+                .withLead(lead(run)))
         .withOptimizer(run.steps().optimizer())
         .withObjective(new Objective(run.steps().pooled(), meanSamples, scaleCap))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
@@ -88,7 +85,7 @@ final class LearnerPlan {
       return UpdatePace.NATURAL;
     }
     double rate = clock.updateRate() * clock.speedOf(learner, run.learners());
-    return new UpdatePace(rate, (long) (clock.computeDelaySeconds() * NANOS));
+    return clock.pace().withUpdateRate(rate);
   }
 
   private static CapacitySettings capacity(RunDescription.Gossip gossip) {

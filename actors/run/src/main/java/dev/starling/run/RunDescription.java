@@ -8,6 +8,8 @@ import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -55,6 +57,8 @@ public record RunDescription(
     int stages,
     List<String> stageNodes)
     implements RunDescriptionBuilder.With {
+  private static final double NANOS = 1e9;
+
   public RunDescription {
     Check.text("run.id", id);
     Check.text("run.model", model);
@@ -270,17 +274,34 @@ public record RunDescription(
   /**
    * Settings of local training.
    *
-   * @param perUpdate τ: local steps per update
+   * @param updates passed to every learner, with the limit, pace and staleness bound that follow
+   *     from {@link Limits} and {@link Clock}
    * @param batch batch size
    * @param optimizer passed to every learner unchanged; a cosine schedule ends at the run's limits
-   * @param atomic whether the τ steps run without mixing in between
    * @param pooled whether steps are scaled so that the learners together minimise the pooled loss
    */
+  @RecordBuilder
   public record Steps(
-      int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
+      UpdateSettings updates, int batch, OptimizerSettings optimizer, boolean pooled)
+      implements RunDescriptionStepsBuilder.With {
     public Steps {
-      Keys.TAU.require(perUpdate);
       Keys.BATCH.require(batch);
+    }
+
+    /** Creates settings from τ and atomicity, with the defaults for the rest of an update. */
+    public Steps(
+        int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
+      this(new UpdateSettings(perUpdate, 0, atomic, UpdatePace.NATURAL), batch, optimizer, pooled);
+    }
+
+    /** Returns τ, the local steps per update. */
+    public int perUpdate() {
+      return updates.stepsPerUpdate();
+    }
+
+    /** Returns whether the τ steps run without mixing in between. */
+    public boolean atomic() {
+      return updates.atomic();
     }
 
     /** Returns the initial learning rate. */
@@ -298,30 +319,25 @@ public record RunDescription(
    * The update clock.
    *
    * @param kind {@code natural} (free-running) or {@code paced} (rate-limited)
-   * @param updateRate r: updates per second of a learner of speed 1, paced clocks only
-   * @param computeDelaySeconds c: the fixed part of the time between updates
+   * @param pace paced clocks only: the pace of a learner of speed 1
    * @param speeds factors of the update rate; learner i of n has entry ⌊i·entries/n⌋
    * @param lead natural clocks only: the staleness bound, in updates by which a learner may be
    *     ahead of a third of the others; 0 for no bound
    * @param sparesSlowNodes natural clocks only: whether stragglers get no learners
    */
   public record Clock(
-      String kind,
-      double updateRate,
-      double computeDelaySeconds,
-      List<Double> speeds,
-      int lead,
-      boolean sparesSlowNodes) {
+      String kind, UpdatePace pace, List<Double> speeds, int lead, boolean sparesSlowNodes) {
 
     /** Creates a clock without a staleness bound or straggler exclusion. */
     public Clock(String kind, double updateRate, double computeDelaySeconds, List<Double> speeds) {
-      this(kind, updateRate, computeDelaySeconds, speeds, 0, false);
+      this(
+          kind, new UpdatePace(updateRate, (long) (computeDelaySeconds * NANOS)), speeds, 0, false);
     }
 
     public Clock {
       Keys.CLOCK.require(kind);
-      Keys.UPDATE_RATE.require(updateRate);
-      Keys.COMPUTE_DELAY.require(computeDelaySeconds);
+      double updateRate = Keys.UPDATE_RATE.require(pace.updateRate());
+      double computeDelaySeconds = pace.computeDelayNs() / NANOS;
       Keys.LEAD.require(lead);
       speeds = List.copyOf(speeds);
       Keys.SPEEDS.require(speeds);
@@ -329,12 +345,17 @@ public record RunDescription(
         if (computeDelaySeconds * updateRate * speed >= 1) {
           throw new IllegalArgumentException(
               "clock.compute-delay of "
-                  + computeDelaySeconds
+                  + (float) computeDelaySeconds
                   + " s leaves no time for "
                   + updateRate * speed
                   + " updates per second");
         }
       }
+    }
+
+    /** Returns r, the updates per second of a paced learner of speed 1. */
+    public double updateRate() {
+      return pace.updateRate();
     }
 
     public boolean isPaced() {

@@ -55,7 +55,7 @@ public record StalenessDetail(
       double gossipRate) {
     boolean lawful =
         run.clock().isPaced()
-            && run.clock().computeDelaySeconds() == 0
+            && run.clock().pace().computeDelayNs() == 0
             && run.clock().speeds().stream().distinct().count() == 1
             && run.topology().equals("complete")
             && run.gossip().protocol().equals("push")

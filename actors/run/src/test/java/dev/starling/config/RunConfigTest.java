@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
@@ -76,7 +77,9 @@ class RunConfigTest {
     assertThat(run.limits().updates()).isEqualTo(10_000);
     assertThat(run.seed()).isEqualTo(-3);
     assertThat(run.clock())
-        .isEqualTo(new RunDescription.Clock("paced", 20, 0.005, List.of(0.5, 1.5), 2, true));
+        .isEqualTo(
+            new RunDescription.Clock(
+                "paced", new UpdatePace(20, 5_000_000), List.of(0.5, 1.5), 2, true));
     assertThat(config.lanes()).hasValue(2);
     assertThat(config.outputDirectory()).contains(Path.of("out/here"));
     assertThat(config.boundsEnabled()).isFalse();

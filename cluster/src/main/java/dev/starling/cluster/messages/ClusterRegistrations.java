@@ -21,6 +21,8 @@ import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
+import dev.starling.learning.settings.UpdatePace;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.measure.AchievedGossip;
@@ -106,6 +108,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(305, GossipMixingRule.StalenessWeighted.class)
         .record(306, VersionSettings.class)
         .record(307, DivergenceSettings.class)
+        .record(330, UpdateSettings.class)
+        .record(331, UpdatePace.class)
         .record(128, RunDescription.Measuring.class)
         .record(129, RunDescription.Faults.class)
         .record(136, ChurnPlan.class)

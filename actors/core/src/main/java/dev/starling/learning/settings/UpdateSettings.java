@@ -26,6 +26,7 @@ public record UpdateSettings(
     LearnerSettings.requireAtLeast("lead", lead, 0);
     LearnerSettings.requireAtLeast("steps per update", stepsPerUpdate, 1);
     LearnerSettings.requireAtLeast("limit of updates", limit, 0);
+    pace.requireFeasible();
   }
 
   /** Returns whether a learner has finished training after {@code made} updates. */
