@@ -68,7 +68,7 @@ final class EdgeLine {
       throw new IllegalArgumentException(
           "learner " + learner + " does not exist; they go from 0 to " + (learners - 1));
     }
-    if (index == 1 && words.get(0).equals(words.get(1))) {
+    if (index == 1 && learner == learner(0, learners)) {
       throw new IllegalArgumentException("learner " + learner + " cannot be its own neighbour");
     }
     return learner;

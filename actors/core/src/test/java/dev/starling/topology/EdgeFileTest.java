@@ -88,6 +88,16 @@ class EdgeFileTest {
         .hasMessageContaining("graph.edges: the edge between 0 and 1 weighs 2.0 and then 3.0");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1 1", "1 01", "+1 1", "0 -0"})
+  void shouldRefuseASelfLoopHoweverItsEndsAreSpelled(String loop) {
+    for (String kind : List.of("edges:", "directed-edges:")) {
+      assertThatThrownBy(() -> read(kind, 2, "0 1|1 0|" + loop))
+          .hasMessageContaining("line 3")
+          .hasMessageContaining("cannot be its own neighbour");
+    }
+  }
+
   private Topology read(String kind, int learners, String lines) throws IOException {
     Path file = directory.resolve("graph.edges");
     Files.writeString(file, lines.replace('|', '\n'));

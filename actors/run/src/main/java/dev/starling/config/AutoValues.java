@@ -85,8 +85,9 @@ final class AutoValues {
   private void decideSteps() {
     boolean isOfSgd = !isAuto(SIZE) || !isAuto(MOMENTUM);
     boolean hasMomentum = !isAuto(MOMENTUM) && settings.get(Keys.MOMENTUM) > 0;
-    boolean isNamed = !isAuto(OPTIMIZER);
-    if (algorithm.has(Capability.MOMENTUM_BY_DEFAULT)) {
+    // An algorithm with its own momentum keeps the rate of the SGD variants it is compared with.
+    boolean isOfAlgorithm = isAuto(OPTIMIZER) && algorithm.has(Capability.MOMENTUM_BY_DEFAULT);
+    if (isOfAlgorithm) {
       decide(OPTIMIZER, "momentum");
     } else if (isOfSgd) {
       decide(OPTIMIZER, hasMomentum ? "momentum" : "sgd");
@@ -95,7 +96,8 @@ final class AutoValues {
     }
     switch (config.getString(OPTIMIZER)) {
       case "adam" -> decideSteps("0.01", "0.9", hasOwnRegularization() ? "0" : "0.1");
-      case "momentum" -> decideSteps(isTable ? "0.003" : isNamed ? "0.03" : "0.3", "0.9", "0");
+      case "momentum" ->
+          decideSteps(isTable ? "0.003" : isOfAlgorithm ? "0.3" : "0.03", "0.9", "0");
       default -> decideSteps(isTable ? "0.03" : "0.3", "0", "0");
     }
   }

@@ -8,6 +8,7 @@ import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.learning.settings.VersionSettings;
@@ -64,6 +65,7 @@ public record RunDescription(
     Check.text("run.model", model);
     Check.text("run.topology", topology);
     Keys.LEARNERS.require(learners);
+    steps = steps.endingAt(limits);
     int highest = faults.selectedLinks().highest();
     if (highest >= learners) {
       throw new IllegalArgumentException(
@@ -292,6 +294,16 @@ public record RunDescription(
     public Steps(
         int perUpdate, int batch, OptimizerSettings optimizer, boolean atomic, boolean pooled) {
       this(new UpdateSettings(perUpdate, 0, atomic, UpdatePace.NATURAL), batch, optimizer, pooled);
+    }
+
+    /** Returns a copy whose learning rate, if it decays, reaches 0 at the given limits. */
+    private Steps endingAt(Limits limits) {
+      if (optimizer.schedule().shape() == StepSchedule.Shape.CONSTANT) {
+        return this;
+      }
+      long horizonNs = (long) (limits.seconds() * NANOS);
+      return withOptimizer(
+          optimizer.withSchedule(StepSchedule.cosine(stepSize(), limits.updates(), horizonNs)));
     }
 
     /** Returns τ, the local steps per update. */

@@ -24,7 +24,9 @@ class AutoValuesTest {
     "steps.size=0.1, sgd, 0.1, 0, 0",
     "steps.size=0.1 steps.momentum=0, sgd, 0.1, 0, 0",
     "steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
-    "steps.momentum=0.5, momentum, 0.3, 0.5, 0",
+    "steps.momentum=0.5, momentum, 0.03, 0.5, 0",
+    "steps.momentum=0.9, momentum, 0.03, 0.9, 0",
+    "algorithm.name=dmsgd, momentum, 0.3, 0.9, 0",
     "data.split=iid, sgd, 0.3, 0, 0",
   })
   void shouldTakeWhatBelongsToTheOptimizer(

@@ -1,5 +1,7 @@
 package dev.starling.learning.settings;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * Hyperparameters of the local optimizer. The {@link Objective} scales the learning rate η.
  *
@@ -8,8 +10,10 @@ package dev.starling.learning.settings;
  * @param momentum β in [0, {@value #MAX_MOMENTUM}]: 0 for plain SGD, β₁ for Adam
  * @param weightDecay d, at least 0
  */
+@RecordBuilder
 public record OptimizerSettings(
-    Rule rule, StepSchedule schedule, double momentum, double weightDecay) {
+    Rule rule, StepSchedule schedule, double momentum, double weightDecay)
+    implements OptimizerSettingsBuilder.With {
   public static final double MAX_MOMENTUM = 0.9999;
 
   public OptimizerSettings {

@@ -24,11 +24,11 @@ final class Recording implements InputLogs, AutoCloseable {
   private final RecordingFile file;
   private boolean taken;
 
-  private Recording(Console console, int learner, Path path) {
+  Recording(Console console, int learner, Path path, RecordingFile file) {
     this.console = console;
     this.learner = learner;
     this.path = path;
-    file = RecordingFile.create(path);
+    this.file = file;
   }
 
   /**
@@ -37,9 +37,11 @@ final class Recording implements InputLogs, AutoCloseable {
    * @return null if no learner is to be recorded
    */
   static Recording of(Console console, RunDirectory directory, OptionalInt learner) {
-    return learner.isEmpty()
-        ? null
-        : new Recording(console, learner.getAsInt(), directory.inputs(learner.getAsInt()));
+    if (learner.isEmpty()) {
+      return null;
+    }
+    Path path = directory.inputs(learner.getAsInt());
+    return new Recording(console, learner.getAsInt(), path, RecordingFile.create(path));
   }
 
   @Override
@@ -54,10 +56,10 @@ final class Recording implements InputLogs, AutoCloseable {
   /** Waits for pending writes, and warns if the recording is truncated. */
   @Override
   public void close() {
-    String reason =
-        "the disk was too slow, and %d bytes were dropped".formatted(file.droppedBytes());
+    String reason;
     try {
       file.close();
+      reason = "the disk was too slow, and %d bytes were dropped".formatted(file.droppedBytes());
     } catch (IOException fault) {
       reason = fault.getMessage();
     }
