@@ -90,7 +90,7 @@ public final class Checkpoint {
     requireChecksum(image, 0, CheckpointLayout.HEADER_CHECKSUM, "the header");
     if (image.getLong(CheckpointLayout.BYTES) != bytes) {
       throw new DamagedCheckpointException(
-          "cut or grown: %d bytes where %d were written"
+          "truncated or extended: %d bytes where %d were written"
               .formatted(bytes, image.getLong(CheckpointLayout.BYTES)));
     }
     if (image.getInt(CheckpointLayout.RESERVED) != 0) {

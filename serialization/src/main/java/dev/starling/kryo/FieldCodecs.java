@@ -32,7 +32,7 @@ final class FieldCodecs {
               + component.getDeclaringRecord().getName()
               + " is a "
               + component.getGenericType().getTypeName()
-              + ", which cannot travel: use a primitive, its box, String, an array of byte, int,"
+              + ", which cannot be serialized: use a primitive, its box, String, an array of byte, int,"
               + " long, float or double, an enum, ActorRef, a record, an interface of records, or"
               + " a List of these");
     }

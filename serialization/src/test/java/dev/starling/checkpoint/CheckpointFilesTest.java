@@ -50,7 +50,8 @@ class CheckpointFilesTest {
     Path newest = files.resolve("12-1.checkpoint");
     byte[] bytes = Files.readAllBytes(newest);
     Files.write(newest, Arrays.copyOf(bytes, bytes.length - 9));
-    requireTheFirst("12-1.checkpoint: cut or grown: " + (bytes.length - 9) + " bytes where ");
+    requireTheFirst(
+        "12-1.checkpoint: truncated or extended: " + (bytes.length - 9) + " bytes where ");
     // A byte of the last section's int, before its checksum.
     bytes[bytes.length - 6] ^= 1;
     Files.write(newest, bytes);

@@ -64,7 +64,7 @@ class RegistryTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("component " + type.getRecordComponents()[0].getName())
           .hasMessageContaining(type.getName())
-          .hasMessageContaining("cannot travel");
+          .hasMessageContaining("cannot be serialized");
     }
   }
 

@@ -70,7 +70,7 @@ class PackedPushRunTest {
     "algorithm.name=swift, gossip also takes adaptive",
     "algorithm.name=choco, gossip also takes adaptive",
     "gossip.weight=0.1, chooses the weight",
-    "algorithm.compression=top-k, lets copies lag",
+    "algorithm.compression=top-k, copies too stale",
     "algorithm.compression=rotated:5, 1 to 4 bits"
   })
   void shouldRefuseWhatItDoesNotGoWith(String setting, String reason) {

@@ -115,7 +115,7 @@ class VirtualOptionsReaderTest {
   void shouldWarnOfKeysThatRealTimeDoesNotKnow() {
     RunConfig config = RunConfig.load(Optional.empty(), List.of("network.loss=0.1"));
     assertThat(config.warningsInRealTime())
-        .containsExactly("network.loss = 0.1 has no effect: it is for virtual time alone");
+        .containsExactly("network.loss = 0.1 has no effect: it applies only to simulations");
     assertThat(config.warnings()).isEmpty();
   }
 
@@ -124,7 +124,7 @@ class VirtualOptionsReaderTest {
     RunConfig idle = RunConfig.load(Optional.empty(), List.of("churn.checkpoint=3s"));
     assertThat(idle.warningsInVirtualTime())
         .containsExactly(
-            "churn.checkpoint = 3s has no effect: nobody comes back without churn.events,"
+            "churn.checkpoint = 3s has no effect: no learner returns without churn.events,"
                 + " churn.trace or churn.mean-up");
     RunConfig used =
         RunConfig.load(

@@ -11,11 +11,11 @@ public enum GraphRequirement {
   /** The algorithm averages globally or samples its own graph. */
   UNUSED("nothing of the graph"),
   /** W is doubly stochastic. */
-  DOUBLY_STOCHASTIC("a graph that keeps the mean"),
+  DOUBLY_STOCHASTIC("a doubly stochastic graph"),
   /** W is symmetric and the same in every round. */
-  SYMMETRIC("a graph that stays the same, with edges both ways"),
+  SYMMETRIC("a static undirected graph"),
   /** {@link #SYMMETRIC}, with all eigenvalues above −1/3. */
-  NO_LOW_EIGENVALUE("a graph that stays the same, with λ_min above −1/3"),
+  NO_LOW_EIGENVALUE("a static graph with λ_min above −1/3"),
   /** The algorithm stores a vector for each neighbour. */
   BOUNDED_DEGREE("at most " + GraphRequirement.MAX_DEGREE + " neighbours each"),
   /** Both {@link #BOUNDED_DEGREE} and {@link #SYMMETRIC}. */
@@ -28,7 +28,7 @@ public enum GraphRequirement {
   /** −1/3 with a margin, since convergence is too slow next to the limit. */
   private static final double MIN_EIGENVALUE = -1.0 / 3 + 1e-4;
 
-  private static final String NOT_STATIC = "this one changes with the round or has a direction; ";
+  private static final String NOT_STATIC = "this one is time-varying or directed; ";
 
   private final String text;
 
@@ -57,7 +57,7 @@ public enum GraphRequirement {
       case DOUBLY_STOCHASTIC ->
           graph.rounds().keepsMean()
               ? ""
-              : "on this one learners that are read by many would count for more; ring,"
+              : "on this one learners with many out-neighbours would get more weight; ring,"
                   + " exponential or base-graph would do";
       case SYMMETRIC -> isStatic(graph.rounds()) ? "" : NOT_STATIC + "ring or torus would do";
       case NO_LOW_EIGENVALUE -> lowEigenvalue(graph.rounds());

@@ -16,14 +16,14 @@ record GraphKind(
   static final List<GraphKind> ALL =
       List.of(
           new GraphKind(
-              "complete", "", "everyone and everyone", r -> new CompleteTopology(r.learners())),
+              "complete", "", "every pair of learners", r -> new CompleteTopology(r.learners())),
           new GraphKind("ring", "", "i and i ± 1", RingAndExponentialGraphs::ring),
           new GraphKind(
               "directed-ring", "", "i reads i + 1", RingAndExponentialGraphs::directedRing),
           new GraphKind(
               "grid", "[:ROWS]", "rows and columns, by default near a square", GridGraphs::grid),
-          new GraphKind("torus", "[:ROWS]", "a grid whose opposite ends touch", GridGraphs::torus),
-          new GraphKind("star", "", "learner 0 and everyone", GridGraphs::star),
+          new GraphKind("torus", "[:ROWS]", "a grid that wraps around", GridGraphs::torus),
+          new GraphKind("star", "", "learner 0 and all others", GridGraphs::star),
           new GraphKind(
               "hypercube", "", "numbers that differ in one bit; n = 2^τ", ExactGraphs::hypercube),
           new GraphKind(
@@ -54,10 +54,10 @@ record GraphKind(
           new GraphKind(
               "geometric",
               "[:R]",
-              "places in a unit square at most R apart, by default √(2·ln n/n)",
+              "points in a unit square at most R apart, by default √(2·ln n/n)",
               GeometricGraph::draw),
           new GraphKind(
-              "random-regular", ":K", "drawn; K neighbours each", RandomRegularGraph::draw),
+              "random-regular", ":K", "random; K neighbours each", RandomRegularGraph::draw),
           new GraphKind(
               "small-world",
               ":K[:BETA]",

@@ -57,7 +57,7 @@ record GraphRequest(String spec, String argument, int learners, long seed, TextO
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
-      throw refused("\"" + text + "\" is not a number; right is, say, " + example);
+      throw refused("\"" + text + "\" is not a number; an example is " + example);
     }
   }
 

@@ -218,7 +218,7 @@ class LearnerStateTest {
     settings = settings.withOptimizer(new OptimizerSettings(untilUpdate600, 0, 0));
     learner = new Learner(1, settings, task, TOPOLOGY, SEED, 1);
     learner.awaitModel(100, 0, 5, effects);
-    // In the median the others are through: their steps have come to rest.
+    // In the median the others have finished: their steps have come to rest.
     peerVersions[0] = 590;
     peerVersions[3] = 610;
     peerVersions[2] = 600;

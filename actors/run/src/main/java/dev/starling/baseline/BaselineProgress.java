@@ -30,7 +30,7 @@ public final class BaselineProgress {
    */
   synchronized void add(long gradients) {
     if (cancelled) {
-      throw new CancellationException("the bounds are no longer wanted");
+      throw new CancellationException("the baselines were cancelled");
     }
     done += gradients;
     long due = total == 0 ? REPORTS : (long) ((double) done / total * REPORTS);

@@ -115,7 +115,7 @@ public final class BaselineRunner {
   private static BaselineException failure(Throwable cause) {
     return cause instanceof BaselineException named
         ? named
-        : new BaselineException("the bounds could not be computed: " + cause, cause);
+        : new BaselineException("the baselines could not be computed: " + cause, cause);
   }
 
   /** Runs jobs; on failure, records the first error of any thread and cancels the others. */

@@ -105,7 +105,7 @@ final class ChurnTrace {
     Matcher time = TIME.matcher(word);
     if (!time.matches()) {
       throw new IllegalArgumentException(
-          "a time has its unit, such as 40s or 500ms, was '" + word + "'");
+          "a time needs a unit, such as 40s or 500ms, was '" + word + "'");
     }
     double number = Double.parseDouble(time.group(1));
     return switch (time.group(2)) {

@@ -170,11 +170,11 @@ final class DescriptionReader {
       throw new IllegalArgumentException(
           "steps.momentum = "
               + momentum
-              + " is nothing for steps.optimizer = sgd: say momentum there, or nothing");
+              + " has no effect with steps.optimizer = sgd: choose momentum, or leave the optimizer unset");
     }
     if (optimizer.equals("momentum") && momentum == 0) {
       throw new IllegalArgumentException(
-          "steps.momentum must be above 0 for steps.optimizer = momentum; 0.9 is usual");
+          "steps.momentum must be above 0 for steps.optimizer = momentum; 0.9 is typical");
     }
     return OptimizerSettings.Rule.valueOf(optimizer.toUpperCase(Locale.ROOT));
   }
@@ -240,7 +240,7 @@ final class DescriptionReader {
       requireDefault(
           "algorithm.mixing",
           RobustRules.NONE,
-          "needs the models of several learners at once, and " + name + " mixes each as it comes");
+          "needs the models of several learners at once, and " + name + " mixes each on arrival");
       if (protocol().equals(EXCHANGE)) {
         requireDefault(
             "algorithm.compression",
@@ -280,7 +280,7 @@ final class DescriptionReader {
           value
               + " "
               + reason
-              + "; --algorithm swift or another of 'starling algorithms' would do");
+              + "; --algorithm swift or another of 'starling algorithms' supports it");
     }
   }
 
@@ -310,10 +310,10 @@ final class DescriptionReader {
             settings.get(Keys.FAULTS_ATTACK));
     if (!settings.get(Keys.FAULTS_ENABLED)) {
       requireOff("faults.loss", faults.loss() == 0, "loses pushes");
-      requireOff("faults.delay", faults.delayOfPush().isNone(), "holds pushes back");
-      requireOff("faults.duplication", faults.duplication() == 0, "doubles pushes");
+      requireOff("faults.delay", faults.delayOfPush().isNone(), "delays pushes");
+      requireOff("faults.duplication", faults.duplication() == 0, "duplicates pushes");
       requireOff("faults.egress", faults.egressBytesPerSecond() == 0, "slows a node's link");
-      requireOff("faults.attack", faults.attack().isBlank(), "leads learners astray");
+      requireOff("faults.attack", faults.attack().isBlank(), "makes learners Byzantine");
     }
     return faults;
   }

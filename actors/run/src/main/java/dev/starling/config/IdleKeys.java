@@ -52,9 +52,11 @@ final class IdleKeys {
     List<String> lines = new ArrayList<>();
     for (String key : REAL_TIME_ONLY) {
       String like =
-          key.equals(CHECKPOINTS) ? "churn.checkpoint is its like" : "network has its like";
+          key.equals(CHECKPOINTS)
+              ? "simulations use churn.checkpoint"
+              : "simulations use the network section";
       if (isSet(key, settings)) {
-        lines.add(settings.idle(key, "it is for real time alone, " + like));
+        lines.add(settings.idle(key, "it applies only in real time; " + like));
       }
     }
     if (isSet("churn.checkpoint", settings)
@@ -62,7 +64,7 @@ final class IdleKeys {
       lines.add(
           settings.idle(
               "churn.checkpoint",
-              "nobody comes back without churn.events, churn.trace or churn.mean-up"));
+              "no learner returns without churn.events, churn.trace or churn.mean-up"));
     }
     return lines;
   }
@@ -75,7 +77,7 @@ final class IdleKeys {
             speeds,
             Keys.all().stream()
                 .filter(key -> key.isSimulationOnly() && isSet(key.name(), settings))
-                .map(key -> settings.idle(key.name(), "it is for virtual time alone")))
+                .map(key -> settings.idle(key.name(), "it applies only to simulations")))
         .toList();
   }
 

@@ -17,7 +17,7 @@ public final class LearnerRanges {
    */
   public static BitSet parse(String text, int learners) {
     if (!RANGES.matcher(text).matches()) {
-      throw new IllegalArgumentException("learners are named like 0-7,12, was '" + text + "'");
+      throw new IllegalArgumentException("list learners like 0-7,12, was '" + text + "'");
     }
     BitSet named = new BitSet(learners);
     for (String range : text.split(",", -1)) {
@@ -26,7 +26,7 @@ public final class LearnerRanges {
       int last = learner(ends[ends.length - 1], learners);
       if (last < first) {
         throw new IllegalArgumentException(
-            "learners are named from the lower to the higher, was '" + range + "'");
+            "a range of learners must be ascending, was '" + range + "'");
       }
       named.set(first, last + 1);
     }

@@ -168,8 +168,7 @@ public final class RunConfig {
     if (run.churn().changesSpeeds() && !run.clock().isPaced()) {
       throw settings.refused(
           settings.get(Keys.CHURN_EVENTS).contains("speed") ? "churn.events" : "churn.trace",
-          "a learner with a natural clock goes as fast as the machine; speeds change in real time"
-              + " with clock.kind = paced alone");
+          "a learner with a natural clock goes as fast as the machine; speed changes in real time require clock.kind = paced");
     }
   }
 
@@ -186,7 +185,7 @@ public final class RunConfig {
     if (run.data().placement().isLocal()) {
       throw settings.refused(
           "data.placement",
-          "is for a standing cluster alone, whose nodes were started with data of their own"
+          "requires a long-running cluster whose nodes were started with their own data"
               + " (--data): submit the run with starling train --cluster HOST");
     }
   }

@@ -52,7 +52,7 @@ final class AttackPlan {
       throw new IllegalArgumentException(
           KEY
               + " must be an attack and its learners, such as sign-flip 3 or alie:1.5 0-1,7;"
-              + " several are parted by semicolons; was '"
+              + " separate several with semicolons; was '"
               + part
               + "'");
     }

@@ -55,8 +55,7 @@ public record ChurnPlan(List<ChurnEvent> events, double detectionSeconds) {
       }
       if (event.kind() == ChurnEvent.Kind.JOIN && runSeconds == 0) {
         throw new IllegalArgumentException(
-            "learners that come in the middle of a run begin their updates there: such a run needs"
-                + " run.seconds above 0");
+            "a run in which learners join needs a time limit:" + " run.seconds above 0");
       }
     }
     if (absentAtFirst() == learners) {

@@ -22,12 +22,11 @@ final class ClassWeights {
     }
     if (samples.classes() == 0) {
       throw new IllegalArgumentException(
-          "data.class-weights = balanced, and the targets are numbers, not classes");
+          "data.class-weights = balanced, but the task is regression");
     }
     if (run.model().startsWith("class:")) {
       throw new IllegalArgumentException(
-          "data.class-weights = balanced is for Starling's models: one of your own weighs samples"
-              + " itself, by Batch.weight");
+          "data.class-weights = balanced applies only to built-in models; a custom model must weight its samples with Batch.weight");
     }
     return balanced(samples);
   }

@@ -96,8 +96,8 @@ public final class LinkSelection {
   private static IllegalArgumentException refused(String key, String part) {
     return new IllegalArgumentException(
         key
-            + " must be SOURCES>TARGETS, each * or learners from the lower to the higher, such as"
-            + " 0-7,12>*; several are parted by semicolons; was '"
+            + " must be SOURCES>TARGETS, each * or ascending ranges of learners, such as"
+            + " 0-7,12>*; separate several with semicolons; was '"
             + part
             + "'");
   }

@@ -83,10 +83,10 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
     if (share.isEmpty()) {
       // A placeholder of the right shape: no learner on this node trains on it.
       DataSet like = heldOut.validation();
-      DataSplit judging =
+      DataSplit evaluationOnly =
           new DataSplit(
               like, heldOut.validation(), heldOut.test(), heldOut.schema(), heldOut.notes());
-      return new NodeShare(judging, Partitions.none(like), 0);
+      return new NodeShare(evaluationOnly, Partitions.none(like), 0);
     }
     DataSet own = own(run, node, heldOut);
     Partitions partitions =

@@ -83,7 +83,7 @@ public record RunDescription(
       throw new IllegalArgumentException(
           "divergence.recovery = stay-out does not go with "
               + gossip.algorithm().name()
-              + ": in rounds all would wait for that learner for ever");
+              + ": synchronous learners would wait for that learner forever");
     }
   }
 
@@ -94,17 +94,17 @@ public record RunDescription(
     }
     if (attacks.highest() >= 0 && !gossip.isByUpdates()) {
       throw new IllegalArgumentException(
-          "faults.attack goes with algorithms that mix after updates, such as swift or dsgd; "
+          "faults.attack requires an algorithm that mixes after updates, such as swift or dsgd; "
               + gossip.algorithmName()
-              + " sends θ from where it lies");
+              + " sends the model without copying it");
     }
     if (attacks.highest() >= 0
         && gossip.isInRounds()
         && !gossip.algorithm().compression().equals(Compressors.NONE)) {
       throw new IllegalArgumentException(
-          "faults.attack alters numbers, and in rounds algorithm.compression = "
+          "faults.attack needs uncompressed models, and in synchronous rounds algorithm.compression = "
               + gossip.algorithm().compression()
-              + " sends none; choose none, or swift in place of "
+              + " compresses them; choose none, or swift in place of "
               + gossip.algorithmName());
     }
   }

@@ -24,23 +24,23 @@ final class StageRules {
     if (learners % stages != 0) {
       int fewer = Math.max(stages, learners - learners % stages);
       throw new IllegalArgumentException(
-          "run.stages = %d needs a learner for each stage of each copy: run.learners = %d leaves %d over; %d would do"
+          "run.stages = %d needs a learner for each stage of each replica: run.learners = %d leaves %d over; %d would do"
               .formatted(stages, learners, learners % stages, fewer));
     }
     require(
         !data.placement().isLocal(), stages, "data that all nodes read: data.placement = shared");
     require(topology.equals("complete"), stages, "run.topology = complete");
     require(!gossip.isPackedPush(), stages, "algorithm.compression = none");
-    require(!steps.atomic(), stages, "steps.atomic = false: each step waits for a pass");
+    require(!steps.atomic(), stages, "steps.atomic = false: each step waits for a micro-batch");
     require(!clock.isPaced(), stages, "clock.kind = natural");
     require(
         churn.equals(ChurnPlan.NONE),
         stages,
-        "learners that stay: no churn.events and churn.trace");
+        "a run without churn: no churn.events and churn.trace");
     require(
         gossip.algorithm().timing() != Timing.ASYNCHRONOUS && !gossip.algorithm().isAnchored(),
         stages,
-        "--algorithm gossip, or one in rounds such as local-sgd");
+        "--algorithm gossip, or a synchronous one such as local-sgd");
   }
 
   static void requireNodes(int stages, int learners, List<String> nodes) {

@@ -48,7 +48,7 @@ final class StartingModel {
             : Models.parse(run.model()).definition().equals(definition);
     if (!isSame) {
       throw new DataException(
-          "%s is %s, and run.model is %s: learners can go on only as what the model is"
+          "%s is %s, and run.model is %s: a warm start needs the same architecture"
               .formatted(run.from(), saved.description().model(), run.model()));
     }
   }

@@ -30,11 +30,11 @@ final class LinkFiles {
     String which = rows + share + table.links() + origins;
     return """
     name,unit,meaning
-    source,learner,"who pushes: a tracked origin; this file holds %s"
-    target,learner,"who mixes"
+    source,learner,"the sender: a tracked origin; this file holds %s"
+    target,learner,"the receiver"
     sent,pushes,"handed to the transport whole; 0 in an exchange"
     mixed,pushes,"of these mixed whole"
-    stalenessMean,updates,"mean staleness of the target about the source after the burn-in, whatever way it heard; empty: not measured"
+    stalenessMean,updates,"mean staleness of the target about the source after the burn-in, over all paths; empty: not measured"
     lastHeardSeconds,s,"run time of the last push mixed; empty: never"
     """
         .formatted(which);

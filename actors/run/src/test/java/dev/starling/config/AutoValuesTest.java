@@ -95,10 +95,9 @@ class AutoValuesTest {
         "data.source=csv:my.csv?=y § data.source: data 'csv:my.csv?=y': '=y' is not an "
             + "option; the syntax is ?name=value&name=value",
         "steps.size=big § steps.size = big: must be a number, such as 0.3",
-        "steps.optimizer=sgd steps.momentum=0.9 § steps.momentum = 0.9 is nothing for"
-            + " steps.optimizer = sgd: say momentum there, or nothing",
+        "steps.optimizer=sgd steps.momentum=0.9 § steps.momentum = 0.9 has no effect with steps.optimizer = sgd: choose momentum, or leave the optimizer unset",
         "steps.optimizer=momentum steps.momentum=0 § steps.momentum must be above 0 for"
-            + " steps.optimizer = momentum; 0.9 is usual",
+            + " steps.optimizer = momentum; 0.9 is typical",
       })
   void shouldTellWhatDoesNotFit(String given, String message) {
     assertThatExceptionOfType(RunConfigException.class)

@@ -33,10 +33,10 @@ class ChurnTraceTest {
       delimiter = '|',
       value = {
         "40s join | must be TIME EVENT LEARNERS",
-        "40 join 1 | a time has its unit, such as 40s or 500ms, was '40'",
+        "40 join 1 | a time needs a unit, such as 40s or 500ms, was '40'",
         "40s join 1-4 | there is no learner 4: they are 0 to 3",
-        "40s join 2-1 | learners are named from the lower to the higher",
-        "40s join all | learners are named like 0-7,12, was 'all'",
+        "40s join 2-1 | a range of learners must be ascending",
+        "40s join all | list learners like 0-7,12, was 'all'",
         "40s vanish 1 | event must be join, leave, crash or speed:FACTOR, was 'vanish'",
         "40s speed:fast 1 | not a number",
         "40s speed:0 1 | the speed of a learner must be above 0, was 0",

@@ -54,11 +54,11 @@ class RunConfigErrorTest {
             + " in (0, 1], such as accuracy:0.85",
         "faults.loss = 0.3 § faults.loss = 0.3: loses pushes on purpose, for tests and experiments"
             + " only; set faults.enabled = true if that is meant",
-        "faults.delay = \"fixed:0.1\" § faults.delay = fixed:0.1: holds pushes back on purpose, for"
+        "faults.delay = \"fixed:0.1\" § faults.delay = fixed:0.1: delays pushes on purpose, for"
             + " tests and experiments only; set faults.enabled = true if that is meant",
         "faults.delay = slow § faults.delay must be none, fixed:SECONDS, uniform:LOW,HIGH or"
             + " exponential:MEAN, was 'slow'",
-        "faults.duplication = 0.1 § faults.duplication = 0.1: doubles pushes on purpose, for tests"
+        "faults.duplication = 0.1 § faults.duplication = 0.1: duplicates pushes on purpose, for tests"
             + " and experiments only; set faults.enabled = true if that is meant",
         "faults.links = \"3-99>*\" § faults.links names learner 99: they are 0 to 15",
         "faults.egress = 0.5 § faults.egress must be 0 or be at least 1, was 0.5",

@@ -155,7 +155,7 @@ class RunConfigTest {
     assertThat(set("checkpoint.dir=saved").warningsInVirtualTime())
         .singleElement()
         .asString()
-        .endsWith("it is for real time alone, churn.checkpoint is its like");
+        .endsWith("it applies only in real time; simulations use churn.checkpoint");
   }
 
   @Test

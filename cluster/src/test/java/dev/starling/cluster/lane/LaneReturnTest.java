@@ -101,7 +101,7 @@ class LaneReturnTest {
           .singleElement()
           .asString()
           .contains(newest.getFileName().toString())
-          .contains("cut or grown");
+          .contains("truncated or extended");
     }
   }
 

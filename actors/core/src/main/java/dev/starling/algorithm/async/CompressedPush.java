@@ -86,8 +86,7 @@ public final class CompressedPush extends AsyncAlgorithm {
     if (!compression.matches("adaptive|half|rotated.*")) {
       throw new IllegalArgumentException(
           compression
-              + " lets copies lag, which holds back learners that hear from each other as seldom as"
-              + " with gossip; adaptive, rotated:2 or half would do, or --algorithm swift");
+              + " leaves the peers' copies too stale for the rare messages of gossip; use adaptive, rotated:2 or half, or --algorithm swift");
     }
     return compression;
   }

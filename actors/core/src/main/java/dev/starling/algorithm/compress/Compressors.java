@@ -45,7 +45,7 @@ public final class Compressors {
           case "half" -> withoutNumber(text, number, new HalfCompressor());
           default ->
               throw new IllegalArgumentException(
-                  "there is no compression '%s'; choose none, top-k:SHARE, random-k:SHARE,"
+                  "there is no compression '%s'; choose none, top-k:FRACTION, random-k:FRACTION,"
                           .formatted(text)
                       + " qsgd:BITS, rotated:BITS, sign or half; gossip also takes adaptive");
         };
@@ -74,7 +74,7 @@ public final class Compressors {
     double share = number == null ? DEFAULT_SHARE : Double.parseDouble(number);
     if (!(share > 0 && share <= 1)) {
       throw new IllegalArgumentException(
-          "a compression sends a share in (0, 1], such as top-k:0.05, was " + number);
+          "a compression sends a fraction in (0, 1], such as top-k:0.05, was " + number);
     }
     return share;
   }

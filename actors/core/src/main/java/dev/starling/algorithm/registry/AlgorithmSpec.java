@@ -299,14 +299,14 @@ public final class AlgorithmSpec {
       throw new IllegalArgumentException(
           "algorithm.mixing = %s needs models that are mixed at once, as with swift or dsgd; %s"
                   .formatted(values.mixing(), name)
-              + " does something else with what comes");
+              + " does not mix models that way");
     }
     boolean isCompressed = Compressors.parse(values.compression()).isPresent();
     if (isCompressed && !has(Capability.COMPRESSION)) {
       throw new IllegalArgumentException(
           "algorithm.compression = %s goes with swift, wait-free-epidemic or, in rounds, choco; %s"
                   .formatted(values.compression(), name)
-              + " needs what it sends as it is");
+              + " needs its messages uncompressed");
     }
     if (timing == Timing.ASYNCHRONOUS && isCompressed) {
       requireAsynchronousCompression(topology, values.compression());
@@ -326,8 +326,7 @@ public final class AlgorithmSpec {
       throw new IllegalArgumentException(
           "algorithm.compression = "
               + compression
-              + " leaves so much out that asynchronous learners mix mostly"
-              + " noise; qsgd:4 or top-k:0.05 would do, or --algorithm choco");
+              + " is so lossy that asynchronous learners mix mostly noise; use qsgd:4 or top-k:0.05, or --algorithm choco");
     }
   }
 

@@ -77,7 +77,7 @@ final class BuiltInAlgorithms {
     return List.of(
         asynchronous(
                 "ad-psgd",
-                "two neighbours average their models, and train on meanwhile",
+                "two neighbours average their models while they keep training",
                 PairAveraging::new)
             .alsoKnownAs("adpsgd")
             .from("Lian et al. 2018, as in facebookresearch/stochastic_gradient_push")
@@ -85,7 +85,7 @@ final class BuiltInAlgorithms {
             .needs(GraphRequirement.BOUNDED_DEGREE),
         asynchronous(
                 "push-sum",
-                "gives away shares of the model and of a weight; works on directed graphs",
+                "sends fractions of the model and of a push-sum weight; works on directed graphs",
                 PushSum::new)
             .alsoKnownAs("sgp")
             .from("Assran et al. 2019, as in facebookresearch/stochastic_gradient_push")
@@ -116,7 +116,7 @@ final class BuiltInAlgorithms {
                 AsyncAlgorithm.FANOUT_FRACTION),
         asynchronous(
                 "wait-free-epidemic",
-                "averages the own model with those received since the last update",
+                "averages its model with those received since the last update",
                 WaitFreeEpidemic::new)
             .from("Epidemic Learning, arXiv 2310.01972, without its rounds")
             .sends("fanout", ON_AVERAGE)
@@ -199,10 +199,7 @@ final class BuiltInAlgorithms {
             .from("SPARTA, as in exo-explore/gym")
             .sends("log n / fragments", YES)
             .withSettings(SparseAveraging.FRAGMENTS),
-        synchronous(
-                "savic",
-                "local-sgd with steps scaled by the size of the gradients",
-                ScaledLocalSgd::new)
+        synchronous("savic", "local-sgd with adaptive, preconditioned steps", ScaledLocalSgd::new)
             .from("SAVIC, arXiv 2406.00846")
             .sends("2 log n / H", YES)
             .withSettings(LocalSgd.SYNC_PERIOD),
@@ -213,7 +210,7 @@ final class BuiltInAlgorithms {
             .with(ROBUST_MIXING),
         synchronous(
                 "dsgd-awc",
-                "mixes with the neighbours, then adds the own step (adapt while combining)",
+                "mixes with the neighbours, then adds its local step (adapt while combining)",
                 CombineThenAdapt::new)
             .alsoKnownAs("d-psgd")
             .from("Lian et al. 2017")
@@ -312,7 +309,7 @@ final class BuiltInAlgorithms {
             .checkedBy(values -> DiLoCo.overlap(values, DiLoCo.fragments(values))),
         synchronous(
                 "fedpbc",
-                "averages the learners that take part in a round, drawn anew each time",
+                "averages a random subset of the learners in each round",
                 ImplicitGossip::new)
             .from("FedPBC, as in mingxiang12/FedPBC")
             .sends("participation² · n", YES)
@@ -333,7 +330,7 @@ final class BuiltInAlgorithms {
             .withSettings(TeleportationSearch.SEARCH_ROUNDS),
         synchronous(
                 "epidemic",
-                "sends to random learners, and averages the own model with those received",
+                "sends to random learners, and averages its model with those received",
                 EpidemicLearning::new)
             .alsoKnownAs("epidemic-learning")
             .from("Epidemic Learning, arXiv 2310.01972, as in decentralizepy")

@@ -62,7 +62,7 @@ public final class RobustRules {
     boolean isNumber = number.matches("\\d{1,6}");
     if (!isNumber || text.contains("median") || text.startsWith(TRUSTING)) {
       throw new IllegalArgumentException(
-          "'%s' is no mixing: clipped, trimmed and krum take how many models may be wrong, such as"
+          "'%s' is no mixing: clipped, trimmed and krum take the number of Byzantine neighbours, such as"
                   .formatted(text)
               + " trimmed:2");
     }

@@ -157,7 +157,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
 
   @Override
   public void begin(int peer, long nowNs, LearnerEffects effects) {
-    throw new IllegalStateException("learners in rounds turn to nobody at random");
+    throw new IllegalStateException("synchronous learners do not gossip at random times");
   }
 
   @Override

@@ -42,7 +42,7 @@ public record LearnerSettings(
     }
     if (gossip.protocol() == GossipSettings.Protocol.ROUNDS && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
-          "in rounds all wait for a learner that has diverged, so it must restart, not stay out");
+          "synchronous learners wait for a diverged learner, so it must restart, not stay out");
     }
   }
 

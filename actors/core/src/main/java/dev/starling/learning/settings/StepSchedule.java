@@ -25,7 +25,7 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
 
   public StepSchedule {
     if (!(initialRate > 0) || Double.isInfinite(initialRate)) {
-      throw new IllegalArgumentException("step size must be above 0, was " + initialRate);
+      throw new IllegalArgumentException("learning rate must be above 0, was " + initialRate);
     }
     if (horizonUpdates < 0 || horizonNs < 0) {
       throw new IllegalArgumentException(
@@ -33,8 +33,7 @@ public record StepSchedule(Shape shape, double initialRate, long horizonUpdates,
     }
     if (shape == Shape.COSINE && horizonUpdates == 0 && horizonNs == 0) {
       throw new IllegalArgumentException(
-          "a cosine step size needs the length of the run: limit its updates or its time,"
-              + " or use a constant step size");
+          "a cosine schedule needs the length of the run: limit its updates or its time, or use a constant learning rate");
     }
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for all algorithms on own clocks. */
+/** What holds for all asynchronous algorithms. */
 class AsyncAlgorithmsTest {
   private static final long SEED = 5;
 
@@ -42,7 +42,7 @@ class AsyncAlgorithmsTest {
     AlgorithmSettings defaults = fresh.defaults();
     assertThatThrownBy(
             () -> fresh.requireFits(Topologies.parse("directed-ring", 9, SEED), defaults))
-        .hasMessageContaining("has a direction; ring");
+        .hasMessageContaining("or directed; ring");
     assertThatThrownBy(() -> fresh.requireFits(Topologies.parse("complete", 100, SEED), defaults))
         .hasMessageContaining("learner 0 has 99; exponential");
     assertThat(fresh.requireFits(Topologies.parse("complete", 1, SEED), defaults)).isSameAs(fresh);

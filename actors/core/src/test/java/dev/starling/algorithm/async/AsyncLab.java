@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Algorithms on own clocks without learners around them, on f_i(x) = (x − c_i)²/2: one event after
+ * Asynchronous algorithms without learners around them, on f_i(x) = (x − c_i)²/2: one event after
  * the other, or all in step. What they send may be lost, late and doubled.
  */
 final class AsyncLab implements AutoCloseable {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Algorithms on own clocks while frames are lost, doubled and delayed at random and learners come
+ * Asynchronous algorithms while frames are lost, doubled and delayed at random and learners come
  * and go: nobody waits for anybody, and all learn from each other.
  */
 class AsyncChaosTest {

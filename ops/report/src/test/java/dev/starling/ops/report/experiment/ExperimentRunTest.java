@@ -127,7 +127,7 @@ class ExperimentRunTest {
     List<String> table = run(rounds("d2"), directory, 1);
     assertThat(table).hasSize(1 + 1 + 1 + 2);
     assertThat(table.get(2))
-        .startsWith("skipped: rounds on ring of 4: d2 needs a graph that stays the same")
+        .startsWith("skipped: rounds on ring of 4: d2 needs a static graph")
         .contains("λ_min = -0.333");
     assertThat(Files.readString(directory.resolve("results.md")))
         .contains("Skipped configurations:\n\n- ");
