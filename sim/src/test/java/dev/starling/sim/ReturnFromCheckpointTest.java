@@ -125,8 +125,8 @@ class ReturnFromCheckpointTest {
     return switch (algorithm) {
       case "gossip" -> GossipSettings.PUSH;
       case "exchange" -> GossipSettings.EXCHANGE;
-      case "gossip half" -> GossipSettings.packedPush(settings);
-      default -> GossipSettings.ownClocks(settings);
+      case "gossip half" -> GossipSettings.compressedPush(settings);
+      default -> GossipSettings.asynchronous(settings);
     };
   }
 

@@ -66,7 +66,7 @@ public record AlgorithmSettings(
   }
 
   /** Returns a copy with another compression. */
-  public AlgorithmSettings packedBy(String newCompression) {
+  public AlgorithmSettings compressedBy(String newCompression) {
     return new AlgorithmSettings(name, timing, values, mixing, newCompression, attack);
   }
 

@@ -259,20 +259,20 @@ record LearnerParts(
                   new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation));
       case EXCHANGE ->
           new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
-      case PACKED_PUSH -> {
+      case COMPRESSED_PUSH -> {
         CompressedPush push =
             new CompressedPush(
-                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions),
+                asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions),
                 anchor);
         yield new Method(
             push,
             false,
             model -> new CompressedPushProtocol(settings, push, peers, model, incarnation));
       }
-      case OWN_CLOCKS -> {
+      case ASYNCHRONOUS -> {
         AsyncAlgorithm algorithm =
             AlgorithmRegistry.create(
-                clockSetup(gossip, local, parameters, seed, incarnation, topology, versions));
+                asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions));
         yield new Method(
             algorithm,
             algorithm.isFairToSpeeds(),
@@ -296,7 +296,7 @@ record LearnerParts(
     };
   }
 
-  private static AsyncSetup clockSetup(
+  private static AsyncSetup asyncSetup(
       GossipSettings gossip,
       Optimizer local,
       int parameters,

@@ -90,7 +90,7 @@ class ChocoSgdTest {
 
     Ring(double size, String compression) {
       AlgorithmSettings settings =
-          TestSettings.of("choco", 1, size / BOLDNESS, 0).packedBy(compression);
+          TestSettings.of("choco", 1, size / BOLDNESS, 0).compressedBy(compression);
       RandomStream random = RandomStream.named(1, "models", 0);
       for (int i = 0; i < LEARNERS; i++) {
         algorithms.add(

@@ -44,6 +44,6 @@ public final class CentralisedSgd {
     LearnerSettings own = assembly.settingsOf(0);
     return own.withPace(UpdatePace.NATURAL)
         .withObjective(new Objective(false, 0, own.objective().scaleCap()))
-        .alone();
+        .withoutGossip();
   }
 }

@@ -23,7 +23,7 @@ public final class LocalOnlyBaseline {
 
   /** Trains learner {@code id} on the workspace of the calling thread. */
   public BaselineScore train(int id, long updates, Workspace workspace, BaselineProgress progress) {
-    LearnerSettings settings = assembly.settingsOf(id).alone();
+    LearnerSettings settings = assembly.settingsOf(id).withoutGossip();
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
     try (Learner learner = assembly.newLearner(id, 0, settings, workspace)) {

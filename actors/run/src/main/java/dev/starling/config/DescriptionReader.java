@@ -103,7 +103,7 @@ final class DescriptionReader {
       settings.checked(
           AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));
     }
-    if (run.gossip().isPackedPush()) {
+    if (run.gossip().isCompressedPush()) {
       settings.checked(
           "algorithm.compression",
           () -> CompressedPush.requireFits(topology, run.gossip().algorithm().compression()));
@@ -253,7 +253,7 @@ final class DescriptionReader {
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
       }
       if (!algorithm.values().isAnchored()) {
-        return AlgorithmSettings.GOSSIP.packedBy(settings.get(Keys.COMPRESSION));
+        return AlgorithmSettings.GOSSIP.compressedBy(settings.get(Keys.COMPRESSION));
       }
       requirePlainPushes();
     }

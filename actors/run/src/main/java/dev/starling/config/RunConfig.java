@@ -48,7 +48,7 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings given = new Settings(ModelBefore.in(typed));
+    Settings given = new Settings(WarmStartDefaults.in(typed));
     AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
     RunConfig config = new RunConfig(new Settings(AutoValues.in(given, algorithm)), algorithm);
     config.requireValid();
@@ -136,12 +136,12 @@ public final class RunConfig {
                 () -> settings.refused(key, "must be a whole number in [0, " + last + "]")));
   }
 
-  public boolean boundsEnabled() {
+  public boolean baselinesEnabled() {
     return settings.get(Keys.BASELINES_ENABLED);
   }
 
   /** Returns the baseline cache's directory; empty for {@link BaselineCache#defaultDirectory}. */
-  public Optional<Path> boundsCache() {
+  public Optional<Path> baselineCache() {
     String text = settings.get(Keys.BASELINES_CACHE);
     return text.isEmpty() ? Optional.empty() : Optional.of(path("bounds.cache", text));
   }
@@ -262,7 +262,7 @@ public final class RunConfig {
     aeronDirectory();
     outputDirectory();
     recordedLearner();
-    boundsCache();
+    baselineCache();
     settings.requireTypes();
   }
 

@@ -40,10 +40,10 @@ final class LearnerPlan {
     AlgorithmSettings algorithm = gossip.algorithm();
     return switch (algorithm.timing()) {
       case SYNCHRONOUS -> GossipSettings.rounds(algorithm.attacking(attack));
-      case ASYNCHRONOUS -> GossipSettings.ownClocks(algorithm.attacking(attack));
+      case ASYNCHRONOUS -> GossipSettings.asynchronous(algorithm.attacking(attack));
       case GOSSIP -> {
-        if (gossip.isPackedPush()) {
-          yield GossipSettings.packedPush(algorithm);
+        if (gossip.isCompressedPush()) {
+          yield GossipSettings.compressedPush(algorithm);
         }
         if (algorithm.isAnchored()) {
           yield GossipSettings.anchoredPush(algorithm);

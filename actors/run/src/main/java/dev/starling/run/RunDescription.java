@@ -432,7 +432,7 @@ public record RunDescription(
     }
 
     /** Returns whether learners push compressed models at random times. */
-    public boolean isPackedPush() {
+    public boolean isCompressedPush() {
       return !isByUpdates() && !algorithm.compression().equals(Compressors.NONE);
     }
 
@@ -458,11 +458,11 @@ public record RunDescription(
 
     /** Returns whether the gossip-rate policy is one of the opportunistic comparison schemes. */
     public boolean isOpportunistic() {
-      return tellsOfSourceAlone() || capacity.equals("last-updater");
+      return carriesOnlySenderVersion() || capacity.equals("last-updater");
     }
 
     /** Returns whether a push carries only its sender's version, and no version vector. */
-    public boolean tellsOfSourceAlone() {
+    public boolean carriesOnlySenderVersion() {
       return capacity.equals("own-model") || capacity.equals("freshest");
     }
 

@@ -77,7 +77,7 @@ public final class RunLaw {
   }
 
   private double onTheCompleteGraph(int n, double updateRate, double gossipRate) {
-    return run.gossip().tellsOfSourceAlone()
+    return run.gossip().carriesOnlySenderVersion()
         ? StalenessLaw.meanFirstHand(updateRate, n, gossipRate)
         : StalenessLaw.mean(updateRate, n, gossipRate);
   }

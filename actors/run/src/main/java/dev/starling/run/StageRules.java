@@ -30,7 +30,7 @@ final class StageRules {
     require(
         !data.placement().isLocal(), stages, "data that all nodes read: data.placement = shared");
     require(topology.equals("complete"), stages, "run.topology = complete");
-    require(!gossip.isPackedPush(), stages, "algorithm.compression = none");
+    require(!gossip.isCompressedPush(), stages, "algorithm.compression = none");
     require(!steps.atomic(), stages, "steps.atomic = false: each step waits for a micro-batch");
     require(!clock.isPaced(), stages, "clock.kind = natural");
     require(

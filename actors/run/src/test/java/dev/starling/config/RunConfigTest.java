@@ -40,8 +40,8 @@ class RunConfigTest {
     assertThat(config.lanes()).isEmpty();
     assertThat(config.aeronDirectory()).isEmpty();
     assertThat(config.outputDirectory()).isEmpty();
-    assertThat(config.boundsEnabled()).isTrue();
-    assertThat(config.boundsCache()).isEmpty();
+    assertThat(config.baselinesEnabled()).isTrue();
+    assertThat(config.baselineCache()).isEmpty();
     assertThat(config.akka().isEmpty()).isTrue();
     assertThat(config.warnings()).isEmpty();
   }
@@ -82,7 +82,7 @@ class RunConfigTest {
                 "paced", new UpdatePace(20, 5_000_000), List.of(0.5, 1.5), 2, true));
     assertThat(config.lanes()).hasValue(2);
     assertThat(config.outputDirectory()).contains(Path.of("out/here"));
-    assertThat(config.boundsEnabled()).isFalse();
+    assertThat(config.baselinesEnabled()).isFalse();
     assertThat(run.divergence().restartsFromPush()).isFalse();
     assertThat(run.steps().pooled()).isFalse();
   }

@@ -27,7 +27,7 @@ public record AsyncSetup(
   /** Returns a copy without compression, for an algorithm that compresses its own messages. */
   AsyncSetup unpacked() {
     return new AsyncSetup(
-        settings.packedBy(Compressors.NONE),
+        settings.compressedBy(Compressors.NONE),
         local,
         parameters,
         seed,

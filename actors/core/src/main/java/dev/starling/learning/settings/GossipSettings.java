@@ -53,14 +53,17 @@ public record GossipSettings(
   }
 
   /** Returns settings for an asynchronous (wait-free) algorithm that sends after its updates. */
-  public static GossipSettings ownClocks(AlgorithmSettings algorithm) {
-    return following(Protocol.OWN_CLOCKS, algorithm);
+  public static GossipSettings asynchronous(AlgorithmSettings algorithm) {
+    return following(Protocol.ASYNCHRONOUS, algorithm);
   }
 
   /** Returns settings for push gossip with the compression that {@code algorithm} names. */
-  public static GossipSettings packedPush(AlgorithmSettings algorithm) {
+  public static GossipSettings compressedPush(AlgorithmSettings algorithm) {
     return new GossipSettings(
-        Protocol.PACKED_PUSH, DEFAULT_EXCHANGE_SLOTS, WEAK_LINK_TIMEOUT_NS, Optional.of(algorithm));
+        Protocol.COMPRESSED_PUSH,
+        DEFAULT_EXCHANGE_SLOTS,
+        WEAK_LINK_TIMEOUT_NS,
+        Optional.of(algorithm));
   }
 
   /** Returns the number of learners that receive a model per gossip event. */
@@ -91,8 +94,8 @@ public record GossipSettings(
     /** Synchronous rounds: all learners mix after each update. See {@link RoundAlgorithm}. */
     ROUNDS,
     /** Each learner sends after its updates and never waits. See {@link AsyncAlgorithm}. */
-    OWN_CLOCKS,
+    ASYNCHRONOUS,
     /** Push gossip that sends compressed differences instead of models. */
-    PACKED_PUSH
+    COMPRESSED_PUSH
   }
 }

@@ -68,7 +68,7 @@ public record LearnerSettings(
   }
 
   /** Returns a copy with gossip disabled, for local-only training. */
-  public LearnerSettings alone() {
+  public LearnerSettings withoutGossip() {
     return withGossip(GossipSettings.PUSH).withCapacity(new CapacitySettings.Fixed(0));
   }
 

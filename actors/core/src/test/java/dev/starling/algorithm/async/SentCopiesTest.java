@@ -16,7 +16,8 @@ class SentCopiesTest {
   @ParameterizedTest
   @ValueSource(strings = {"top-k:0.1", "random-k:0.1", "qsgd:4", "rotated:2", "sign", "half"})
   void shouldSettleWhereWholeModelsDo(String compression) {
-    AlgorithmSettings packed = TestSettings.of("fresh-gradient", 1, 1, 0, 1).packedBy(compression);
+    AlgorithmSettings packed =
+        TestSettings.of("fresh-gradient", 1, 1, 0, 1).compressedBy(compression);
     double[] optima = {0, 1, 2, 3, 4};
     try (AsyncLab lab =
         new AsyncLab(packed, Topologies.parse("ring", 5, 0), optima, 0.1, 4, PARAMETERS)) {

@@ -59,7 +59,7 @@ class AsyncChaosTest {
           LearnerSettings.defaults()
               .withUpdates(new UpdateSettings(1, UPDATES, false, UpdatePace.poisson(3)))
               .withOptimizer(new OptimizerSettings(StepSchedule.constant(0.05), 0, 0))
-              .withGossip(GossipSettings.ownClocks(chosen));
+              .withGossip(GossipSettings.asynchronous(chosen));
       List<QuadraticTask> tasks = new ArrayList<>();
       BitSet live = new BitSet();
       for (int i = 0; i < count; i++) {

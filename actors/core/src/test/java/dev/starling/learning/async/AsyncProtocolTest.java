@@ -30,7 +30,8 @@ class AsyncProtocolTest {
   private static final int PARAMETERS = 6;
   private static final LearnerSettings SETTINGS =
       LearnerSettings.defaults()
-          .withGossip(GossipSettings.ownClocks(TestSettings.of("wait-free-epidemic", 1, 1, 0, 1)));
+          .withGossip(
+              GossipSettings.asynchronous(TestSettings.of("wait-free-epidemic", 1, 1, 0, 1)));
 
   private final QuadraticTask task = new QuadraticTask(0, 1, PARAMETERS);
   private final TestFrame frame = new TestFrame();
@@ -113,7 +114,7 @@ class AsyncProtocolTest {
     LearnerSettings settings =
         SETTINGS
             .withUpdates(new UpdateSettings(2, 9, false, UpdatePace.poisson(3)))
-            .withGossip(GossipSettings.ownClocks(TestSettings.of("fresh-gradient", 1, 1, 0, 1)));
+            .withGossip(GossipSettings.asynchronous(TestSettings.of("fresh-gradient", 1, 1, 0, 1)));
     make(0, settings, 0);
     learners[0].start(0, effects[0]);
     bring(1);

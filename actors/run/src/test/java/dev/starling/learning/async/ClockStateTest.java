@@ -53,7 +53,7 @@ class ClockStateTest {
   private static LearnerSettings settings(String algorithm, int updates) {
     return LearnerSettings.defaults()
         .withUpdates(new UpdateSettings(1, updates, false, UpdatePace.poisson(10)))
-        .withGossip(GossipSettings.ownClocks(AlgorithmRegistry.get(algorithm).defaults()));
+        .withGossip(GossipSettings.asynchronous(AlgorithmRegistry.get(algorithm).defaults()));
   }
 
   private static float[][] models(String algorithm, boolean isInterrupted) {

@@ -267,7 +267,7 @@ class RoundsTest {
   @ParameterizedTest
   @ValueSource(strings = {"top-k:0.15", "random-k:0.15"})
   void shouldKeepTheMeanWithCompressedDifferences(String compression) {
-    AlgorithmSettings packed = TestSettings.of("choco", 1, 0.1, 0).packedBy(compression);
+    AlgorithmSettings packed = TestSettings.of("choco", 1, 0.1, 0).compressedBy(compression);
     double[] models = after(300, packed, 0.1, 0);
     assertThat(Arrays.stream(models).average().orElseThrow()).isCloseTo(2, within(1e-3));
     assertThat(farthest(models)).isBetween(0.1, 1.9);

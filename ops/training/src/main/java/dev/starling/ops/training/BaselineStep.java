@@ -40,7 +40,7 @@ final class BaselineStep {
   /** Returns the baselines; null if they are impossible, disabled or cancelled. */
   Baselines run(RunAssembly assembly, Outcome outcome, Interruption interruption) {
     boolean canBe = !request.run().data().placement().isLocal() && !request.run().isStaged();
-    if (!canBe || !request.config().boundsEnabled() || interruption.isRequested()) {
+    if (!canBe || !request.config().baselinesEnabled() || interruption.isRequested()) {
       return null;
     }
     Thread waiting = Thread.currentThread();
@@ -65,7 +65,7 @@ final class BaselineStep {
     // A model whose code may change between runs has no cache key.
     Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.measured().seconds());
     BaselineCache cache =
-        new BaselineCache(request.config().boundsCache().orElseGet(BaselineStep::cache));
+        new BaselineCache(request.config().baselineCache().orElseGet(BaselineStep::cache));
     Optional<Baselines> known = key.flatMap(cache::find);
     if (known.isPresent()) {
       return known.get();

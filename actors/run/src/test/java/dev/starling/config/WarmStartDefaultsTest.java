@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that go on from a saved model. */
-class ModelBeforeTest {
+class WarmStartDefaultsTest {
   @TempDir private Path folder;
   private ModelDescription before;
   private float[] theta;

@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Defaults {@code run.model} to the architecture of the warm-start model in {@code run.from}. */
-final class ModelBefore {
+final class WarmStartDefaults {
   private static final String FROM = "run.from";
   private static final String MODEL = "run.model";
 
-  private ModelBefore() {}
+  private WarmStartDefaults() {}
 
   /** Returns the configuration, with the saved model's architecture if that default applies. */
   static Config in(Settings settings) {
