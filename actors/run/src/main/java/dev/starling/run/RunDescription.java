@@ -330,7 +330,7 @@ public record RunDescription(
   /**
    * The update clock.
    *
-   * @param kind {@code natural} (free-running) or {@code paced} (rate-limited)
+   * @param kind "natural" (free-running) or "paced" (rate-limited)
    * @param pace paced clocks only: the pace of a learner of speed 1
    * @param speeds factors of the update rate; learner i of n has entry ⌊i·entries/n⌋
    * @param lead natural clocks only: the staleness bound, in updates by which a learner may be
