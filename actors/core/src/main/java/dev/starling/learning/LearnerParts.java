@@ -249,7 +249,7 @@ record LearnerParts(
       SharedParts shared,
       Anchor anchor) {
     GossipSettings gossip = settings.gossip();
-    Optimizer local = Optimizers.of(settings.optimizer(), parameters);
+    Optimizer local = settings.optimizer().create(parameters);
     return switch (gossip.protocol()) {
       case PUSH ->
           new Method(

@@ -92,9 +92,4 @@ record GraphKind(
   static GraphKind named(String name) {
     return ALL.stream().filter(kind -> kind.name.equals(name)).findFirst().orElse(null);
   }
-
-  /** Returns whether the argument can be omitted. */
-  boolean standsAlone() {
-    return !parameter.startsWith(":");
-  }
 }

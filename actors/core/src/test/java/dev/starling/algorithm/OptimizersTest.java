@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.starling.learning.Optimizers;
 import dev.starling.learning.StateBuffer;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.OptimizerSettings.Rule;
@@ -157,8 +156,8 @@ class OptimizersTest {
 
   private static Optimizer optimizer(
       Rule rule, double momentum, double weightDecay, int parameters) {
-    return Optimizers.of(
-        new OptimizerSettings(rule, StepSchedule.constant(1), momentum, weightDecay), parameters);
+    return new OptimizerSettings(rule, StepSchedule.constant(1), momentum, weightDecay)
+        .create(parameters);
   }
 
   private static ParameterVector filled(int length, float value) {

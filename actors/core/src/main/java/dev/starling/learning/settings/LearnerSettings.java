@@ -54,10 +54,7 @@ public record LearnerSettings(
         GossipSettings.PUSH,
         GossipMixingRule.half(),
         CapacitySettings.Law.feedForward(1),
-        new DivergenceSettings(
-            DivergenceSettings.DEFAULT_PARAMETER_BOUND,
-            DivergenceSettings.DEFAULT_LOSS_BOUND,
-            DivergenceSettings.Recovery.RESTART_FROM_PUSH),
+        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
         new VersionSettings(VersionSettings.DEFAULT_FULL_UP_TO, VersionSettings.DEFAULT_TRACKED),
         true,
         DEFAULT_SLOTS);

@@ -1,5 +1,9 @@
 package dev.starling.learning.settings;
 
+import dev.starling.algorithm.AdamOptimizer;
+import dev.starling.algorithm.MomentumOptimizer;
+import dev.starling.algorithm.Optimizer;
+import dev.starling.algorithm.SgdOptimizer;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -34,17 +38,26 @@ public record OptimizerSettings(
     this(sgdWith(momentum), schedule, momentum, weightDecay);
   }
 
+  /** Creates the optimizer for a θ of the given length. The caller must close it. */
+  public Optimizer create(int parameters) {
+    return switch (rule) {
+      case SGD -> new SgdOptimizer(weightDecay);
+      case MOMENTUM -> new MomentumOptimizer(momentum, weightDecay, parameters);
+      case ADAM -> new AdamOptimizer(momentum, weightDecay, parameters);
+    };
+  }
+
   private static Rule sgdWith(double momentum) {
     return momentum > 0 ? Rule.MOMENTUM : Rule.SGD;
   }
 
   /** The supported optimizers. */
   public enum Rule {
-    /** See {@link dev.starling.algorithm.SgdOptimizer}. */
+    /** See {@link SgdOptimizer}. */
     SGD,
-    /** See {@link dev.starling.algorithm.MomentumOptimizer}. */
+    /** See {@link MomentumOptimizer}. */
     MOMENTUM,
-    /** See {@link dev.starling.algorithm.AdamOptimizer}. */
+    /** See {@link AdamOptimizer}. */
     ADAM
   }
 }
