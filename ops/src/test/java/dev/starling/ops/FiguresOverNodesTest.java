@@ -50,6 +50,7 @@ class FiguresOverNodesTest {
     for (String command : List.of("simulate", "train")) {
       RunDirectory run = runWith(staged, command);
 
+      assertThat(run.readMetrics()).extracting(MetricsRow::consensusRms).doesNotContainNull();
       // A replica is saved under its first learner.
       assertThat(run.readSummary().consensus().rms())
           .as(command)

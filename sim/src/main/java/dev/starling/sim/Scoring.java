@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ScoredModels;
@@ -56,7 +57,7 @@ final class Scoring {
           new LearnerScore(
               id, learner.updatesMade(), evaluation.loss(), evaluation.accuracy(), isDiverged));
     }
-    return new ScoredModels(scores, disagreement.moments());
+    return new ScoredModels(scores, ConsensusMoments.of(disagreement.moments()));
   }
 
   private static int[] draw(int learners, int most, long seed) {

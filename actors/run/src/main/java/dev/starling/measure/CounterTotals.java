@@ -4,9 +4,13 @@ import dev.starling.learning.SeededDraws;
 import dev.starling.learning.message.Counter;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * One count per {@link LearnerCounter} and {@link LaneCounter}. Totals add over learners, lanes and
@@ -21,6 +25,22 @@ public record CounterTotals(long[] counts) {
   /** Returns new totals of zero. */
   public static CounterTotals none() {
     return new CounterTotals(new long[LearnerCounter.COUNT + LaneCounter.values().length]);
+  }
+
+  /**
+   * Returns a hash of the counters' names in the order of their indexes, as 8 hexadecimal digits.
+   * Totals travel as a bare array, so only nodes with the same layout can add them.
+   */
+  public static String layoutFingerprint() {
+    return fingerprint(
+        Stream.<Counter>concat(Stream.of(LearnerCounter.values()), Stream.of(LaneCounter.values()))
+            .toList());
+  }
+
+  static String fingerprint(List<Counter> counters) {
+    CRC32C sum = new CRC32C();
+    sum.update(counters.toString().getBytes(StandardCharsets.UTF_8));
+    return String.format(Locale.ROOT, "%08x", sum.getValue());
   }
 
   public long get(Counter counter) {

@@ -11,7 +11,7 @@ package dev.starling.measure;
  * @param updateRate r: updates per second and learner in the interval
  * @param gossipRate λ: fully mixed pushes per second and learner in the interval
  * @param gossipRateRequired the λ that the staleness target requires at {@code updateRate}
- * @param consensusRms {@link ModelMoments#rms} over all nodes
+ * @param consensusRms {@link ConsensusMoments#rms} over all nodes
  * @param burnInOver whether {@code staleness} leaves out the burn-in; false for a single learner
  * @param staleness exact staleness since the end of the burn-in, or since the start during it
  * @param stalenessLaw the analytical prediction for the two rates; NaN off the complete graph

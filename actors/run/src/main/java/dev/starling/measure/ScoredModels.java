@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param consensus moments of the models that have not diverged
  */
-public record ScoredModels(List<LearnerScore> scores, ModelMoments consensus) {
+public record ScoredModels(List<LearnerScore> scores, ConsensusMoments consensus) {
 
   public ScoredModels {
     scores = List.copyOf(scores);
@@ -21,6 +21,8 @@ public record ScoredModels(List<LearnerScore> scores, ModelMoments consensus) {
             .flatMap(part -> part.scores.stream())
             .sorted(Comparator.comparingInt(LearnerScore::learner))
             .toList(),
-        parts.stream().map(ScoredModels::consensus).reduce(ModelMoments.NONE, ModelMoments::plus));
+        parts.stream()
+            .map(ScoredModels::consensus)
+            .reduce(ConsensusMoments.NONE, ConsensusMoments::plus));
   }
 }

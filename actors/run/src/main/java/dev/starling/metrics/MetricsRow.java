@@ -1,5 +1,6 @@
 package dev.starling.metrics;
 
+import dev.starling.measure.LearnerScore;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
@@ -7,6 +8,7 @@ import dev.starling.summary.Clamp;
 import dev.starling.summary.Spread;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -71,6 +73,24 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     Map<MetricsColumn, Number> changed = new EnumMap<>(cells);
     changed.put(column, value);
     return new MetricsRow(changed);
+  }
+
+  /** Returns a copy whose accuracy and loss columns come from these validation scores. */
+  public MetricsRow withScores(List<LearnerScore> scores) {
+    return with(
+            MetricsColumn.ACCURACY_MIN,
+            MetricsColumn.ACCURACY_MEDIAN,
+            MetricsColumn.ACCURACY_MAX,
+            Spread.of(scores, LearnerScore::accuracy))
+        .with(
+            MetricsColumn.LOSS_MIN,
+            MetricsColumn.LOSS_MEDIAN,
+            MetricsColumn.LOSS_MAX,
+            Spread.of(scores, LearnerScore::loss));
+  }
+
+  private MetricsRow with(MetricsColumn min, MetricsColumn median, MetricsColumn max, Spread to) {
+    return to == null ? this : with(min, to.min()).with(median, to.median()).with(max, to.max());
   }
 
   /** Returns a copy without the cells that are measured over the time since the previous row. */

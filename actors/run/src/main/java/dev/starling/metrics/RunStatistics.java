@@ -1,5 +1,6 @@
 package dev.starling.metrics;
 
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.Lateness;
@@ -7,7 +8,6 @@ import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
-import dev.starling.measure.ModelMoments;
 import dev.starling.measure.ModelRanking;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -211,8 +210,10 @@ public final class RunStatistics {
             .map(NodeReport::staleness)
             .reduce(goneStaleness, StalenessPart::plus)
             .byHolder();
-    Spread accuracy = spread(LearnerScore::accuracy);
-    Spread loss = spread(LearnerScore::loss);
+    List<LearnerScore> scored =
+        scores.values().stream().flatMap(node -> node.scores().stream()).toList();
+    Spread accuracy = Spread.of(scored, LearnerScore::accuracy);
+    Spread loss = Spread.of(scored, LearnerScore::loss);
     latestProgress =
         new RunProgress(
             now,
@@ -230,7 +231,7 @@ public final class RunStatistics {
             loss == null ? Double.NaN : loss.max(),
             scores.values().stream()
                 .map(ScoredModels::consensus)
-                .reduce(ModelMoments.NONE, ModelMoments::plus)
+                .reduce(ConsensusMoments.NONE, ConsensusMoments::plus)
                 .rms(),
             isBurnInOver(staleness),
             staleness.summary(),
@@ -274,15 +275,6 @@ public final class RunStatistics {
 
   private <T> T sum(Function<NodeReport, T> figure, T initial, BinaryOperator<T> plus) {
     return reports.values().stream().map(figure).reduce(initial, plus);
-  }
-
-  private Spread spread(ToDoubleFunction<LearnerScore> figure) {
-    return Spread.of(
-        scores.values().stream()
-            .flatMap(node -> node.scores().stream())
-            .filter(score -> !score.quarantined())
-            .mapToDouble(figure)
-            .toArray());
   }
 
   private CounterSnapshot now() {

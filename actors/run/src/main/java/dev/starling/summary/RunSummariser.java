@@ -6,7 +6,6 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 import java.util.Arrays;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Derives the keys of {@code summary.json} from a {@link RunMeasurements}. Both hosts use this
@@ -39,8 +38,10 @@ public final class RunSummariser {
 
   private RunSummary summary(String version, Double worstSecondsTo80, Baselines baselines) {
     return RunSummary.builder(identity(version))
-        .accuracy(AccuracySummary.of(testSpread(LearnerScore::accuracy), worstSecondsTo80))
-        .loss(testSpread(LearnerScore::loss))
+        .accuracy(
+            AccuracySummary.of(
+                Spread.of(measured.test(), LearnerScore::accuracy), worstSecondsTo80))
+        .loss(Spread.of(measured.test(), LearnerScore::loss))
         .consensus(new ConsensusSummary(measured.consensusRms()))
         .stages(stages())
         .bounds(BaselineSummary.of(baselines))
@@ -80,14 +81,6 @@ public final class RunSummariser {
         run.clock().kind(),
         run.gossip().algorithmName(),
         run.topology());
-  }
-
-  private Spread testSpread(ToDoubleFunction<LearnerScore> figure) {
-    return Spread.of(
-        measured.test().stream()
-            .filter(score -> !score.quarantined())
-            .mapToDouble(figure)
-            .toArray());
   }
 
   private StagesSummary stages() {

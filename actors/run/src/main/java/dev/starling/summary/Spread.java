@@ -1,6 +1,9 @@
 package dev.starling.summary;
 
+import dev.starling.measure.LearnerScore;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * What is kept of one number per learner: the smallest, the median and the largest. The median of
@@ -35,5 +38,10 @@ public record Spread(double min, double median, double max) {
     // Halves first: two large values must not overflow.
     double median = lower == upper ? sorted[upper] : 0.5 * sorted[lower] + 0.5 * sorted[upper];
     return new Spread(sorted[0], median, sorted[sorted.length - 1]);
+  }
+
+  /** Returns the spread of a score over the learners that have not diverged; null without any. */
+  public static Spread of(List<LearnerScore> scores, ToDoubleFunction<LearnerScore> figure) {
+    return of(scores.stream().filter(score -> !score.quarantined()).mapToDouble(figure).toArray());
   }
 }

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.messages.ClusterRegistrations;
 import dev.starling.cluster.placement.LearnerShards;
 import dev.starling.kryo.MessageFingerprint;
+import dev.starling.measure.CounterTotals;
 import dev.starling.wire.FrameFlyweight;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,12 +17,16 @@ import java.util.stream.Collectors;
 
 /**
  * The compatibility fingerprint that all nodes of a cluster must share, as named parts: the
- * version, the frame layout, the message schema and the number of shards. Nodes exchange it as a
- * line of text, which every build can read however its message types have changed.
+ * version, the frame layout, the message schema, the counter layout and the number of shards. Nodes
+ * exchange it as a line of text, which every build can read however its message types have changed.
  */
 public record Build(Map<String, String> parts) {
   /** The path of the build in the configuration of a node's actor system. */
   static final String PATH = "starling.build";
+
+  /** The names of the parts, which Akka sends to the cluster when a node joins. */
+  static final List<String> PART_NAMES =
+      List.of("version", "frames", "messages", "counters", "shards");
 
   private static final String UNPACKAGED = "development";
   private static final int MAX_PARTS = 32;
@@ -41,6 +46,8 @@ public record Build(Map<String, String> parts) {
             Integer.toString(FrameFlyweight.LAYOUT_VERSION),
             "messages",
             MessageFingerprint.of(new ClusterRegistrations()),
+            "counters",
+            CounterTotals.layoutFingerprint(),
             "shards",
             Integer.toString(LearnerShards.SHARDS)));
   }

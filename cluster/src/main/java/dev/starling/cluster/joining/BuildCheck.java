@@ -19,9 +19,7 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 public final class BuildCheck extends JoinConfigCompatChecker {
   private static final List<String> KEYS =
-      List.of("version", "frames", "messages", "shards").stream()
-          .map(part -> Build.PATH + "." + part)
-          .toList();
+      Build.PART_NAMES.stream().map(part -> Build.PATH + "." + part).toList();
 
   /** Called by Akka. */
   public BuildCheck() {}

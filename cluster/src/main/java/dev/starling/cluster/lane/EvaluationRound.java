@@ -44,7 +44,7 @@ final class EvaluationRound implements Runnable {
     this.part = part;
     this.onScored = onScored;
     this.answer = answer;
-    this.consensus = run == null ? new ConsensusSample(0, 0) : run.newConsensusSample();
+    this.consensus = run == null ? new ConsensusSample(0, 0, 0) : run.newConsensusSample();
     this.waiting = new ArrayDeque<>(run == null ? List.of() : run.learnerSlots().taken());
   }
 
@@ -74,7 +74,7 @@ final class EvaluationRound implements Runnable {
     Evaluation evaluation =
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
     if (hasModel && !slot.isQuarantined()) {
-      consensus.add(learner.model());
+      consensus.add(learner.id(), learner.model());
     }
     scores.add(
         new LearnerScore(

@@ -372,9 +372,8 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   ConsensusSample newConsensusSample() {
-    // Pipeline stages hold different parts of the model, so they are not compared.
-    int compared = prepared.description().isStaged() ? 0 : workspace.parameters();
-    return new ConsensusSample(compared, prepared.description().seed());
+    RunDescription run = prepared.description();
+    return new ConsensusSample(workspace.parameters(), run.stages(), run.seed());
   }
 
   /** Returns the learners that have a slot, in ascending order of id. */

@@ -1,46 +1,65 @@
 package dev.starling.cluster.measure;
 
+import dev.starling.learning.stage.StagePlace;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.ModelMoments;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * Collects the {@link ModelMoments} of a lane's models. It reads a fixed random sample of the
+ * Collects the {@link ConsensusMoments} of a lane's models. It reads a fixed random sample of the
  * parameters, the same on every lane and node, so that the message to the coordinator has a bounded
- * size; a model of up to {@value #MOST_PARAMETERS} parameters is read whole. Used by one thread.
+ * size; a model of up to {@value #MOST_PARAMETERS} parameters is read whole. Each pipeline stage
+ * contributes in proportion to its size. Used by one thread.
  */
 public final class ConsensusSample {
   static final int MOST_PARAMETERS = 1024;
 
-  private final int[] indices;
-  private ModelMoments moments = ModelMoments.NONE;
+  private final int parameters;
+  private final long seed;
+  private final int[][] indices;
+  private final ModelMoments[] moments;
 
-  /** No models yet, of {@code parameters} parameters each. */
-  public ConsensusSample(int parameters, long seed) {
-    indices = sample(parameters, seed);
+  /**
+   * Creates an empty sample.
+   *
+   * @param parameters size of a whole model
+   * @param stages number of pipeline stages; 1 if learners hold whole models
+   */
+  public ConsensusSample(int parameters, int stages, long seed) {
+    this.parameters = parameters;
+    this.seed = seed;
+    indices = new int[stages][];
+    moments = new ModelMoments[stages];
+    Arrays.fill(moments, ModelMoments.NONE);
   }
 
-  /** Adds one model. */
-  public void add(ParameterVector theta) {
-    double[] values = new double[indices.length];
-    Arrays.setAll(values, i -> theta.get(indices[i]));
-    moments = moments.plus(new ModelMoments(1, values, 0));
+  /** Adds the model, or the stage, that a learner holds. */
+  public void add(int learner, ParameterVector theta) {
+    int stage = new StagePlace(learner, moments.length).stage();
+    if (indices[stage] == null) {
+      indices[stage] = sample(theta.length());
+    }
+    double[] values = Arrays.stream(indices[stage]).mapToDouble(theta::get).toArray();
+    moments[stage] = moments[stage].plus(new ModelMoments(1, values, 0));
   }
 
   /** Returns the moments of the models added so far. */
-  public ModelMoments moments() {
-    return moments;
+  public ConsensusMoments moments() {
+    return new ConsensusMoments(List.of(moments));
   }
 
-  private static int[] sample(int parameters, long seed) {
-    int[] all = new int[parameters];
+  private int[] sample(int length) {
+    int[] all = new int[length];
     Arrays.setAll(all, i -> i);
     if (parameters <= MOST_PARAMETERS) {
       return all;
     }
     RandomStream.named(seed, "consensus-sample", 0).shuffle(all);
-    int[] drawn = Arrays.copyOf(all, MOST_PARAMETERS);
+    int[] drawn =
+        Arrays.copyOf(all, (int) Math.ceil((double) MOST_PARAMETERS * length / parameters));
     Arrays.sort(drawn);
     return drawn;
   }

@@ -29,6 +29,7 @@ import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.AgeCounts;
 import dev.starling.measure.AgeSummary;
 import dev.starling.measure.BatchSums;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.Lateness;
@@ -153,6 +154,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(149, NodeReport.class)
         .record(272, CounterSnapshot.class)
         .record(273, LearnerGauges.class)
+        .record(274, ConsensusMoments.class)
         .record(151, LearnerScore.class)
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)

@@ -6,8 +6,8 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.learning.stage.StageLoad;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.LearnerScore;
-import dev.starling.measure.ModelMoments;
 import dev.starling.measure.NodeReport;
 import dev.starling.run.RunDescription;
 import java.util.List;
@@ -127,7 +127,7 @@ public interface CoordinatorMessage extends ControlMessage {
    * @param consensus moments of the node's models, which the coordinator merges over nodes
    */
   record Scored(
-      String runId, String node, List<LearnerScore> scores, int samples, ModelMoments consensus)
+      String runId, String node, List<LearnerScore> scores, int samples, ConsensusMoments consensus)
       implements CoordinatorMessage {
     public Scored {
       scores = List.copyOf(scores);
@@ -139,7 +139,7 @@ public interface CoordinatorMessage extends ControlMessage {
       NodeReport report,
       List<LearnerScore> validation,
       List<LearnerScore> test,
-      ModelMoments consensus)
+      ConsensusMoments consensus)
       implements CoordinatorMessage {
     public NodeEnded {
       validation = List.copyOf(validation);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.cluster.node.TestRun;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
@@ -204,7 +205,7 @@ class RunStatisticsTest {
     statistics.add("a", scoredModel(1, 5), 0);
     assertThat(statistics.progress().consensusRms()).as("of a single model").isZero();
     statistics.add("b", scoredModel(7, -3), 0);
-    statistics.add("empty", new ScoredModels(List.of(), ModelMoments.NONE), 0);
+    statistics.add("empty", new ScoredModels(List.of(), ConsensusMoments.NONE), 0);
     // Both models are (3, 4) away from their mean.
     assertThat(statistics.progress().consensusRms()).isCloseTo(Math.sqrt(12.5), within(1e-12));
     statistics.forget("b");
@@ -274,7 +275,7 @@ class RunStatisticsTest {
   }
 
   private static ScoredModels scoredModel(double... model) {
-    return new ScoredModels(List.of(), new ModelMoments(1, model, 0));
+    return new ScoredModels(List.of(), ConsensusMoments.of(new ModelMoments(1, model, 0)));
   }
 
   private static NodeReport measured(
@@ -333,7 +334,7 @@ class RunStatisticsTest {
 
   private static ScoredModels scored(int learner, double accuracy) {
     return new ScoredModels(
-        List.of(new LearnerScore(learner, 10, 0.5, accuracy, false)), ModelMoments.NONE);
+        List.of(new LearnerScore(learner, 10, 0.5, accuracy, false)), ConsensusMoments.NONE);
   }
 
   /** The grids of both nodes. */

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.membership.TestMember;
+import dev.starling.measure.CounterTotals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,8 @@ class BuildTest {
 
   @Test
   void shouldBeReadAsItIsWritten() {
-    assertThat(OURS.parts()).containsKeys("version", "frames", "messages", "shards");
+    assertThat(OURS.parts()).containsOnlyKeys(Build.PART_NAMES);
+    assertThat(OURS.parts()).containsEntry("counters", CounterTotals.layoutFingerprint());
     assertThat(Build.parse(OURS.text())).isEqualTo(OURS);
     assertThatExceptionOfType(IllegalArgumentException.class)
         .isThrownBy(() -> Build.parse("hello"))

@@ -9,11 +9,11 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.membership.MemberRig;
 import dev.starling.measure.AchievedGossip;
+import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerGauges;
 import dev.starling.measure.LearnerScore;
-import dev.starling.measure.ModelMoments;
 import dev.starling.measure.NodeReport;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +91,6 @@ class MessagePartsTest {
             .burnInOver(true)
             .laneBusy(new double[1])
             .build();
-    return new CoordinatorMessage.NodeEnded(report, scores, scores, ModelMoments.NONE);
+    return new CoordinatorMessage.NodeEnded(report, scores, scores, ConsensusMoments.NONE);
   }
 }

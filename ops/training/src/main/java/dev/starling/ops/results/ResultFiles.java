@@ -2,7 +2,6 @@ package dev.starling.ops.results;
 
 import dev.starling.baseline.Baselines;
 import dev.starling.metrics.MetricsSeries;
-import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.terminal.Console;
@@ -11,7 +10,6 @@ import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.rundir.StalenessDetail;
-import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.SummaryJson;
 import java.io.IOException;
@@ -25,7 +23,6 @@ import java.util.ServiceLoader;
  * and pictures last. Used by one thread.
  */
 public final class ResultFiles {
-  private static final double GOOD = 0.8;
 
   private final TrainRequest request;
   private final RunDirectory directory;
@@ -76,15 +73,7 @@ public final class ResultFiles {
    * @param bounds null as long as they are not known
    */
   public void writeSummary(Baselines bounds) {
-    RunSummary measured =
-        RunSummariser.summarise(
-                outcome.measured(), Versions.starling(), metrics.worstSecondsTo(GOOD), bounds)
-            .toBuilder()
-            .settling(SettlingAnalysis.judge(metrics.rows(), request.run()))
-            .resumed(request.resumed().orElse(null))
-            .build();
-    summary = judge.judge(measured, outcome, metrics.rows());
-    directory.writeSummary(summary);
+    summary = new SummaryJsonWriter(request, directory, outcome, metrics, judge).write(bounds);
   }
 
   /** Prints the summary; what is wrong with the run comes first, and wherever people look. */

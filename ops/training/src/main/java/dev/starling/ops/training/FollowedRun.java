@@ -2,6 +2,7 @@ package dev.starling.ops.training;
 
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.ProcessMemory;
@@ -96,14 +97,13 @@ final class FollowedRun implements AutoCloseable {
               view.show(how, share);
             });
     interruption.note();
-    // The final row may follow the previous one so closely that its rates are noise.
-    rows.accept(MetricsRow.of(result.progress(), run, ProcessMemory.now()).withoutRates());
     LearnerModels models = new LearnerModels(directory, run.stages());
     RunResult scored = result;
     if (run.isStaged()) {
       place.readModels(result, models);
       scored = new StagedScores(assembly, directory).in(result);
     }
+    rows.accept(lastRow(scored));
     finished.accept(Outcome.of(run, scored, place.readLinks(run, result)));
     if (!run.isStaged()) {
       place.readModels(result, models);
@@ -119,6 +119,16 @@ final class FollowedRun implements AutoCloseable {
                   + ": they were offline when training stopped"
                   + (request.isAbandoned() ? ", or have left their nodes since" : ""));
     }
+  }
+
+  private MetricsRow lastRow(RunResult result) {
+    // The final row may follow the previous one so closely that its rates are noise.
+    MetricsRow row = MetricsRow.of(result.progress(), run, ProcessMemory.now()).withoutRates();
+    // No node holds a whole replica, so a staged run is evaluated only at its end.
+    return run.isStaged()
+        ? row.withScores(result.validation())
+            .with(MetricsColumn.CONSENSUS_RMS, result.consensusRms())
+        : row;
   }
 
   @Override

@@ -1,0 +1,46 @@
+package dev.starling.ops.results;
+
+import dev.starling.baseline.Baselines;
+import dev.starling.metrics.MetricsSeries;
+import dev.starling.metrics.SettlingAnalysis;
+import dev.starling.ops.process.Versions;
+import dev.starling.ops.request.TrainRequest;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.RunSummariser;
+import dev.starling.summary.RunSummary;
+
+/**
+ * Completes the summary of a finished run and writes it to {@code summary.json}. {@link
+ * RunSummariser} derives the measured keys; this class adds the sections that need the metrics
+ * rows, the request or the saved model.
+ */
+record SummaryJsonWriter(
+    TrainRequest request,
+    RunDirectory directory,
+    Outcome outcome,
+    MetricsSeries metrics,
+    RunEvaluator evaluator) {
+  /** The threshold of {@code accuracy.worstSecondsTo80}. */
+  private static final double GOOD_ACCURACY = 0.8;
+
+  /**
+   * Replaces the file atomically, and returns what was written.
+   *
+   * @param baselines null if they have not been computed
+   */
+  RunSummary write(Baselines baselines) {
+    RunSummary measured =
+        RunSummariser.summarise(
+                outcome.measured(),
+                Versions.starling(),
+                metrics.worstSecondsTo(GOOD_ACCURACY),
+                baselines)
+            .toBuilder()
+            .settling(SettlingAnalysis.judge(metrics.rows(), request.run()))
+            .resumed(request.resumed().orElse(null))
+            .build();
+    RunSummary summary = evaluator.judge(measured, outcome, metrics.rows());
+    directory.writeSummary(summary);
+    return summary;
+  }
+}
