@@ -4,31 +4,30 @@ import dev.starling.keys.Keys;
 import java.util.List;
 
 /**
- * Machines that do not run all the time, because they share cores or have a quota. The learners are
- * dealt to them in equal blocks; within each period the machines begin one after the other, evenly
- * apart. While one stands still its learners neither step nor gossip. What comes for them is mixed
- * at once, which ends as if it had waited in a log that never fills. Immutable.
+ * Simulates machines that run only part of the time, because they share cores or have a CPU quota.
+ * Learners are assigned to machines in equal blocks, and the machines start at evenly spaced
+ * offsets within each period. The learners of a paused machine neither step nor gossip. Frames for
+ * them are mixed at once, which has the same result as an unbounded receive buffer. Immutable.
  *
- * @param shares of each period for which each machine runs, in (0, 1]
+ * @param shares per machine, the fraction of each period in which it runs, in (0, 1]
  * @param periodSeconds above 0
  */
 public record Bursts(List<Double> shares, double periodSeconds) {
   /** One machine that always runs. */
   public static final Bursts NONE = new Bursts(List.of(1.0), 0.1);
 
-  /** Checks the numbers. */
   public Bursts {
     shares = List.copyOf(shares);
     Keys.BURSTS.require(shares);
     Keys.BURST_PERIOD.require(periodSeconds);
   }
 
-  /** Whether any machine ever stands still. */
+  /** Returns whether any machine ever pauses. */
   boolean hasPauses() {
     return shares.stream().anyMatch(share -> share < 1);
   }
 
-  /** The first time from {@code dueNs} on at which the machine of {@code learner} runs. */
+  /** Returns the first time from {@code dueNs} on at which the machine of {@code learner} runs. */
   long runsAtNs(int learner, int learners, long dueNs) {
     int machine = (int) ((long) learner * shares.size() / learners);
     long periodNs = Math.max(1, VirtualTime.nanos(periodSeconds));

@@ -7,9 +7,9 @@ import dev.starling.learning.Learner;
 import java.nio.ByteBuffer;
 
 /**
- * The last checkpoint of each learner, in the bytes that a file would have, kept in memory. Every
- * learner that trains or has finished saves at the same instants, which takes no virtual time; one
- * that has diverged or waits for a model keeps what it saved before. Used by one thread.
+ * Keeps each learner's last checkpoint in memory, in the file format. All training or finished
+ * learners save at the same instants, in zero virtual time; a learner that has diverged or awaits a
+ * model keeps its previous checkpoint. Used by one thread.
  */
 final class Checkpoints {
   private final long intervalNs;
@@ -19,8 +19,11 @@ final class Checkpoints {
   private long sequence;
 
   /**
-   * @param intervalSeconds between two checkpoints of a learner; 0 for none
-   * @param run that the images name; as none leaves the cluster, any one number does
+   * Creates an empty store.
+   *
+   * @param intervalSeconds time between two checkpoints; 0 disables them
+   * @param run the run number in the checkpoints; arbitrary, because they never leave the
+   *     simulation
    */
   Checkpoints(double intervalSeconds, int learners, long run) {
     intervalNs = VirtualTime.nanos(intervalSeconds);
@@ -28,17 +31,17 @@ final class Checkpoints {
     images = new ByteBuffer[intervalNs == 0 ? 0 : learners];
   }
 
-  /** When the next ones are due. */
+  /** Returns the time at which the next checkpoints are due. */
   long nextNs() {
     return intervalNs == 0 ? Long.MAX_VALUE : (sequence + 1) * intervalNs;
   }
 
-  /** Those that are due are taken from now on. */
+  /** Begins the round of checkpoints that is due. */
   void advance() {
     sequence++;
   }
 
-  /** Saves one learner, if it has something to save. */
+  /** Saves a learner if it is active. */
   void save(Learner learner, long nowNs) {
     if (!learner.state().isActive()) {
       return;
@@ -54,7 +57,7 @@ final class Checkpoints {
     room.clear().put(image).flip();
   }
 
-  /** What a learner saved last; null when there is nothing. */
+  /** Returns a learner's last checkpoint; null if there is none. */
   Checkpoint of(int learner) {
     if (images.length == 0 || images[learner] == null) {
       return null;

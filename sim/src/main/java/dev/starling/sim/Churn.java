@@ -11,9 +11,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What happens to whom next: the given events, the synthetic ones, and the notices by which peers
- * hear of them, in the order of time. At one instant notices come first, then given events in the
- * order in which they were given, then synthetic ones by learner. Used by one thread.
+ * The time-ordered queue of scheduled churn events, random churn events, and the notices by which
+ * peers learn of them. At one instant, notices come first, then scheduled events in their given
+ * order, then random events by learner id. Used by one thread.
  */
 final class Churn {
   private final ChurnOptions options;
@@ -45,19 +45,18 @@ final class Churn {
     }
   }
 
-  /** Learners that come only later. */
+  /** Returns the learners that join after the start. */
   BitSet absentAtFirst() {
     BitSet absent = new ChurnPlan(events, options.detectionSeconds()).liveAtFirst(learners);
     absent.flip(0, learners);
     return absent;
   }
 
-  /** When something happens next; {@link Long#MAX_VALUE} when nothing does. */
+  /** Returns the time of the next event or notice; {@link Long#MAX_VALUE} if there is none. */
   long nextNs() {
     return Math.min(noticeNs(), Math.min(eventNs(), synthetic.nextDeadlineNs()));
   }
 
-  /** Whether what is next is a notice. */
   boolean isNoticeNext() {
     return noticeNs() <= eventNs() && noticeNs() <= synthetic.nextDeadlineNs();
   }
@@ -66,7 +65,7 @@ final class Churn {
     return notices.poll();
   }
 
-  /** The next event that is no notice. */
+  /** Removes and returns the next event, ignoring notices. */
   ChurnEvent takeEvent(long nowNs) {
     if (eventNs() <= synthetic.nextDeadlineNs()) {
       return events.get(nextEvent++);
@@ -79,7 +78,7 @@ final class Churn {
     return ChurnEvent.of(0, id, comes ? ChurnEvent.Kind.JOIN : goes);
   }
 
-  /** Peers will hear of it after the time that detection takes. */
+  /** Schedules the notice to peers after the detection time. */
   void giveNotice(int learner, boolean live, long nowNs) {
     notices.add(new Notice(nowNs + VirtualTime.nanos(options.detectionSeconds()), learner, live));
   }
@@ -100,8 +99,8 @@ final class Churn {
   }
 
   /**
-   * At {@code timeNs} all peers hear whether {@code learner} is live. Notices take equally long, so
-   * they come in the order in which they were given.
+   * Tells all peers at {@code timeNs} whether {@code learner} is live. All notices have the same
+   * delay, so they stay in order.
    */
   record Notice(long timeNs, int learner, boolean live) {}
 }

@@ -6,17 +6,16 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * Who comes and goes when. Given events and synthetic ones may be combined; an event that finds
- * nothing to do (a crash of a learner that is away) does nothing. Immutable.
+ * The churn of a simulation. Scheduled and random events may be combined; an event that does not
+ * apply, such as the crash of an absent learner, is ignored. Immutable.
  *
- * @param events in any order
- * @param meanUpSeconds synthetic churn: mean of the exponential time for which a learner stays; 0
- *     for none
- * @param meanDownSeconds synthetic churn: mean of the exponential time for which it is away
- * @param crashes whether synthetic churn crashes learners; else they leave
- * @param detectionSeconds after which peers know of a crash and of a learner that has come
- * @param checkpointSeconds between two checkpoints of a learner, from the last of which it goes on
- *     when it comes back, 1 ms or more; 0 for none
+ * @param events scheduled events, in any order
+ * @param meanUpSeconds mean of a learner's exponential uptime; 0 disables random churn
+ * @param meanDownSeconds mean of its exponential downtime
+ * @param crashes whether random departures are crashes rather than graceful
+ * @param detectionSeconds delay until peers know of a crash or a join
+ * @param checkpointSeconds interval of the checkpoints from which returning learners recover, at
+ *     least 1 ms; 0 disables them
  */
 @RecordBuilder
 public record ChurnOptions(
@@ -30,7 +29,6 @@ public record ChurnOptions(
   /** All learners stay for the whole run. */
   public static final ChurnOptions NONE = new ChurnOptions(List.of(), 0, 0, true, 0, 0);
 
-  /** Checks the options and copies the list. */
   public ChurnOptions {
     events = List.copyOf(events);
     Keys.CHURN_MEAN_UP.require(meanUpSeconds);
@@ -46,12 +44,12 @@ public record ChurnOptions(
     }
   }
 
-  /** Only the given events, known to the peers after {@code detectionSeconds}. */
+  /** Returns options with only the given scheduled events. */
   public static ChurnOptions of(List<ChurnEvent> events, double detectionSeconds) {
     return new ChurnOptions(events, 0, 0, true, detectionSeconds, 0);
   }
 
-  /** Whether a learner may be away at some time. */
+  /** Returns whether any learner may be absent at some time. */
   public boolean takesLearnersAway() {
     return isSynthetic()
         || events.stream().anyMatch(event -> event.kind() != ChurnEvent.Kind.SPEED);
@@ -61,7 +59,7 @@ public record ChurnOptions(
     return meanUpSeconds > 0;
   }
 
-  /** Whether a learner may lose its count of updates. */
+  /** Returns whether any learner may restart, and so lose its update count. */
   boolean restartsLearners() {
     return isSynthetic() || events.stream().anyMatch(event -> event.kind() == ChurnEvent.Kind.JOIN);
   }

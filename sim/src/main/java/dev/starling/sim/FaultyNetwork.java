@@ -13,10 +13,9 @@ import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * Carries pushes, and the messages of exchanges, between the slots of a {@link VirtualCluster}, and
- * does to them what {@link NetworkOptions} say. What arrives at once is handed over from its
- * source's own memory; all else is copied, each frame as it leaves, into a pooled block outside the
- * heap. Used by one thread.
+ * Carries pushes and other messages between the slots of a {@link VirtualCluster}, with the faults
+ * of {@link NetworkOptions}. An instant message is delivered from its source's own memory; any
+ * other is copied into a pooled off-heap buffer, frame by frame as it leaves. Used by one thread.
  */
 final class FaultyNetwork implements AutoCloseable {
   private static final double NANOS = 1e9;
@@ -35,14 +34,16 @@ final class FaultyNetwork implements AutoCloseable {
   private final DeadlineQueue linkTurns;
   private final boolean instant;
 
-  /** Whether every push arrives at once, and as one frame of versions and one of parameters. */
+  /** Whether every push arrives instantly, as one frame of versions and one of parameters. */
   private final boolean lends;
 
   private final LentPush lent = new LentPush();
   private final NetworkAccumulator tally = new NetworkAccumulator();
 
   /**
-   * @param loss share of the pushes lost whole, over all causes
+   * Creates the network.
+   *
+   * @param loss probability that a whole push is lost, over all causes
    */
   FaultyNetwork(
       NetworkOptions options,
@@ -60,7 +61,7 @@ final class FaultyNetwork implements AutoCloseable {
     instant = options.isInstant();
     faults = new PushFaults[slots.length];
     for (int i = 0; i < slots.length; i++) {
-      // Where nothing is drawn one serves all, and stays in the cache.
+      // Without random draws, all sources share one instance, which stays in the cache.
       faults[i] =
           i > 0 && faults[0].isHarmless() ? faults[0] : new PushFaults(options, loss, seed, i);
     }
@@ -72,12 +73,12 @@ final class FaultyNetwork implements AutoCloseable {
     linkTurns = new DeadlineQueue(links.length);
   }
 
-  /** When something happens next; {@link Long#MAX_VALUE} when nothing is on its way. */
+  /** Returns the time of the next event; {@link Long#MAX_VALUE} if nothing is in flight. */
   long nextNs() {
     return Math.min(arrivals.nextNs(), linkTurns.nextDeadlineNs());
   }
 
-  /** Lets happen what is next; frames arrive before frames leave at one instant. */
+  /** Processes the next event; at one instant, arrivals precede departures. */
   void advance(long nowNs) {
     if (arrivals.nextNs() <= linkTurns.nextDeadlineNs()) {
       MessageInFlight flight = arrivals.nextFlight();
@@ -90,7 +91,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  /** Takes over the push that the learner in {@code source} has just asked for. */
+  /** Sends the push that the learner in {@code source} has just requested. */
   void push(VirtualSlot source, int target, long nowNs) {
     Learner learner = source.learner();
     VirtualSlot taker = slots[target];
@@ -102,13 +103,13 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  /** Takes over the message that the learner in {@code source} has just asked for. */
+  /** Sends the message that the learner in {@code source} has just requested. */
   void message(VirtualSlot source, PeerMessage message, long nowNs) {
     peerMessage.message(source.learner(), message);
     send(source, null, message.versions(), message.parameters(), nowNs);
   }
 
-  /** A learner is gone: what is still on its way out of it will not leave. */
+  /** Drops the unsent frames of a learner that has departed. */
   void abandonSending(int source) {
     if (links.length == 0) {
       return;
@@ -130,7 +131,7 @@ final class FaultyNetwork implements AutoCloseable {
     flights.close();
   }
 
-  /** As {@link #send} would, with the same trace and counts, but mostly in one input. */
+  /** A fast path for {@link #send} with the same trace and counts, usually in a single input. */
   private void lend(VirtualSlot source, VirtualSlot target, long nowNs) {
     Learner learner = source.learner();
     lent.aim(learner, target.id());
@@ -294,9 +295,9 @@ final class FaultyNetwork implements AutoCloseable {
     linkTurns.set(source.id(), nowNs + (long) Math.ceil(bytes * NANOS / options.bytesPerSecond()));
   }
 
-  /** The source trains on while its push leaves, so what it checked then may be gone. */
+  /** Checks each frame again, because the source keeps training while its push is being sent. */
   private boolean isFitToLeave(Learner source, Link.Sending sending, int index) {
-    // Packed words may look like anything, and were made of a model that was checked.
+    // Compressed words may have any bit pattern, and come from a model that was checked.
     if (!carriesParameters(sending.message, index)
         || sending.message.parametersKind == FrameKind.PACKED_MODEL) {
       return true;
@@ -338,7 +339,7 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  /** Accounts for the frames that have not left, and returns how many they are. */
+  /** Accounts for the unsent frames, and returns their number. */
   private long abandon(Link.Sending sending) {
     int frames = sending.frames - sending.nextFrame;
     return abandon(sending.first, frames) + abandon(sending.second, frames);

@@ -4,9 +4,8 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.wire.FrameWriter;
 
 /**
- * How messages are cut into frames: the head, those of the versions, those of the parameters, each
- * of at most so many bytes as {@code frameParameters} float32 values take, and a header as on the
- * wire. Immutable.
+ * The fragmentation of messages into frames: head, then versions, then parameters. Each frame has a
+ * wire header and a payload no larger than {@code frameParameters} float32 values. Immutable.
  */
 final class FrameCut {
   private final int versions;
@@ -16,6 +15,8 @@ final class FrameCut {
   private final int parametersPerFrame;
 
   /**
+   * Creates the layout.
+   *
    * @param versions columns of a version vector
    * @param parameters length of θ
    * @param frameParameters 0 for one frame of versions and one of parameters
@@ -36,17 +37,17 @@ final class FrameCut {
     return parameters;
   }
 
-  /** Whether all versions fit one frame, and all parameters another. */
+  /** Returns whether all versions fit into one frame, and all parameters into another. */
   boolean isUncut() {
     return versionFrames == 1 && parametersPerFrame == parameters;
   }
 
-  /** Bytes of the two frames of a push, where it {@link #isUncut()}. */
+  /** Returns the bytes of the two frames of a push; requires {@link #isUncut()}. */
   long uncutPushBytes(int pushed) {
     return (long) FrameWriter.versionFrameBytes(versions) + FrameWriter.parameterFrameBytes(pushed);
   }
 
-  /** Frames of a message, at least 1. */
+  /** Returns the number of frames of a message, at least 1. */
   int frames(SentMessage peerMessage) {
     int sent = peerMessage.endParameter - peerMessage.firstParameter;
     return beforeParameters(peerMessage) + pieces(sent, parametersPerFrame);
@@ -59,7 +60,7 @@ final class FrameCut {
     return frame < heads(peerMessage) ? peerMessage.headKind : peerMessage.versionsKind;
   }
 
-  /** First column or parameter of a frame. */
+  /** Returns the first column or parameter of a frame. */
   int offset(SentMessage peerMessage, int frame) {
     int parameterFrame = frame - beforeParameters(peerMessage);
     if (parameterFrame >= 0) {
@@ -68,7 +69,7 @@ final class FrameCut {
     return frame < heads(peerMessage) ? 0 : (frame - heads(peerMessage)) * versionsPerFrame;
   }
 
-  /** Columns, parameters or values of a frame. */
+  /** Returns the number of columns, parameters or values in a frame. */
   int length(SentMessage peerMessage, int frame) {
     if (frame >= beforeParameters(peerMessage)) {
       return Math.min(parametersPerFrame, peerMessage.endParameter - offset(peerMessage, frame));
@@ -78,7 +79,7 @@ final class FrameCut {
         : Math.min(versionsPerFrame, versions - offset(peerMessage, frame));
   }
 
-  /** Bytes of a frame, header included. */
+  /** Returns the size of a frame, including its header. */
   int bytes(SentMessage peerMessage, int frame) {
     if (frame >= beforeParameters(peerMessage)) {
       return FrameWriter.parameterFrameBytes(length(peerMessage, frame));
@@ -88,7 +89,7 @@ final class FrameCut {
         : FrameWriter.versionFrameBytes(length(peerMessage, frame));
   }
 
-  /** Bytes of all frames of a message. */
+  /** Returns the size of all frames of a message. */
   long bytes(SentMessage peerMessage) {
     long sum = 0;
     for (int frame = frames(peerMessage) - 1; frame >= 0; frame--) {
@@ -101,7 +102,7 @@ final class FrameCut {
     return heads(peerMessage) + (peerMessage.versionsKind == null ? 0 : versionFrames);
   }
 
-  /** Mostly one, which is told without a division. */
+  /** Divides and rounds up, avoiding the division in the common case of one piece. */
   private static int pieces(int all, int most) {
     return all <= most ? Math.min(all, 1) : (all + most - 1) / most;
   }

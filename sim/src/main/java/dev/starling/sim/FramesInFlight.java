@@ -3,8 +3,8 @@ package dev.starling.sim;
 import java.util.Arrays;
 
 /**
- * Frames on their way, by the time at which they arrive; those of one time in the order in which
- * they left. A binary heap over arrays that grow; it allocates nothing else. Used by one thread.
+ * A priority queue of frames by arrival time, first in first out among equal times. A binary heap
+ * over growing arrays, which allocates nothing else. Used by one thread.
  */
 final class FramesInFlight {
   private static final int FIRST_CAPACITY = 64;
@@ -13,13 +13,13 @@ final class FramesInFlight {
   private long[] order = new long[FIRST_CAPACITY];
   private MessageInFlight[] flight = new MessageInFlight[FIRST_CAPACITY];
 
-  /** First frame in the upper half, the one after the last in the lower. */
+  /** Frame ranges: the start in the upper 32 bits, the exclusive end in the lower. */
   private long[] frames = new long[FIRST_CAPACITY];
 
   private int size;
   private long added;
 
-  /** When the next frames arrive; {@link Long#MAX_VALUE} when none are on their way. */
+  /** Returns the next arrival time; {@link Long#MAX_VALUE} if the queue is empty. */
   long nextNs() {
     return size == 0 ? Long.MAX_VALUE : timeNs[0];
   }
@@ -36,7 +36,7 @@ final class FramesInFlight {
     return (int) frames[0];
   }
 
-  /** Frames {@code from} to {@code to} − 1 of {@code copy} arrive at {@code atNs}. */
+  /** Schedules frames {@code from} to {@code to} − 1 of {@code copy} to arrive at {@code atNs}. */
   void add(long atNs, MessageInFlight copy, int from, int to) {
     if (size == timeNs.length) {
       grow();
@@ -54,7 +54,6 @@ final class FramesInFlight {
     put(hole, atNs, number, copy, (long) from << Integer.SIZE | to);
   }
 
-  /** Takes out what arrives next. */
   void removeNext() {
     size--;
     long atNs = timeNs[size];

@@ -4,7 +4,7 @@ import dev.starling.learning.LearnerState;
 import java.util.BitSet;
 
 /**
- * Which learners are there, in which state, and whom the others take to be there. Used by one
+ * Tracks the live learners, their states, and which of them peers believe to be live. Used by one
  * thread.
  */
 final class LearnerPresence {
@@ -18,23 +18,23 @@ final class LearnerPresence {
   private long sinceNs;
   private long changes;
 
-  /** These are there from the start, and all know it. */
+  /** Sets the initial learners, which all peers know of. */
   void begin(BitSet first) {
     live.or(first);
     known.or(first);
   }
 
-  /** Who is there; not to be changed. */
+  /** Returns the live learners; the caller must not modify the set. */
   BitSet live() {
     return live;
   }
 
-  /** Of whom the others know that they are there; not to be changed. */
+  /** Returns the learners that peers believe to be live; the caller must not modify the set. */
   BitSet known() {
     return known;
   }
 
-  /** Somebody comes or goes. */
+  /** Records a join or a departure. */
   void change(int learner, boolean isThere, long nowNs) {
     secondsBefore = learnerSeconds(nowNs);
     sinceNs = nowNs;
@@ -42,42 +42,40 @@ final class LearnerPresence {
     live.set(learner, isThere);
   }
 
-  /** The others have heard of it. */
+  /** Records that peers have learned of a join or a departure. */
   void tell(int learner, boolean isThere) {
     known.set(learner, isThere);
   }
 
-  /** How often somebody has come or gone. */
+  /** Returns the number of joins and departures so far. */
   long changes() {
     return changes;
   }
 
-  /** Sum over the learners of the time for which they have been there. */
+  /** Returns the time for which learners have been live, summed over learners. */
   double learnerSeconds(long nowNs) {
     return secondsBefore + live.cardinality() * ((nowNs - sinceNs) / NANOS);
   }
 
-  /** A learner is now in this state. */
   void enter(LearnerState state) {
     inState[state.ordinal()]++;
   }
 
-  /** It no longer is. */
   void leave(LearnerState state) {
     inState[state.ordinal()]--;
   }
 
-  /** Learners that are there and in this state. */
+  /** Returns the number of live learners in a state. */
   int count(LearnerState state) {
     return inState[state.ordinal()];
   }
 
-  /** Whether somebody is there that pushes. */
+  /** Returns whether any live learner can push a model. */
   boolean anyPushes() {
     return count(LearnerState.RUNNING) + count(LearnerState.FINISHED) > 0;
   }
 
-  /** Whether somebody is there, and all have made their updates. */
+  /** Returns whether there are live learners and all of them have finished. */
   boolean allFinished() {
     int finished = count(LearnerState.FINISHED);
     return finished > 0 && finished == live.cardinality();

@@ -5,15 +5,15 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.model.Evaluation;
 
 /**
- * One learner as the clocks stopped. Learners that were away then have no result. Immutable.
+ * The final state of a learner that was present when the clocks stopped.
  *
- * @param learner its id
- * @param updates in its last incarnation
- * @param state in which the end found it
- * @param validation of its own θ; NaN of one that waited for a model
- * @param test the same on the test part
- * @param fingerprint of its θ: see {@link dev.starling.baseline.Fingerprint}
- * @param passDelay updates between a pass and its gradient, in the mean; NaN of a whole model
+ * @param updates updates in its last incarnation
+ * @param state its state before the stop
+ * @param validation score on the validation set; NaN if it was waiting for a model
+ * @param test score on the test set; NaN likewise
+ * @param fingerprint the {@link dev.starling.baseline.Fingerprint} of its parameters
+ * @param passDelay mean updates between a micro-batch's forward pass and its gradient; NaN without
+ *     stages
  */
 public record LearnerResult(
     int learner,
@@ -27,7 +27,7 @@ public record LearnerResult(
     return state == LearnerState.QUARANTINED;
   }
 
-  /** Whether its θ is a model that counts. */
+  /** Returns whether the learner has a usable model. */
   boolean isScored() {
     return !hasDiverged() && state != LearnerState.AWAITING_MODEL;
   }

@@ -13,9 +13,9 @@ import dev.starling.timeline.Timeline;
 import java.util.BitSet;
 
 /**
- * Tells what one learner does in virtual time. It has two threads in the timeline, since it steps
- * while its model is on the way out. Mixing takes no time, nor do the steps of paced clocks. Used
- * by the thread of the run.
+ * Records one learner's activity on a timeline in virtual time. Each learner has two timeline
+ * threads, because it steps while its model is being sent. Mixing takes no time, nor do the steps
+ * of paced clocks. Used by the simulation's thread.
  */
 public final class LearnerTimeline implements InputLog {
   private static final int THREADS = 2;
@@ -34,14 +34,13 @@ public final class LearnerTimeline implements InputLog {
     this.learner = learner;
   }
 
-  /** Tells of all learners of {@code cluster}; before its start. */
+  /** Records all learners of {@code cluster}; call before it starts. */
   public static void follow(VirtualCluster cluster, Timeline timeline) {
     for (int id = 0; id < cluster.size(); id++) {
       cluster.record(id, new LearnerTimeline(timeline, id));
     }
   }
 
-  /** The name of a thread of the timeline. */
   public static String threadName(int thread) {
     return "learner " + thread / THREADS + (thread % THREADS == 0 ? "" : ", sending");
   }
@@ -73,7 +72,7 @@ public final class LearnerTimeline implements InputLog {
     this.nowNs = nowNs;
   }
 
-  /** The frames of a model that come at one instant are mixed at once. */
+  /** Records the frames of one model that arrive at the same instant as a single span. */
   @Override
   public void onFrame(FrameView frame, long nowNs) {
     this.nowNs = nowNs;
@@ -106,7 +105,7 @@ public final class LearnerTimeline implements InputLog {
 
   @Override
   public void onEnd(Learner gone) {
-    // What it did is told.
+    // All spans have already been recorded.
   }
 
   @Override

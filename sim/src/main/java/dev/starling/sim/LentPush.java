@@ -7,9 +7,9 @@ import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * The first of the two frames of a push that arrives at once and uncut: all versions, with the
- * parameters lent beside them, both where their source has them. A learner that finds nothing wrong
- * takes it all in one input. Aimed anew for each push; used by one thread.
+ * A zero-copy view of an instant, unfragmented push: its frame of versions, with the parameters
+ * attached, both in the source's memory. A receiver that finds them valid consumes the push in a
+ * single input. Reused for each push; used by one thread.
  */
 final class LentPush implements FrameView {
   private final ParameterView parameters = new ParameterView();
@@ -21,7 +21,7 @@ final class LentPush implements FrameView {
   private long sourceVersion;
   private double trim;
 
-  /** Aims at the push that {@code learner} has just asked for. */
+  /** Wraps the push that {@code learner} has just requested. */
   void aim(Learner learner, int to) {
     versions = learner.versions();
     source = learner.id();

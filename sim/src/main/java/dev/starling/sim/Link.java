@@ -4,9 +4,8 @@ import dev.starling.params.ParameterVector;
 import java.util.ArrayDeque;
 
 /**
- * The link by which one learner's frames leave, at a limited rate: one frame at a time, taking
- * turns frame by frame among all that is to be sent, which shares the link fairly. Used by one
- * thread.
+ * A learner's rate-limited outgoing link. It sends one frame at a time, round-robin over the queued
+ * messages. Used by one thread.
  */
 final class Link {
   private final ArrayDeque<Sending> sendings = new ArrayDeque<>();
@@ -19,12 +18,12 @@ final class Link {
     sendings.addLast(sending);
   }
 
-  /** What has the turn; its next frame is on its way out. */
+  /** Returns the message whose frame is being sent. */
   Sending current() {
     return sendings.peekFirst();
   }
 
-  /** The frame is out: the next in line has the turn, and what is through leaves the line. */
+  /** Completes the current frame, and requeues its message unless that was the last frame. */
   void turn() {
     Sending served = sendings.pollFirst();
     served.nextFrame++;
@@ -33,12 +32,12 @@ final class Link {
     }
   }
 
-  /** Takes out what has the turn, or null when nothing is left. */
+  /** Removes and returns the current message; null if there is none. */
   Sending abandonNext() {
     return sendings.pollFirst();
   }
 
-  /** One message on its way out. */
+  /** A message that is being sent. */
   static final class Sending {
     final SentMessage message;
     final ParameterVector parameters;
@@ -48,9 +47,11 @@ final class Link {
     int nextFrame;
 
     /**
-     * @param parameters where they lie; null when the message has none
-     * @param first null when the message will be lost, which takes the link's time all the same
-     * @param second null unless the network makes two of it
+     * Creates the entry.
+     *
+     * @param parameters the source's vector; null if the message has no parameters
+     * @param first null if the message will be lost, which still occupies the link
+     * @param second null unless the network duplicates the message
      */
     Sending(
         SentMessage message,

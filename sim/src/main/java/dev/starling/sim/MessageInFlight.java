@@ -5,22 +5,21 @@ import dev.starling.version.VersionVector;
 import org.agrona.UnsafeApi;
 
 /**
- * One copy of a message that takes time: what its frames say, copied from the source as each of
- * them leaves, since the source goes on learning. Reused for message after message; used by one
- * thread.
+ * One copy of a delayed message. Each frame's payload is copied as it leaves, because the source
+ * keeps training. Reused for many messages; used by one thread.
  */
 final class MessageInFlight implements AutoCloseable {
   final SentMessage message = new SentMessage();
   final long[] versions;
   final ParameterVector theta;
 
-  /** Of this copy, drawn once; frames that are held up take longer. */
+  /** Drawn once per copy; reordered frames take longer. */
   long latencyNs;
 
-  /** Frames of which it is not known yet what comes of them. */
+  /** Frames that have neither arrived nor been lost. */
   int framesPending;
 
-  /** Whether a frame of it has reached its learner. */
+  /** Whether any frame has reached the receiver. */
   boolean delivered;
 
   MessageInFlight(FrameCut cut) {
@@ -29,10 +28,10 @@ final class MessageInFlight implements AutoCloseable {
   }
 
   /**
-   * Takes header and versions of a message that is about to leave.
+   * Copies the header and the versions of a message that is about to leave.
    *
-   * @param live where its versions are when {@code captured} is null
-   * @param captured versions by column; null for none, or when they are in {@code live}
+   * @param live the source of the versions if {@code captured} is null
+   * @param captured versions by column; null if there are none, or if they are in {@code live}
    */
   void begin(SentMessage leaving, int frames, long latency, VersionVector live, long[] captured) {
     message.copy(leaving);
@@ -46,7 +45,7 @@ final class MessageInFlight implements AutoCloseable {
     }
   }
 
-  /** Takes some parameters as they are now. */
+  /** Copies the current values of a range of parameters. */
   void capture(ParameterVector from, int offset, int length) {
     if (offset < 0 || length < 0 || offset > Math.min(from.length(), theta.length()) - length) {
       throw new IndexOutOfBoundsException(

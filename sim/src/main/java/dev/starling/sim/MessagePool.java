@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The flights of a run: those in the air, and those that wait to be used again. It grows to the
- * largest number that were ever in the air at one time, at most {@value #MOST_BYTES} bytes of θ,
- * and owns their memory. Used by one thread.
+ * A pool of {@link MessageInFlight} buffers, which owns their memory. It grows to the peak number
+ * of messages in flight, up to {@value #MOST_BYTES} bytes of parameters. Used by one thread.
  */
 final class MessagePool implements AutoCloseable {
   private static final long MOST_BYTES = 8L << 30;

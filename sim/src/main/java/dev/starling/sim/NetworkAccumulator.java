@@ -1,6 +1,6 @@
 package dev.starling.sim;
 
-/** What the network counts as it goes; see {@link NetworkCounters}. Used by one thread. */
+/** The mutable form of {@link NetworkCounters}. Used by one thread. */
 final class NetworkAccumulator {
   long sent;
   long duplicated;
@@ -13,7 +13,7 @@ final class NetworkAccumulator {
   long bytes;
   long copiedBytes;
 
-  /** A copy has come to its end. */
+  /** Counts a copy as delivered or lost. */
   void settle(boolean reached) {
     if (reached) {
       delivered++;

@@ -1,22 +1,20 @@
 package dev.starling.sim;
 
 /**
- * What the network did to the pushes that were handed to it; the messages of exchanges count as
- * pushes here. For each copy of a push exactly one thing holds: {@code sent + duplicated =
- * delivered + lost + inFlight}. Immutable.
+ * The fate of the messages handed to the simulated network, including control messages. The counts
+ * satisfy {@code sent + duplicated = delivered + lost + inFlight}.
  *
- * @param sent pushes whose sending began
- * @param duplicated second copies that the network made
- * @param delivered copies of which at least one frame reached its learner
+ * @param sent messages whose sending began
+ * @param duplicated second copies made by the network
+ * @param delivered copies of which at least one frame reached the receiver
  * @param lost copies of which no frame did
- * @param inFlight copies of which frames are still on their way
- * @param framesDelivered frames that reached their learner
- * @param framesFaulty frames lost by an option: loss, frame loss or a partition
- * @param framesAbsent frames for a learner that was away, or of one that crashed while sending
- * @param framesWithheld frames that did not leave because their source had diverged since the push
- *     began
- * @param bytes of all frames that left, headers included
- * @param copiedBytes of the θ that had to be copied because it did not arrive at once
+ * @param inFlight copies with frames still in flight
+ * @param framesDelivered frames that reached the receiver
+ * @param framesFaulty frames lost to injected loss or a partition
+ * @param framesAbsent frames for an absent learner, or from one that crashed while sending
+ * @param framesWithheld frames not sent because their source diverged during the push
+ * @param bytes size of all frames sent, including headers
+ * @param copiedBytes size of the parameters copied because they did not arrive instantly
  */
 public record NetworkCounters(
     long sent,

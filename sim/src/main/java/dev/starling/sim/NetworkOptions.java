@@ -6,19 +6,19 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * What the network between learners does to their pushes. Immutable.
+ * The properties and faults of the simulated network. Immutable.
  *
- * @param frameParameters parameters in one frame, 2 or more; 0 for the whole model in one frame.
- *     Frames of versions are cut to the same number of bytes
- * @param latency of a push
- * @param bytesPerSecond of the link of each learner, shared fairly, frame by frame, among what it
- *     sends; 0 for no limit. A learner whose push is still on its way out skips the next one
- * @param loss share of the pushes that get lost whole
- * @param frameLoss share of the frames that get lost, which leaves partial pushes
- * @param duplication share of the pushes that arrive twice, each copy with a latency of its own
- * @param reordering share of the frames that are held up by up to {@code reorderingSeconds}
- * @param reorderingSeconds longest extra delay of a frame that is held up; it is uniform
- * @param partitions times at which learners cannot reach each other
+ * @param frameParameters parameters per frame, at least 2; 0 for the whole model in one frame.
+ *     Frames of versions have the same size limit
+ * @param latency distribution of a push's latency
+ * @param bytesPerSecond bandwidth of each learner's link, shared round-robin among its messages; 0
+ *     for no limit. A learner skips a push while its previous one is still being sent
+ * @param loss probability that a whole push is lost
+ * @param frameLoss probability that a frame is lost, which leaves a partial push
+ * @param duplication probability that a push arrives twice, each copy with its own latency
+ * @param reordering probability that a frame gets an extra delay
+ * @param reorderingSeconds upper bound of that uniform delay
+ * @param partitions intervals in which some learners cannot reach each other
  */
 @RecordBuilder
 public record NetworkOptions(
@@ -32,11 +32,10 @@ public record NetworkOptions(
     double reorderingSeconds,
     List<NetworkPartition> partitions)
     implements NetworkOptionsBuilder.With {
-  /** Each push arrives, at once, whole, in one piece. */
+  /** A network that delivers every push instantly and unfragmented. */
   public static final NetworkOptions PERFECT =
       new NetworkOptions(0, Latency.NONE, 0, 0, 0, 0, 0, 0, List.of());
 
-  /** Checks every option and copies the list. */
   public NetworkOptions {
     Keys.NETWORK_FRAME.require(frameParameters);
     if (latency == null) {
@@ -65,7 +64,7 @@ public record NetworkOptions(
     return with().reordering(share).reorderingSeconds(seconds).build();
   }
 
-  /** Whether a push can be handed over while it is asked for, from its source's own memory. */
+  /** Returns whether pushes arrive instantly, so that they need not be copied. */
   boolean isInstant() {
     return latency.isNone() && bytesPerSecond == 0 && reordering == 0;
   }

@@ -4,15 +4,14 @@ import dev.starling.keys.Keys;
 import java.util.BitSet;
 
 /**
- * For a time, no frame passes between the learners in a set and those outside of it; within each
- * side all goes on. What left before it began arrives. Immutable.
+ * An interval in which no frame passes between a set of learners and the rest. Frames sent before
+ * the interval still arrive. Immutable.
  *
- * @param fromSeconds of run time, from 0
- * @param untilSeconds of run time, later than {@code fromSeconds}
- * @param inside learners of one side
+ * @param fromSeconds start in run time, at least 0
+ * @param untilSeconds exclusive end, after {@code fromSeconds}
+ * @param inside the learners on one side
  */
 public record NetworkPartition(double fromSeconds, double untilSeconds, BitSet inside) {
-  /** Checks the interval and copies the set. */
   public NetworkPartition {
     if (!(fromSeconds >= 0 && untilSeconds <= Keys.MAX_SIMULATED_SECONDS)) {
       throw new IllegalArgumentException(

@@ -6,19 +6,19 @@ import dev.starling.learning.LearnerPrefetcher;
 import dev.starling.learning.message.Wake;
 
 /**
- * Looks which learners are woken next, and has them {@link LearnerPrefetcher read ahead}, with
- * those to whom they will push. It looks so far that it finds some {@value #WANTED} wakes: fewer
- * would overlap too few waits, and more would drive each other out of the cache. Nothing of a run
- * depends on it but its speed. Used by one thread.
+ * Has a {@link LearnerPrefetcher} prefetch the learners that wake next, and the peers to which they
+ * will push. The lookahead adapts to about {@value #WANTED} wakes: fewer would overlap too few
+ * cache misses, and more would evict each other. Affects only the speed of a run. Used by one
+ * thread.
  */
 final class PrefetchScheduler {
-  /** Fewer learners stay in the cache by themselves, and reading them twice only costs. */
+  /** Fewer learners stay in the cache anyway, so prefetching would only add work. */
   static final int LEAST_LEARNERS = 1_500;
 
   private static final int WANTED = 20;
   private static final int MOST = 4 * WANTED;
 
-  /** By one part in so many the next look is longer or shorter. */
+  /** The lookahead grows or shrinks by 1/PARTS at a time. */
   private static final int PARTS = 8;
 
   private final VirtualSlot[] learnerSlots;
@@ -45,7 +45,7 @@ final class PrefetchScheduler {
     seenUntilNs = learnerSlots.length < LEAST_LEARNERS ? Long.MAX_VALUE : Long.MIN_VALUE;
   }
 
-  /** A wake is next, and still in the queue. */
+  /** Prefetches if the lookahead is used up; call while the next wake is still in the queue. */
   void beforeWake(long nowNs) {
     if (nowNs > seenUntilNs) {
       seenUntilNs = nowNs + spanNs;
@@ -59,7 +59,7 @@ final class PrefetchScheduler {
     int steps = 0;
     int ticks = 0;
     for (int i = 0; i < found; i++) {
-      // Written to both and counted for one: a branch would be mispredicted for every other wake.
+      // Branch-free partition: a branch would be mispredicted for every other wake.
       stepping[steps] = VirtualCluster.learnerOf(slots[i]);
       ticking[ticks] = stepping[steps];
       ticks += Integer.signum(slots[i] ^ VirtualCluster.slot(stepping[steps], Wake.STEP));
@@ -73,7 +73,7 @@ final class PrefetchScheduler {
     }
   }
 
-  /** Puts those of {@code ids} that are there into {@link #learners}, and returns their number. */
+  /** Puts the live learners among {@code ids} into {@link #learners}, and returns their number. */
   private int gather(int[] ids, int count) {
     int there = 0;
     long peeked = 0;

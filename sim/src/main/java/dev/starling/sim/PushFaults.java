@@ -4,8 +4,8 @@ import dev.starling.random.RandomStream;
 import java.util.List;
 
 /**
- * What befalls the pushes of one source: every kind of fault draws from a stream of its own, so
- * that one option more shifts no other draw. Used by one thread.
+ * Draws the faults of one source's pushes. Each kind of fault has its own random stream, so
+ * enabling one does not shift the draws of another. Used by one thread.
  */
 final class PushFaults {
   private final NetworkOptions options;
@@ -18,7 +18,9 @@ final class PushFaults {
   private final RandomStream delays;
 
   /**
-   * @param loss share of the pushes lost, over all causes
+   * Creates the streams of one source.
+   *
+   * @param loss probability that a whole push is lost, over all causes
    */
   PushFaults(NetworkOptions options, double loss, long seed, int source) {
     this.options = options;
@@ -55,19 +57,19 @@ final class PushFaults {
     return false;
   }
 
-  /** By how much a frame is held up. */
+  /** Draws the extra delay of a frame. */
   long delayNs() {
     return options.reordering() > 0 && delays.nextDouble() < options.reordering()
         ? VirtualTime.nanos(options.reorderingSeconds() * delays.nextDouble())
         : 0;
   }
 
-  /** Whether the frames of a push share one fate. */
+  /** Returns whether all frames of a push arrive, or are lost, together. */
   boolean keepsFramesTogether() {
     return options.frameLoss() == 0 && options.reordering() == 0 && partitions.isEmpty();
   }
 
-  /** Whether nothing befalls any push. */
+  /** Returns whether there are neither faults nor latency. */
   boolean isHarmless() {
     return loss == 0
         && options.duplication() == 0

@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Scores learners on the validation part, in no virtual time. Of many learners a sample is scored
- * that the seed draws, the same for every row. Used by one thread.
+ * Evaluates learners on the validation set, in zero virtual time. With many learners it evaluates a
+ * seeded sample, the same for every row. Used by one thread.
  */
 final class Scoring {
   private final RunAssembly assembly;

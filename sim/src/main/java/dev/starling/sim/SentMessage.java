@@ -5,9 +5,8 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.PeerMessage;
 
 /**
- * What one learner sends to another in one go, a push or a message of the exchange: the header of
- * all its frames, and which frames there are: a head with a value, then versions, then parameters,
- * each of them or not. Reused; used by one thread.
+ * The header and frame structure of a push or other message. A message has a head with a value,
+ * then versions, then parameters; each part is optional. Reused; used by one thread.
  */
 final class SentMessage {
   int source;
@@ -28,7 +27,7 @@ final class SentMessage {
   int firstParameter;
   int endParameter;
 
-  /** The push that {@code learner} has just asked for. */
+  /** Describes the push that {@code learner} has just requested. */
   SentMessage push(Learner learner, int to) {
     source = learner.id();
     target = to;
@@ -43,7 +42,7 @@ final class SentMessage {
     return this;
   }
 
-  /** The message that {@code learner} has just asked for. */
+  /** Describes the message that {@code learner} has just requested. */
   SentMessage message(Learner learner, PeerMessage message) {
     source = learner.id();
     target = message.target();
@@ -59,7 +58,6 @@ final class SentMessage {
     return this;
   }
 
-  /** The same as {@code other}. */
   SentMessage copy(SentMessage other) {
     source = other.source;
     target = other.target;

@@ -12,10 +12,9 @@ import dev.starling.version.Origins;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * Measures the exact staleness of a cluster on a grid of instants, and finds the window that
- * counts: it begins after the burn-in that goes with the λ achieved, and ends when the first
- * learner has finished, for the staleness of one that makes no more updates falls to 0. Used by one
- * thread.
+ * Measures exact staleness on a time grid, and determines the steady-state window. The window
+ * begins after the burn-in for the achieved gossip rate. It ends when the first learner finishes,
+ * because staleness about a learner that makes no more updates falls to 0. Used by one thread.
  */
 final class StalenessMeter {
   private final VirtualCluster cluster;
@@ -27,8 +26,11 @@ final class StalenessMeter {
   private boolean closed;
 
   /**
-   * @param gridSeconds between two instants, above 0
-   * @param burnInSeconds of the gossip rate achieved so far, in pushes per second of one learner
+   * Creates the meter.
+   *
+   * @param gridSeconds interval of the grid, above 0
+   * @param burnInSeconds maps the gossip rate so far, in pushes per second and learner, to the
+   *     length of the burn-in
    */
   StalenessMeter(
       VirtualCluster cluster,
@@ -59,7 +61,7 @@ final class StalenessMeter {
       closed = true;
       return;
     }
-    // Downwards: the grid looks for the first learner that is missing, and so finds it at once.
+    // Descending order: the grid searches for the first missing learner, and so finds it at once.
     for (int id = cluster.live().length() - 1;
         id >= 0;
         id = cluster.live().previousSetBit(id - 1)) {

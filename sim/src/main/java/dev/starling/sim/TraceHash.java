@@ -1,11 +1,11 @@
 package dev.starling.sim;
 
 /**
- * A hash of all that happened in a run: which learner was woken, by what and when, who pushed to
- * whom at which version, and which frames arrived. Times, peers and versions are computed with
- * integers and {@link StrictMath}, so one seed gives one hash on every JDK and machine. Models are
- * not in it: their last bits depend on the BLAS kernel. Words are folded in by multiplication and
- * shift, in the manner of FNV-1a over 64-bit words. Used by one thread.
+ * A hash of a run's events: which learner woke, why and when, who pushed which version to whom, and
+ * which frames arrived. Times, peers and versions are computed with integers and {@link
+ * StrictMath}, so a seed gives the same hash on every JDK and machine. Models are excluded, because
+ * their last bits depend on the BLAS kernel. Mixes 64-bit words by multiplication and shift, in the
+ * manner of FNV-1a. Used by one thread.
  */
 public final class TraceHash {
   private static final long OFFSET_BASIS = 0xCBF29CE484222325L;
@@ -13,13 +13,12 @@ public final class TraceHash {
 
   private long hash = OFFSET_BASIS;
 
-  /** Folds in one word. */
   public void add(long word) {
     long mixed = (hash ^ word) * PRIME;
     hash = mixed ^ (mixed >>> 32);
   }
 
-  /** The hash of all words so far, which depends on their order. */
+  /** Returns the order-dependent hash of all words so far. */
   public long value() {
     return hash;
   }

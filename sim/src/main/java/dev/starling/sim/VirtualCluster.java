@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * The host of many learners in virtual time: an event queue, the network between them, and who
- * comes and goes. It runs the same {@link Learner} as a node does, with the same inputs; only the
- * clock and the network are not real. Nothing here reads a clock, and every random draw comes from
- * a stream named after its use, so a seed and options fix all that happens.
+ * The discrete-event simulator: an event queue, the network and churn. It runs the same {@link
+ * Learner} as a node does, with the same inputs; only the clock and the network are simulated. It
+ * reads no real clock, and every random draw comes from a named stream, so the seed and the options
+ * determine the run.
  *
- * <p>Events of one instant happen in this order: checkpoints, churn, then frames and links in the
- * order in which they were set under way, then clocks by learner, the step clock before the gossip
- * clock. Natural clocks take the step time of {@link VirtualOptions}; with paced clocks computing
- * takes no time.
+ * <p>Events of one instant happen in this order: checkpoints, churn, frames and links in the order
+ * in which they were scheduled, then clocks by learner id, the step clock before the gossip clock.
+ * Natural clocks take the step time of {@link VirtualOptions}; with paced clocks, computing takes
+ * no time.
  *
  * <p>Owns the learners that it gets from its source. Used by one thread.
  */
@@ -51,7 +51,7 @@ public final class VirtualCluster implements AutoCloseable {
   private final ArrayDeque<VirtualSlot> senders = new ArrayDeque<>();
   private final LearnerPresence roster = new LearnerPresence();
 
-  /** Null where no machine ever stands still. */
+  /** Null if no machine ever pauses. */
   private final Bursts bursts;
 
   private long nowNs;
@@ -63,12 +63,12 @@ public final class VirtualCluster implements AutoCloseable {
   private boolean haltWhenFinished;
 
   /**
-   * Seats the learners by ascending number; {@link #start} starts their clocks at time 0.
+   * Creates the learners by ascending id; {@link #start} starts their clocks at time 0.
    *
    * @param learners n, at least 1
-   * @param seed of every draw that is the host's own
+   * @param seed the seed of the simulator's own draws
    * @param paced whether the learners' update clocks are paced
-   * @param loss share of the pushes that get lost whole, beside that of the network's options
+   * @param loss probability that a whole push is lost, in addition to the network's loss
    */
   public VirtualCluster(
       int learners,
@@ -124,7 +124,7 @@ public final class VirtualCluster implements AutoCloseable {
     return longest;
   }
 
-  /** Starts the clocks; once. */
+  /** Starts the clocks; call once. */
   public void start() {
     all.forEachLive(
         learnerSlot -> {
@@ -133,18 +133,18 @@ public final class VirtualCluster implements AutoCloseable {
         });
   }
 
-  /** Lets the cluster stop of itself as soon as every live learner has made its updates. */
+  /** Makes {@link #runUntil} halt as soon as every live learner has finished. */
   public void haltWhenFinished() {
     haltWhenFinished = true;
   }
 
-  /** Records what {@code learner} hears and says; before {@link #start}. */
+  /** Records a learner's inputs and effects; call before {@link #start}. */
   public void record(int learner, InputLog log) {
     slots[learner].record(log);
   }
 
   /**
-   * Lets time pass up to and including {@code untilNs}, or until the cluster halts.
+   * Processes events up to and including {@code untilNs}, or until the cluster halts.
    *
    * @return whether it halted
    */
@@ -178,83 +178,82 @@ public final class VirtualCluster implements AutoCloseable {
     return true;
   }
 
-  /** Whether nothing will ever happen again. */
+  /** Returns whether no event is pending. */
   public boolean isIdle() {
     return membership.nextNs() == Long.MAX_VALUE
         && network.nextNs() == Long.MAX_VALUE
         && wakes.isEmpty();
   }
 
-  /** Virtual time since the start. */
+  /** Returns the virtual time since the start. */
   public long nowNs() {
     return nowNs;
   }
 
-  /** n: learners of the run, whether they are there or not. */
+  /** Returns n, the number of learners including absent ones. */
   public int size() {
     return slots.length;
   }
 
-  /** Learner {@code id}, or null while it is away. */
+  /** Returns a learner; null while it is absent. */
   public Learner learner(int id) {
     return slots[id].learner();
   }
 
-  /** When learner {@code id} last mixed a whole push; 0 when it has not yet. */
+  /** Returns when a learner last mixed a whole push; 0 if it never has. */
   public long lastMixedNs(int id) {
     return slots[id].lastMixedNs();
   }
 
-  /** The highest version that learner {@code id} ever had, over its incarnations. */
+  /** Returns a learner's highest version over all its incarnations. */
   public long newestVersion(int id) {
     return slots[id].newestVersion();
   }
 
-  /** Who is there; not to be changed. */
+  /** Returns the live learners; the caller must not modify the set. */
   public BitSet live() {
     return roster.live();
   }
 
-  /** How often somebody has come or gone. */
+  /** Returns the number of joins and departures so far. */
   public long churned() {
     return roster.changes();
   }
 
-  /** Live learners in one state. */
+  /** Returns the number of live learners in a state. */
   public int count(LearnerState state) {
     return roster.count(state);
   }
 
-  /** Sum over the learners of the time for which they have been there. */
+  /** Returns the time for which learners have been live, summed over learners. */
   public double learnerSeconds() {
     return roster.learnerSeconds(nowNs);
   }
 
-  /** Sum over all learners, those that have gone included. */
+  /** Returns the sum of all learners' counters, including departed learners. */
   public LearnerCounters counters() {
     return all.counters(membership.departed());
   }
 
-  /** What each link has carried. */
+  /** Returns the traffic on each link. */
   LinkLog links() {
     return links;
   }
 
   /**
-   * What each live learner has done since it came.
+   * Returns each live learner's activity since it joined.
    *
-   * @param updateRate of a paced clock, by learner
+   * @param updateRate the rate of a paced clock, by learner id
    */
   List<LearnerActivity> activities(IntToDoubleFunction updateRate) {
     return all.activities(updateRate);
   }
 
-  /** Who came back, and with what. */
+  /** Returns the counts of departures and recoveries. */
   public ChurnSummary churn() {
     return membership.counters();
   }
 
-  /** What became of the pushes. */
   public NetworkCounters network() {
     return network.counters();
   }
@@ -273,37 +272,37 @@ public final class VirtualCluster implements AutoCloseable {
     return new CounterSnapshot(nowNs() / 1e9, learnerSeconds(), stalenessSampleSum, totals, false);
   }
 
-  /** Events so far. */
+  /** Returns the number of events processed. */
   public long inputs() {
     return inputs;
   }
 
-  /** Staleness samples that the learners took as pushes came in. */
+  /** Returns the number of staleness samples that learners took on receiving pushes. */
   public long stalenessSamples() {
     return stalenessSamples;
   }
 
-  /** Sum of those samples, in updates. */
+  /** Returns the sum of those samples, in updates. */
   public double stalenessSampleSum() {
     return stalenessSampleSum;
   }
 
-  /** How often a learner was quarantined. */
+  /** Returns how often a learner was quarantined. */
   public long quarantines() {
     return quarantines;
   }
 
-  /** Why a learner was quarantined last; empty when none was. */
+  /** Returns the reason for the last quarantine; empty if there was none. */
   public String lastQuarantine() {
     return lastQuarantine;
   }
 
-  /** Hash of all that has happened, up to and including the versions of all learners now. */
+  /** Returns the hash of all events so far and of the learners' current versions. */
   public long traceHash() {
     return all.traceHash(trace);
   }
 
-  /** Stops all clocks: the models no longer change, and what is on its way stays there. */
+  /** Stops all clocks. Models no longer change, and frames in flight are not delivered. */
   public void stop() {
     all.forEachLive(
         learnerSlot -> {
@@ -313,7 +312,7 @@ public final class VirtualCluster implements AutoCloseable {
         });
   }
 
-  /** After the stop: lets all that is on its way come to its end, to be refused there. */
+  /** Delivers the frames in flight after {@link #stop}; their receivers refuse them. */
   void drainNetwork() {
     while (network.nextNs() < Long.MAX_VALUE) {
       nowNs = Math.max(nowNs, network.nextNs());
@@ -322,7 +321,7 @@ public final class VirtualCluster implements AutoCloseable {
     }
   }
 
-  /** In which state {@link #stop} found a learner that was there. */
+  /** Returns the state of a live learner just before {@link #stop}. */
   LearnerState stateBeforeStop(int id) {
     return slots[id].stateBeforeStop();
   }
@@ -341,12 +340,12 @@ public final class VirtualCluster implements AutoCloseable {
             : bursts.runsAtNs(id, slots.length, Math.max(deadlineNs, nowNs)));
   }
 
-  /** This learner has a message to send, once its input has returned. */
+  /** Queues a learner's message, to be sent after its current input has returned. */
   void addSender(VirtualSlot learnerSlot) {
     senders.add(learnerSlot);
   }
 
-  /** Nothing wakes this learner any more, and nothing of it leaves. */
+  /** Cancels a learner's wakes and unsent frames. */
   void silence(int id) {
     wakes.clear(slot(id, Wake.STEP));
     wakes.clear(slot(id, Wake.GOSSIP));
@@ -397,7 +396,7 @@ public final class VirtualCluster implements AutoCloseable {
     }
   }
 
-  /** What the event just past made learners say, and what saying it led to. */
+  /** Sends the messages that the last event caused, and those that sending them causes. */
   private void sendMessages() {
     while (!senders.isEmpty()) {
       VirtualSlot learnerSlot = senders.poll();

@@ -7,12 +7,12 @@ import dev.starling.params.ParameterView;
 import dev.starling.version.VersionVector;
 
 /**
- * One frame in virtual time, read either straight from the learner that sends it or from the copy
- * that was in the air. One class for both, so that the learner's calls see no other in a run but
- * {@link LentPush}. Aimed anew for each frame; used by one thread.
+ * A view of one simulated frame, either in the sender's memory or in a copy in flight. One class
+ * serves both, so that the learner's call sites see only this class and {@link LentPush}. Reused
+ * for each frame; used by one thread.
  */
 final class VirtualFrame implements FrameView {
-  /** One stream for all: sequences are unique per source, over its incarnations too. */
+  /** One session serves all, because sequence numbers are unique per source across incarnations. */
   static final int SESSION = 1;
 
   private final FrameCut cut;
@@ -31,7 +31,7 @@ final class VirtualFrame implements FrameView {
     this.cut = cut;
   }
 
-  /** Aims at a push, where it lies. */
+  /** Wraps a push in its sender's memory. */
   VirtualFrame live(SentMessage aimed, VersionVector vector, ParameterVector from) {
     peerMessage = aimed;
     liveVersions = vector;
@@ -40,7 +40,7 @@ final class VirtualFrame implements FrameView {
     return this;
   }
 
-  /** Aims at a message whose versions were captured, or that has none. */
+  /** Wraps a message whose versions were copied, or that has none. */
   VirtualFrame captured(SentMessage aimed, long[] columns, ParameterVector from) {
     peerMessage = aimed;
     liveVersions = null;
@@ -49,7 +49,7 @@ final class VirtualFrame implements FrameView {
     return this;
   }
 
-  /** Aims at one frame of it. */
+  /** Selects one frame of the wrapped message. */
   VirtualFrame at(int frame) {
     kind = cut.kind(peerMessage, frame);
     offset = cut.offset(peerMessage, frame);
@@ -123,7 +123,7 @@ final class VirtualFrame implements FrameView {
         : liveVersions.hasNegative();
   }
 
-  /** A source has no input between the frames of a push that arrives at once. */
+  /** Lending is safe, because a source gets no input between the frames of an instant push. */
   @Override
   public VersionVector lentVersions() {
     return liveVersions != null && length == liveVersions.count() ? liveVersions : null;

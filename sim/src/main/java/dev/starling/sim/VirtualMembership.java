@@ -9,7 +9,7 @@ import dev.starling.run.LearnerSource;
 import dev.starling.summary.ChurnSummary;
 import java.util.BitSet;
 
-/** Seats learners, takes them away as churn has it, and tells the others. Used by one thread. */
+/** Adds and removes learners as churn dictates, and notifies their peers. Used by one thread. */
 final class VirtualMembership {
   private final VirtualCluster cluster;
   private final VirtualSlot[] slots;
@@ -35,25 +35,25 @@ final class VirtualMembership {
     this.roster = roster;
   }
 
-  /** When somebody comes, goes or hears of it next. */
+  /** Returns the time of the next churn event or notice. */
   long nextNs() {
     return churn.nextNs();
   }
 
-  /** Who came back, and with what. */
+  /** Returns the counts of departures and recoveries. */
   ChurnSummary counters() {
     return counters;
   }
 
   /**
-   * What those who have gone had counted, without what their checkpoints brought back; null when
-   * nobody has gone.
+   * Returns the counts of departed learners, minus those restored from checkpoints; null before the
+   * first departure.
    */
   LearnerCounters departed() {
     return departed;
   }
 
-  /** Seats those who are there from the start. */
+  /** Creates the learners that are present from the start. */
   void placeFirst() {
     BitSet first = new BitSet();
     first.set(0, slots.length);
@@ -65,14 +65,14 @@ final class VirtualMembership {
     first.stream().forEach(this::learnerSlot);
   }
 
-  /** Tells a learner who is there, unless it is everybody. */
+  /** Tells a learner which peers are live, unless all are. */
   void tellWhoIsThere(VirtualSlot slot) {
     if (roster.known().cardinality() < slots.length) {
       slot.onPeersChanged(roster.known(), cluster.nowNs());
     }
   }
 
-  /** Lets happen what is next. */
+  /** Processes the next churn event or notice. */
   void advance(long nowNs) {
     if (churn.isNoticeNext()) {
       Churn.Notice notice = churn.takeNotice();
@@ -125,7 +125,7 @@ final class VirtualMembership {
     long before = slot.updatesMadeBefore();
     if (saved != null) {
       slot.restore(saved.state(), nowNs);
-      // It goes on counting from there, and those who have gone counted all that once.
+      // The restored counts are already in the departed learners' totals.
       departed = departed.minus(slot.learner().counters());
       counters = counters.withRestored(before - slot.learner().updatesMade());
     } else if (findsAModel) {

@@ -4,17 +4,15 @@ import dev.starling.keys.Keys;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * What virtual time needs to know beside the run's description. Immutable.
+ * The simulator's settings beyond the run's description. Immutable.
  *
- * @param stepSeconds natural clocks only: mean computing time of one mini-batch of a learner of
- *     speed 1; above 0. A paced clock has its own time and computing takes none
- * @param stepJitter natural clocks only: share of that time that is exponential and not fixed, in
- *     [0, 1]. At 0 learners of one speed go in step, which no real ones do
- * @param evaluatedLearners at most so many learners, drawn by the seed, are scored for a row of
- *     metrics; at least 1. The final scores are of all learners
- * @param network between the learners
- * @param churn of the learners
- * @param bursts in which their machines run
+ * @param stepSeconds natural clocks only: mean computing time of a mini-batch at speed 1, above 0.
+ *     With a paced clock, computing takes no time
+ * @param stepJitter natural clocks only: the exponentially distributed fraction of that time, in
+ *     [0, 1]. At 0, learners of equal speed run in unrealistic lockstep
+ * @param evaluatedLearners the most learners that are evaluated for a metrics row, as a seeded
+ *     sample; at least 1. The final scores cover all learners
+ * @param bursts pauses of the learners' machines
  */
 @RecordBuilder
 public record VirtualOptions(
@@ -25,11 +23,10 @@ public record VirtualOptions(
     ChurnOptions churn,
     Bursts bursts)
     implements VirtualOptionsBuilder.With {
-  /** Milliseconds per mini-batch, a perfect network, and nobody leaves. */
+  /** One millisecond per mini-batch, a perfect network, and no churn. */
   public static final VirtualOptions DEFAULT =
       new VirtualOptions(0.001, 0.1, 100, NetworkOptions.PERFECT, ChurnOptions.NONE, Bursts.NONE);
 
-  /** Checks every option. */
   public VirtualOptions {
     Keys.STEP_TIME.require(stepSeconds);
     Keys.STEP_JITTER.require(stepJitter);

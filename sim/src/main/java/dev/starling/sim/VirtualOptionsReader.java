@@ -11,17 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Makes the options of a run in virtual time from its configuration. Stateless. */
+/** Reads {@link VirtualOptions} from a run's configuration. */
 public final class VirtualOptionsReader {
   private static final Pattern PARTITION = Pattern.compile("([0-9.]+)-([0-9.]+):([-,0-9]+)");
 
   private VirtualOptionsReader() {}
 
   /**
-   * All options.
+   * Returns the options for {@code run}.
    *
-   * @param run that they are for
-   * @throws IllegalArgumentException when one does not fit; it names the key and its place
+   * @throws IllegalArgumentException if a value is invalid; the message names the key and its
+   *     source
    */
   public static VirtualOptions read(VirtualConfig config, RunDescription run) {
     config.requireSharedData(run);

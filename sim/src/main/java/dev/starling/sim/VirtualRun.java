@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One described run in virtual time, from the first clock to the last score. The same description,
- * seed and options give the same outcome, however fast the machine is. Used by one thread; runs on
- * several threads share nothing but their assembly.
+ * Simulates one run from its description to its final scores. The same description, seed and
+ * options give the same outcome on a machine of any speed. Used by one thread; concurrent runs
+ * share only their assembly.
  */
 public final class VirtualRun {
   private static final double NANOS = 1e9;
@@ -70,7 +70,7 @@ public final class VirtualRun {
   /**
    * Runs to the end.
    *
-   * @throws IllegalArgumentException when the options do not fit the run
+   * @throws IllegalArgumentException if the options are incompatible with the run
    */
   public static VirtualOutcome run(
       RunAssembly assembly, VirtualOptions options, VirtualRunListener listener) {
@@ -124,7 +124,7 @@ public final class VirtualRun {
     return outcome(exit);
   }
 
-  /** Adds a row, and tells whether the run is over. */
+  /** Adds a row, and returns the reason to end the run; null if it continues. */
   private RunEnd measure(boolean halted) {
     statistics.add(NODE, scoring.score(), assembly.data().validation().size());
     RunProgress progress = report(!meter.isClosed());
@@ -167,7 +167,7 @@ public final class VirtualRun {
     return statistics.progress();
   }
 
-  /** Whether nobody trains, and those that have not finished can be helped by nobody. */
+  /** Returns whether no learner trains and no unfinished learner can recover. */
   private boolean isStuck() {
     boolean nobodyTrains = cluster.count(LearnerState.RUNNING) == 0;
     boolean helpless =
@@ -253,7 +253,7 @@ public final class VirtualRun {
         : workspace.evaluate(models.of(learner), part);
   }
 
-  /** The learners of an assembly, all on one workspace, since one thread runs them. */
+  /** Creates the learners of an assembly; they share a workspace, because one thread runs them. */
   private record AssembledLearners(RunAssembly assembly, Workspace workspace)
       implements LearnerSource {
     @Override

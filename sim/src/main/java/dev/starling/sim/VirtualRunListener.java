@@ -4,48 +4,33 @@ import dev.starling.learning.Learner;
 import dev.starling.measure.LastLearners;
 import dev.starling.metrics.MetricsRow;
 
-/** Hears of a run in virtual time while it goes on, on the thread that runs it. */
+/** Observes a simulation, on the thread that runs it. All callbacks do nothing by default. */
 public interface VirtualRunListener {
-  /** Hears nothing. */
   VirtualRunListener NONE = new VirtualRunListener() {};
 
-  /** Everybody has a slot and no clock runs yet: the time to say who is to be recorded. */
-  default void onPlaced(VirtualCluster cluster) {
-    // Not everybody records.
-  }
+  /** Called after the learners are created and before the clocks start; attach recorders here. */
+  default void onPlaced(VirtualCluster cluster) {}
 
-  /** Who is behind the others in the row that comes next. */
-  default void onLast(LastLearners last) {
-    // Not everybody asks.
-  }
+  /** Called with the stragglers just before each {@link #onRow}. */
+  default void onLast(LastLearners last) {}
 
   /**
-   * The run has been measured.
+   * Called for each metrics row.
    *
-   * @param row as it stands in the metrics
-   * @param share of the run that is done, in [0, 1]
+   * @param share the completed fraction of the run, in [0, 1]
    */
-  default void onRow(MetricsRow row, double share) {
-    // Not everybody watches.
-  }
+  default void onRow(MetricsRow row, double share) {}
+
+  /** Called at each instant of the staleness grid until a learner has finished; must only read. */
+  default void onGrid(VirtualCluster cluster) {}
 
   /**
-   * An instant of the staleness grid: the time to look at models, and at nothing else. While no
-   * learner has finished.
+   * Called for each live learner after the clocks have stopped, by ascending id and before its
+   * memory is freed; save models here.
    */
-  default void onGrid(VirtualCluster cluster) {
-    // Not everybody looks.
-  }
+  default void onStopped(Learner learner) {}
 
-  /**
-   * The clocks have stopped, and this learner was there: the time to write its model down. By
-   * ascending learner, before anything is freed.
-   */
-  default void onStopped(Learner learner) {
-    // Not everybody keeps models.
-  }
-
-  /** Whether the run is to end now, as when somebody interrupts it; asked at each row. */
+  /** Returns whether to end the run now; polled at each row. */
   default boolean isInterrupted() {
     return false;
   }

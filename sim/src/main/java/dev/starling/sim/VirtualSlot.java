@@ -17,10 +17,10 @@ import dev.starling.run.LearnerPace;
 import java.util.BitSet;
 
 /**
- * The place of one learner in virtual time, whoever sits there: it hands the inputs on and keeps
- * what the learner asked for. Used by one thread.
+ * The simulator's slot for one learner id, across incarnations. It forwards inputs to the learner
+ * and collects its effects. Used by one thread.
  *
- * <p>Speed. A natural clock wakes the learner when its mini-batch would be computed, step time over
+ * <p>A natural clock wakes the learner when its mini-batch would be finished: step time divided by
  * speed after it began. A paced clock has its own schedule, which {@link LearnerPace} stretches.
  */
 final class VirtualSlot implements LearnerEffects {
@@ -47,14 +47,16 @@ final class VirtualSlot implements LearnerEffects {
   private int pushTarget = NOBODY;
   private long placedNs;
 
-  /** What it was restored with; null for a learner that began with nothing. */
+  /** The counts restored from a checkpoint; null if the learner started without one. */
   private LearnerCounters countedBefore;
 
   private long lastMixedNs;
   private long updatesMadeBefore;
 
   /**
-   * @param stepNs natural clocks: mean time of a mini-batch at speed 1
+   * Creates an empty slot.
+   *
+   * @param stepNs natural clocks only: mean time of a mini-batch at speed 1
    */
   VirtualSlot(
       int id,
@@ -75,7 +77,7 @@ final class VirtualSlot implements LearnerEffects {
     return id;
   }
 
-  /** Who sits here; null when away. */
+  /** Returns the current learner; null while it is absent. */
   Learner learner() {
     return learner;
   }
@@ -84,33 +86,33 @@ final class VirtualSlot implements LearnerEffects {
     return learner == null;
   }
 
-  /** The incarnation that will sit down next. */
+  /** Returns the next incarnation. */
   int incarnation() {
     return incarnation;
   }
 
-  /** When it last mixed a whole push; 0 when it has not yet. */
+  /** Returns when the learner last mixed a whole push; 0 if it never has. */
   long lastMixedNs() {
     return lastMixedNs;
   }
 
-  /** Updates in the model that this learner had when it went. */
+  /** Returns the updates in the learner's model when it last departed. */
   long updatesMadeBefore() {
     return updatesMadeBefore;
   }
 
-  /** The highest version that this learner has ever had. */
+  /** Returns the learner's highest version over all its incarnations. */
   long newestVersion() {
     return learner == null ? newestVersion : learner.versions().own();
   }
 
-  /** Records from now on all that the learner hears and says. */
+  /** Records the learner's inputs and effects from now on. */
   void record(InputLog to) {
     log = to;
     effects = to.recording(this);
   }
 
-  /** For {@link dev.starling.learning.LearnerPrefetcher}. */
+  /** Touches this slot's fields for {@link dev.starling.learning.LearnerPrefetcher}. */
   long prefetch() {
     return id + lastMixedNs + asked + pace.passesNs();
   }
@@ -127,7 +129,7 @@ final class VirtualSlot implements LearnerEffects {
     state = fresh.state();
   }
 
-  /** What the learner has done since it sat down. */
+  /** Returns the activity of the current incarnation. */
   LearnerActivity activity(double updateRate) {
     return LearnerActivity.of(
         id,
@@ -146,7 +148,7 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** The learner has come back with nothing, and waits for a model. */
+  /** Restarts the learner without a model; it waits for a push. */
   void awaitModel(long nowNs) {
     if (log != null) {
       log.onAwaitModel(0, nowNs, nowNs);
@@ -155,7 +157,7 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** The learner has come back, and goes on from what it saved. */
+  /** Restarts the learner from a checkpoint. */
   void restore(StateReader saved, long nowNs) {
     if (log != null) {
       log.onRestored(nowNs);
@@ -166,7 +168,7 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** The learner goes; returns what it counted. */
+  /** Stops and closes the learner, and returns its counts. */
   LearnerCounters getUp(long nowNs) {
     stop(nowNs);
     newestVersion = learner.versions().own();
@@ -185,7 +187,7 @@ final class VirtualSlot implements LearnerEffects {
     return counters;
   }
 
-  /** The learner stays, but its clocks stand still. */
+  /** Stops the learner's clocks but keeps it. */
   void stop(long nowNs) {
     if (log != null) {
       log.onStop(nowNs);
@@ -195,7 +197,6 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** In which state the stop found the learner. */
   LearnerState stateBeforeStop() {
     return stateBeforeStop;
   }
@@ -218,7 +219,7 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** Returns whether the learner has mixed a whole push by it. */
+  /** Returns whether the frame completed the mixing of a push. */
   boolean onFrame(FrameView frame, long nowNs) {
     if (log != null) {
       log.onFrame(frame, nowNs);
@@ -254,7 +255,7 @@ final class VirtualSlot implements LearnerEffects {
     noteState();
   }
 
-  /** The peer of a push that was asked for and not sent yet, or −1; asks once. */
+  /** Returns and clears the peer of the pending push; −1 if there is none. */
   int takeAsked() {
     int peer = asked;
     asked = NOBODY;
@@ -262,14 +263,14 @@ final class VirtualSlot implements LearnerEffects {
     return peer;
   }
 
-  /** The message that was asked for and not sent yet, or null; asks once. */
+  /** Returns and clears the pending message; null if there is none. */
   PeerMessage takeMessage() {
     PeerMessage taken = message;
     message = null;
     return taken;
   }
 
-  /** From now on it updates at {@code factor} times its normal speed. */
+  /** Sets the learner's update speed to {@code factor} times its normal speed. */
   void changeSpeed(double factor) {
     if (pace.change(factor, cluster.nowNs()) && learner != null) {
       cluster.wakeAt(id, Wake.STEP, pace.passesNs());

@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 
-/** All slots of a {@link VirtualCluster}, and what is asked of all of them. Used by one thread. */
+/** Operations over all slots of a {@link VirtualCluster}. Used by one thread. */
 final class VirtualSlots {
   private final VirtualSlot[] slots;
   private final LearnerPresence roster;
 
-  /**
-   * @param slots by learner; not copied
-   */
+  /** Wraps {@code slots}, which is indexed by learner id and not copied. */
   VirtualSlots(VirtualSlot[] slots, LearnerPresence roster) {
     this.slots = slots;
     this.roster = roster;
@@ -30,9 +28,9 @@ final class VirtualSlots {
   }
 
   /**
-   * Sum over the learners that are there and those that have gone.
+   * Returns the sum of the counters of live and departed learners.
    *
-   * @param departed of the latter; null when nobody has
+   * @param departed the latter's sum; null before the first departure
    */
   LearnerCounters counters(LearnerCounters departed) {
     LearnerCounters sum = departed;
@@ -44,14 +42,14 @@ final class VirtualSlots {
     return sum;
   }
 
-  /** What each live learner has done since it came; see {@link VirtualCluster#activities}. */
+  /** See {@link VirtualCluster#activities}. */
   List<LearnerActivity> activities(IntToDoubleFunction updateRate) {
     List<LearnerActivity> activities = new ArrayList<>();
     forEachLive(slot -> activities.add(slot.activity(updateRate.applyAsDouble(slot.id()))));
     return activities;
   }
 
-  /** The hash of {@code trace} and of the versions of all learners now. */
+  /** Returns the hash of {@code trace} and of the learners' current versions. */
   long traceHash(TraceHash trace) {
     TraceHash hash = new TraceHash();
     hash.add(trace.value());

@@ -5,12 +5,11 @@ import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Memory of a node as measured, in bytes.
+ * Measured memory use of a node, in bytes.
  *
- * @param heapBytes of the Java heap, after a collection
- * @param offHeapBytes of vectors outside it, as they are allocated and freed: parameters,
- *     gradients, optimizer state, what lanes work on
- * @param logBytes of files mapped into memory: the transport's logs, as driver and client map them
+ * @param heapBytes Java heap after a collection
+ * @param offHeapBytes live off-heap vectors: parameters, gradients, optimizer state and workspaces
+ * @param logBytes memory-mapped files: Aeron's log buffers, as mapped by driver and client
  */
 public record NodeMemory(long heapBytes, long offHeapBytes, long logBytes) {
   /** Not measured. */
@@ -28,7 +27,10 @@ public record NodeMemory(long heapBytes, long offHeapBytes, long logBytes) {
             .sum());
   }
 
-  /** What has been taken on the heap and beside it since {@code before}, and all logs. */
+  /**
+   * Returns the growth of heap and off-heap memory since {@code before}, with all current log
+   * buffers.
+   */
   public NodeMemory since(NodeMemory before) {
     return new NodeMemory(
         Math.max(0, heapBytes - before.heapBytes),

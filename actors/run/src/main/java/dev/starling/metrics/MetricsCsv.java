@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * {@code metrics.csv}: one head line, one line per {@link MetricsRow}, UTF-8, comma, line feed,
- * empty cell for "not known". Each row is flushed as it is appended, so that the file of a run that
- * is killed is whole up to its last row. Numbers are the shortest decimals that read back equal.
- * The writer is used by one thread.
+ * Writes and reads {@code metrics.csv}: a header line and one line per {@link MetricsRow}, in UTF-8
+ * with commas and line feeds. An empty cell means "unknown". Each row is flushed, so the file of a
+ * killed run is complete up to its last row. Numbers are the shortest decimals that round-trip. A
+ * writer is used by one thread.
  */
 public final class MetricsCsv implements AutoCloseable {
   private final Path file;
@@ -34,9 +34,9 @@ public final class MetricsCsv implements AutoCloseable {
   }
 
   /**
-   * Starts a new file with the head line.
+   * Creates the file and writes the header.
    *
-   * @throws UncheckedIOException when the file exists or cannot be written
+   * @throws UncheckedIOException if the file exists or cannot be written
    */
   public static MetricsCsv create(Path file) {
     try {
@@ -55,10 +55,10 @@ public final class MetricsCsv implements AutoCloseable {
   }
 
   /**
-   * Goes on with a file, after taking off the rows from {@code seconds} of run time on, of a run
-   * that goes on there.
+   * Reopens the file of a run that resumes at run time {@code seconds}, and removes the rows from
+   * that time on.
    *
-   * @throws UncheckedIOException when the file cannot be read or written
+   * @throws UncheckedIOException if the file cannot be read or written
    */
   public static MetricsCsv resume(Path file, double seconds) {
     List<MetricsRow> kept = read(file).stream().filter(row -> row.seconds() < seconds).toList();
@@ -99,7 +99,7 @@ public final class MetricsCsv implements AutoCloseable {
     }
   }
 
-  /** The column dictionary as CSV: name, unit, meaning. */
+  /** Returns the data dictionary as CSV: name, unit, meaning. */
   public static String dictionary() {
     return Arrays.stream(MetricsColumn.values())
         .map(column -> column.title() + "," + column.unit() + ",\"" + column.meaning() + "\"\n")
@@ -107,12 +107,11 @@ public final class MetricsCsv implements AutoCloseable {
   }
 
   /**
-   * Reads a file back. Columns are found by name: unknown ones are passed over, missing ones are
-   * empty. A last line without its line end was being written when the run was killed, and is left
-   * out.
+   * Reads a file. Columns are matched by name: unknown ones are ignored, and missing ones are
+   * empty. An unterminated last line, left by a killed run, is skipped.
    *
-   * @throws IllegalArgumentException when the file holds something else; the message names the line
-   * @throws UncheckedIOException when it cannot be read
+   * @throws IllegalArgumentException if the file is malformed; the message names the line
+   * @throws UncheckedIOException if it cannot be read
    */
   public static List<MetricsRow> read(Path file) {
     String text;

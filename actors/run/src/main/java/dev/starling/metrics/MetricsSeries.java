@@ -4,24 +4,22 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The rows of one run under the name that its curve carries. Immutable.
+ * The metrics rows of one run, with a name for plots.
  *
- * @param name as a legend says it
- * @param rows in the order of time
+ * @param name the label in a legend
+ * @param rows in time order
  */
 public record MetricsSeries(String name, List<MetricsRow> rows) {
-  /** Copies the rows. */
   public MetricsSeries {
     Objects.requireNonNull(name, "name");
     rows = List.copyOf(rows);
   }
 
   /**
-   * Run seconds of the first row in which the worst learner has this accuracy on the validation
-   * part, as fine as the rows are apart.
+   * Returns the run time of the first row in which the worst learner has at least this validation
+   * accuracy; null if there is none.
    *
    * @param accuracy 0 to 1
-   * @return null when there is no such row
    */
   public Double worstSecondsTo(double accuracy) {
     return rows.stream()

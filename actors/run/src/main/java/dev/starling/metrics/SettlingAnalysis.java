@@ -12,24 +12,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Judges by the rows of a run how its staleness settled after each change. Stateless.
+ * Computes from the metrics rows how staleness settled after each scheduled change.
  *
  * @see Settling
  */
 public final class SettlingAnalysis {
-  /** Half the width of the band that counts as settled, as a share of the target. */
+  /** Half-width of the band that counts as settled, as a fraction of the target. */
   private static final double BAND = 0.1;
 
-  /** More changes than a reader can take in, or a run can settle between. */
+  /** Bounds the size of the summary. */
   private static final int MOST_CHANGES = 100;
 
   private SettlingAnalysis() {}
 
-  /**
-   * Judges the rows of a run.
-   *
-   * @return null when nothing changes in mid-run or there is no target for the mean over all pairs
-   */
+  /** Returns null if the run has no scheduled change, or no target for the mean over all pairs. */
   public static Settling judge(List<MetricsRow> rows, RunDescription run) {
     boolean hasTarget = run.gossip().hasTarget() && run.topology().equals("complete");
     Map<Double, String> events = events(run.churn());
@@ -77,7 +73,7 @@ public final class SettlingAnalysis {
     return new Settling.Change(at, event, seconds, over, under);
   }
 
-  /** Mean staleness over the target, over the window that ends at each row. */
+  /** Returns mean staleness divided by the target, for the window that ends at each row. */
   private static List<Point> windowed(List<MetricsRow> rows, double windowSeconds, double target) {
     List<MetricsRow> known =
         rows.stream()
@@ -102,7 +98,7 @@ public final class SettlingAnalysis {
     return points;
   }
 
-  /** What happens at each time, in words. */
+  /** Describes the events at each time. */
   private static Map<Double, String> events(ChurnPlan churn) {
     Map<Double, Map<String, Integer>> counts = new TreeMap<>();
     for (ChurnEvent event : churn.events()) {

@@ -1,5 +1,6 @@
 /**
- * The time series of a run: the rows and columns of {@code metrics.csv}, its reader and writer, and
- * the analysis of how staleness settles after a change. Both hosts produce these rows.
+ * The time series of a run, for both hosts: {@link dev.starling.metrics.RunStatistics} aggregates
+ * the nodes' reports, and {@link dev.starling.metrics.MetricsColumn} derives the rows of {@code
+ * metrics.csv} from the result.
  */
 package dev.starling.metrics;

@@ -5,22 +5,20 @@ import dev.starling.baseline.Baselines;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The run's score without gossip and with a centre: accuracy on the test part, or the loss when
- * there is no accuracy.
+ * The baselines of a run: test accuracy, or test loss if there is no accuracy.
  *
- * @param centralised SGD on the pooled data, with the same number of sample gradients
- * @param isolated the same learners, seeds and batches without a single push
- * @param measure {@code accuracy} or {@code loss}; null when it is what the run itself has
+ * @param centralised centralised SGD on the pooled data, with the same number of sample gradients
+ * @param isolated local-only training with the same learners, seeds and batches
+ * @param measure {@code accuracy} or {@code loss}; null means the same measure as the run itself
  */
 public record BaselineSummary(Double centralised, Spread isolated, String measure) {
   private static final String ACCURACY = "accuracy";
 
-  /** Drops what is not finite. */
   public BaselineSummary {
     centralised = Finite.orNull(centralised);
   }
 
-  /** Of accuracies where there are any, else of losses; null without bounds. */
+  /** Returns accuracies if the baselines have them, otherwise losses; null without baselines. */
   public static BaselineSummary of(Baselines bounds) {
     if (bounds == null) {
       return null;
@@ -34,16 +32,15 @@ public record BaselineSummary(Double centralised, Spread isolated, String measur
         Spread.of(bounds.isolated().stream().mapToDouble(figure).toArray()));
   }
 
-  /** Of accuracies, or of losses. */
   public static BaselineSummary of(boolean accuracy, Double centralised, Spread isolated) {
     return new BaselineSummary(centralised, isolated, accuracy ? ACCURACY : "loss");
   }
 
   /**
-   * Whether these are accuracies. A run whose learners all diverged has none itself, and yet has
-   * bounds.
+   * Returns whether the baselines are accuracies. The run alone cannot decide this: it has no
+   * accuracy if all its learners diverged.
    *
-   * @param ofRun accuracy of the run; null when it has none
+   * @param ofRun the run's accuracy; null if it has none
    */
   public boolean areAccuracies(AccuracySummary ofRun) {
     return measure == null ? ofRun != null : measure.equals(ACCURACY);

@@ -4,19 +4,18 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 
 /**
- * What the checkpoints of a run cost. Immutable.
+ * The cost of a run's checkpoints.
  *
- * @param saved how many were taken
- * @param bytes of one, on average
- * @param laneMicros time that a lane takes for one, on average
- * @param skipped how many were due and not taken, because the disk did not follow
- * @param failed how many the disk refused
+ * @param saved checkpoints taken
+ * @param bytes mean size of a checkpoint
+ * @param laneMicros mean time that a lane spends on a checkpoint
+ * @param skipped checkpoints skipped because the disk could not keep up
+ * @param failed checkpoints that could not be written
  */
 public record CheckpointSummary(
     long saved, Double bytes, Double laneMicros, long skipped, long failed) {
   private static final double NS_PER_MICRO = 1e3;
 
-  /** Drops what is not finite. */
   public CheckpointSummary {
     bytes = Finite.orNull(bytes);
     laneMicros = Finite.orNull(laneMicros);

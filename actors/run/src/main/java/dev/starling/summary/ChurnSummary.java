@@ -1,36 +1,33 @@
 package dev.starling.summary;
 
 /**
- * Learners that went and came back, and with what. Immutable.
+ * Counts of the learners that left a simulation and returned.
  *
- * @param departures how often a learner crashed or left
- * @param fromCheckpoint how often one came back and went on from its last checkpoint
- * @param fromPush how often one came back with nothing, to take over the first model pushed to it
- * @param anew how often one came back with nothing, when nobody was there to push
- * @param updatesLost updates that were in the models of those that went and not in those with which
- *     they came back
+ * @param departures crashes and graceful departures
+ * @param fromCheckpoint returns from the learner's last checkpoint
+ * @param fromPush returns that adopted the first model pushed to the learner
+ * @param anew returns with a fresh model, because no peer could push one
+ * @param updatesLost updates in the departing models that the returning models lack
  */
 public record ChurnSummary(
     long departures, long fromCheckpoint, long fromPush, long anew, long updatesLost) {
-  /** Nobody has gone. */
   public static final ChurnSummary NONE = new ChurnSummary(0, 0, 0, 0, 0);
 
-  /** One more has gone. */
   public ChurnSummary withDeparture() {
     return new ChurnSummary(departures + 1, fromCheckpoint, fromPush, anew, updatesLost);
   }
 
-  /** One has come back from a checkpoint. */
+  /** Counts a return from a checkpoint. */
   public ChurnSummary withRestored(long lost) {
     return new ChurnSummary(departures, fromCheckpoint + 1, fromPush, anew, updatesLost + lost);
   }
 
-  /** One has come back and waits for a model. */
+  /** Counts a return that waits for a pushed model. */
   public ChurnSummary withAwaiting(long lost) {
     return new ChurnSummary(departures, fromCheckpoint, fromPush + 1, anew, updatesLost + lost);
   }
 
-  /** One has come back and begins anew. */
+  /** Counts a return with a fresh model. */
   public ChurnSummary withFresh(long lost) {
     return new ChurnSummary(departures, fromCheckpoint, fromPush, anew + 1, updatesLost + lost);
   }

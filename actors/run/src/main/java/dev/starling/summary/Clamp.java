@@ -4,36 +4,35 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.starling.measure.AchievedGossip;
 
 /**
- * How far links and lanes held the gossip back. Immutable.
+ * Back-pressure on gossip from links and lanes.
  *
- * @param share of the learners, and of the time, whose pushes were held back, 0 to 1
- * @param carriedRate λ that was carried, in pushes per second of one learner
- * @param predictedStaleness mean staleness in updates that the learners said this would give; null
- *     on graphs other than the complete one
+ * @param share fraction of learners and of time under back-pressure, 0 to 1
+ * @param carriedRate achieved gossip rate λ, in pushes per second and learner
+ * @param predictedStaleness mean staleness that the learners predict for that rate, in updates;
+ *     null off the complete graph
  */
 public record Clamp(double share, Double carriedRate, Double predictedStaleness) {
-  /** Below this share it is a hiccup, which people need not be told of. */
+  /** Back-pressure below this share is transient, and causes no warning. */
   private static final double WORTH_TELLING = 0.1;
 
-  /** Drops what is not finite. */
   public Clamp {
     carriedRate = Finite.orNull(carriedRate);
     predictedStaleness = Finite.orNull(predictedStaleness);
   }
 
-  /** What learners said; null when none was asked. */
+  /** Returns null if no learner was sampled. */
   public static Clamp of(AchievedGossip carried) {
     return carried.learners() == 0
         ? null
         : new Clamp(carried.clampedShare(), carried.rate(), carried.predictedStaleness());
   }
 
-  /** As {@link #of}, but null where nobody was ever held back. */
+  /** Returns null if no learner was ever under back-pressure. */
   public static Clamp everHeld(AchievedGossip carried) {
     return carried.clamped() == 0 ? null : of(carried);
   }
 
-  /** Whether so much was held back that it has to be said. */
+  /** Returns whether the back-pressure warrants a warning. */
   @JsonIgnore
   public boolean isWorthTelling() {
     return share >= WORTH_TELLING;

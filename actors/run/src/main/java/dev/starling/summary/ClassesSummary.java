@@ -6,23 +6,21 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The classes of a test part, and how well one model tells them apart.
+ * The class distribution of a test set, and one model's scores per class.
  *
- * @param largest the class with the most samples, the first of several
- * @param largestShare of the samples, 0 to 1: the accuracy of always answering that class
- * @param balancedAccuracy mean of the recalls of all classes that have samples; null without a
- *     model
- * @param rows one for each class, in the order in which models count them; null without a model
+ * @param largest the majority class; the first in case of a tie
+ * @param largestShare its share of the samples, which is the accuracy of always predicting it
+ * @param balancedAccuracy mean recall of the classes that have samples; null without a model
+ * @param rows scores in the order of class indexes; null without a model
  */
 public record ClassesSummary(
     String largest, double largestShare, Double balancedAccuracy, List<ClassScore> rows) {
-  /** Copies the list, and drops what is not finite. */
   public ClassesSummary {
     balancedAccuracy = Finite.orNull(balancedAccuracy);
     rows = rows == null ? null : List.copyOf(rows);
   }
 
-  /** Of the samples alone. */
+  /** Returns the class distribution without scores. */
   static ClassesSummary of(List<String> names, int[] samples) {
     int largest = 0;
     long all = 0;
@@ -33,7 +31,7 @@ public record ClassesSummary(
     return new ClassesSummary(names.get(largest), (double) samples[largest] / all, null, null);
   }
 
-  /** The same samples as a model told them. */
+  /** Returns a copy with the scores from a model's confusion counts. */
   ClassesSummary with(List<String> names, List<ConfusionCounts> tallies) {
     List<ClassScore> scores = new ArrayList<>();
     for (int each = 0; each < names.size(); each++) {

@@ -1,13 +1,12 @@
 package dev.starling.summary;
 
 /**
- * Agreement of the models.
+ * The consensus distance of the final models.
  *
- * @param rms root of the mean over learners and parameters of the squared distance to the mean
- *     model, at the end; null when a model is not finite
+ * @param rms root mean square, over learners and parameters, of the distance to the mean model;
+ *     null if it is not finite
  */
 public record ConsensusSummary(Double rms) {
-  /** Drops what is not finite. */
   public ConsensusSummary {
     rms = Finite.orNull(rms);
   }

@@ -3,32 +3,30 @@ package dev.starling.summary;
 import java.util.List;
 
 /**
- * Models that grew beyond all bounds.
+ * The models that diverged during a run.
  *
- * @param learners that ended so
- * @param times that a learner's model diverged, those included that were replaced by a pushed one
- * @param which of them ended so, by ascending id, {@value #LISTED_MAX} at most; null when not known
+ * @param learners learners whose final model had diverged
+ * @param times divergences, including those repaired by a pushed model
+ * @param which the first {@value #LISTED_MAX} of those learners, by ascending id; null if unknown
  */
 public record DivergenceSummary(int learners, long times, List<Diverged> which) {
   private static final int LISTED_MAX = 100;
 
-  /** Copies the list. */
   public DivergenceSummary {
     which = which == null ? null : List.copyOf(which);
   }
 
   /**
-   * A learner that ended with a model that had diverged.
+   * A learner whose final model had diverged.
    *
-   * @param learner its id
-   * @param node HOST:PORT of where it lived; null where that is the only node, or none
+   * @param node HOST:PORT of its node; null in a run on one node, or if it had none
    */
   public record Diverged(int learner, String node) {}
 
   /**
-   * As it was counted; null when no model ever diverged.
+   * Returns null if no model ever diverged.
    *
-   * @param ended all learners that ended so, by ascending id
+   * @param ended all learners whose final model had diverged, by ascending id
    */
   public static DivergenceSummary of(List<Diverged> ended, long times) {
     return ended.isEmpty() && times == 0

@@ -12,11 +12,11 @@ import dev.starling.params.ParameterVector;
 import java.util.List;
 
 /**
- * The samples by which models are judged, with what their targets mean: what the loss of a model is
- * in the unit of the target, and what one has to beat who looks at no feature. Immutable.
+ * A data set for evaluating models, with the metadata of its target. Converts a loss into the
+ * target's unit, and provides the scores of trivial predictors. Immutable.
  */
 public final class EvaluationSet {
-  /** Of a classifier whose data have numbers, 0 and 1, where others have names. */
+  /** Class names for a classifier whose data have the numeric targets 0 and 1. */
   private static final List<String> BINARY = List.of("0", "1");
 
   private static final int BATCH_ROWS = 256;
@@ -26,8 +26,10 @@ public final class EvaluationSet {
   private final double variance;
 
   /**
-   * @param samples is kept, not copied
-   * @param target of the data that they are a part of
+   * Creates the set.
+   *
+   * @param samples kept, not copied
+   * @param target the target of the data set that the samples come from
    */
   public EvaluationSet(DataSet samples, Target target) {
     this.samples = samples;
@@ -40,10 +42,10 @@ public final class EvaluationSet {
   }
 
   /**
-   * Root of the mean squared error, in the unit of the target: deviation·√(2·loss).
+   * Returns the root mean squared error in the target's unit: deviation·√(2·loss).
    *
-   * @param loss half the mean squared error, as models see targets
-   * @return NaN where training knew but one value, whose size says nothing of an error
+   * @param loss half the mean squared error of the standardised target
+   * @return NaN if the training targets were constant, and so have no scale
    */
   public double rmse(double loss) {
     double deviation = target.scale().deviation();
@@ -51,16 +53,16 @@ public final class EvaluationSet {
   }
 
   /**
-   * R²: 1 − 2·loss/variance. 1 is perfect, and 0 is what always answering the mean gets.
+   * Returns R² = 1 − 2·loss/variance: 1 is perfect, and always predicting the mean scores 0.
    *
-   * @param loss as for {@link #rmse}
-   * @return NaN where all samples have the same target
+   * @param loss see {@link #rmse}
+   * @return NaN if all samples have the same target
    */
   public double r2(double loss) {
     return 1 - 2 * loss / variance;
   }
 
-  /** The classes of the samples; null where targets are numbers that are no classes. */
+  /** Returns the class distribution; null if the targets are not class labels. */
   public ClassesSummary classes() {
     List<String> names = names();
     int[] counts = new int[names.size()];
@@ -74,21 +76,20 @@ public final class EvaluationSet {
     return ClassesSummary.of(names, counts);
   }
 
-  /** Number of samples, at least 1. */
+  /** Returns the number of samples, at least 1. */
   public int size() {
     return samples.size();
   }
 
   /**
-   * The loss of a model that has learnt nothing: ln K nats where it takes K classes for equally
-   * likely, half the variance where it answers the mean; NaN where all samples have the same
-   * target.
+   * Returns the loss of an uninformed model: ln K nats for a uniform prediction over K classes, or
+   * half the variance for predicting the mean. NaN if all numeric targets are equal.
    */
   public double lossOfNothing() {
     return target.isNumber() ? variance / 2 : StrictMath.log(target.classes().size());
   }
 
-  /** Judges a model of which nothing but its θ is at hand. */
+  /** Builds a model from its parameters and evaluates it. */
   public ModelScore judge(ModelSpec kind, float[] theta) {
     try (Model model = kind.create(samples.features(), samples.classes(), BATCH_ROWS);
         ParameterVector values = ParameterVector.allocate(theta.length);
@@ -99,9 +100,9 @@ public final class EvaluationSet {
   }
 
   /**
-   * Judges a model.
+   * Evaluates a model.
    *
-   * @param batch is overwritten; the larger, the faster
+   * @param batch scratch space; a larger one is faster
    */
   public ModelScore judge(Model model, ParameterVector theta, Batch batch) {
     Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
@@ -124,7 +125,7 @@ public final class EvaluationSet {
     return target.isNumber() ? BINARY : target.classes();
   }
 
-  /** NaN where all are the same: what rounding leaves of it would make any R² of it. */
+  /** Returns NaN for constant targets, whose rounding error would make R² arbitrary. */
   private static double varianceOf(DataSet samples) {
     double sum = 0;
     boolean same = true;

@@ -1,10 +1,10 @@
 package dev.starling.summary;
 
-/** Tells a number that is known from one that is not: JSON has no word for NaN. Stateless. */
+/** Maps NaN and infinities to null, because JSON cannot represent them. */
 public final class Finite {
   private Finite() {}
 
-  /** The value itself, or null where it is null, infinite or not a number. */
+  /** Returns {@code value}, or null if it is null, infinite or NaN. */
   public static Double orNull(Double value) {
     return value == null || !Double.isFinite(value) ? null : value;
   }

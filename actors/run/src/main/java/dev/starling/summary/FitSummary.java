@@ -3,20 +3,20 @@ package dev.starling.summary;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
- * How well the model that stands for all does on samples that it has seen and on others.
+ * Training score against test score of the saved model, to detect overfitting.
  *
- * @param measure {@code accuracy}, or {@code r2} for numbers
- * @param training on samples of the training part
- * @param test on the test part
- * @param testSamples that it has
+ * @param measure {@code accuracy}, or {@code r2} for regression
+ * @param training score on a sample of the training set
+ * @param test score on the test set
+ * @param testSamples size of the test set
  */
 public record FitSummary(String measure, double training, double test, int testSamples) {
-  /** By so much more a model has to know its own samples better than others. */
+  /** The smallest generalisation gap that counts as overfitting. */
   private static final double CLEARLY = 0.1;
 
   private static final double STANDARD_ERRORS = 3;
 
-  /** Null where one of both has no score. */
+  /** Returns null if either score is missing. */
   public static FitSummary of(ModelScore training, ModelScore test) {
     if (training.accuracy() != null && test.accuracy() != null) {
       return new FitSummary("accuracy", training.accuracy(), test.accuracy(), test.samples());
@@ -26,7 +26,7 @@ public record FitSummary(String measure, double training, double test, int testS
         : new FitSummary("r2", training.r2(), test.r2(), test.samples());
   }
 
-  /** Whether it has clearly learnt samples by heart: by more than the test part may err. */
+  /** Returns whether the generalisation gap is large and exceeds the test set's sampling error. */
   @JsonIgnore
   public boolean isOverfitted() {
     double share = Math.min(1, Math.max(0, test));

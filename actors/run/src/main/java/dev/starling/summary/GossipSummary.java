@@ -12,22 +12,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The gossip process. Rates are λ: pushes per second of one learner.
+ * Gossip traffic. Rates are λ, in pushes per second and learner.
  *
- * @param rate achieved, counting pushes that were mixed whole
- * @param configuredRate asked for; null when a controller chooses it
- * @param required by the law for the staleness target at the achieved update rate; null without a
- *     target, or where the law does not hold
- * @param sent pushes handed to the transport whole
- * @param mixed pushes mixed whole
- * @param partial pushes of which some frames are missing
+ * @param rate achieved rate, counting fully mixed pushes
+ * @param configuredRate null if a controller chooses the rate
+ * @param required the rate that the staleness target requires at the achieved update rate; null
+ *     without a target, or if the analytical prediction does not apply
+ * @param sent pushes handed to the transport completely
+ * @param mixed pushes mixed completely
+ * @param partial pushes that arrived with frames missing
  * @param lost pushes sent but received neither complete nor in part, including those in flight
- * @param busy gossip ticks skipped because the last push was still being sent
- * @param dropped frames dropped, by reason, in alphabetical order; empty when none was
- * @param bytes moved by pushes, versions included
- * @param lateMs how late gossip ticks ran; null in virtual time
- * @param clamp how far link and lane held it back; null when they never did
- * @param packing what was done to send less; null for nothing
+ * @param busy gossip ticks skipped because the previous push was still being sent
+ * @param dropped dropped frames by reason, in alphabetical order
+ * @param bytes bytes sent, including version metadata
+ * @param lateMs lateness of gossip ticks; null in virtual time
+ * @param clamp back-pressure; null if there was none
+ * @param packing compression and throttling; null if there was none
  */
 public record GossipSummary(
     Double rate,
@@ -43,7 +43,6 @@ public record GossipSummary(
     LatenessMillis lateMs,
     Clamp clamp,
     Packing packing) {
-  /** Copies the reasons, sorted, and drops what is not finite. */
   public GossipSummary {
     rate = Finite.orNull(rate);
     configuredRate = Finite.orNull(configuredRate);
@@ -52,13 +51,13 @@ public record GossipSummary(
         Collections.unmodifiableSortedMap(new TreeMap<>(dropped == null ? Map.of() : dropped));
   }
 
-  /** Whether link or lane held so much back that it has to be said. */
+  /** Returns whether the back-pressure warrants a warning. */
   @JsonIgnore
   public boolean isHeldBack() {
     return clamp != null && clamp.isWorthTelling();
   }
 
-  /** Frames dropped for whatever reason. */
+  /** Returns the number of frames dropped for any reason. */
   public long droppedFrames() {
     return dropped.values().stream().mapToLong(Long::longValue).sum();
   }

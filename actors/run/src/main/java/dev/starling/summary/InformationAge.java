@@ -3,16 +3,17 @@ package dev.starling.summary;
 import dev.starling.measure.AgeSummary;
 
 /**
- * Age of information: how long ago the newest update that a holder knows was made, in milliseconds.
+ * Age of information: the time since the newest update that a holder knows of was made, in
+ * milliseconds.
  *
- * @param mean over pairs and time
- * @param atOrigin the same at the origin itself: the age of its own newest update
- * @param travelled mean − atOrigin: how long news takes from its origin to a holder
- * @param law H(n−1)/λ, which {@code travelled} is in theory; null where the law does not hold
+ * @param mean mean over pairs and time
+ * @param atOrigin mean age of an origin's own newest update
+ * @param travelled mean − atOrigin: the propagation time from origin to holder
+ * @param law H(n−1)/λ, the prediction for {@code travelled}; null if it does not apply
  * @param p50 median over pairs and time
  * @param p99 99th percentile over pairs and time
- * @param max largest ever measured
- * @param resolution time between two instants of the grid: how well single ages are known
+ * @param max maximum over pairs and time
+ * @param resolution interval of the measuring grid, which limits the precision of single ages
  */
 public record InformationAge(
     Double mean,
@@ -25,7 +26,6 @@ public record InformationAge(
     double resolution) {
   private static final double NS_PER_MS = 1e6;
 
-  /** Drops what is not finite. */
   public InformationAge {
     mean = Finite.orNull(mean);
     atOrigin = Finite.orNull(atOrigin);
@@ -37,10 +37,10 @@ public record InformationAge(
   }
 
   /**
-   * As it was measured; null when it was not.
+   * Returns null if no age was measured.
    *
-   * @param lawSeconds E[T] in theory; NaN where there is none
-   * @param gridSeconds between two instants
+   * @param lawSeconds predicted propagation time; NaN if there is no prediction
+   * @param gridSeconds interval of the measuring grid
    */
   public static InformationAge of(AgeSummary age, double lawSeconds, double gridSeconds) {
     return Double.isNaN(age.mean())

@@ -5,16 +5,14 @@ import dev.starling.measure.Symptom;
 import java.util.Locale;
 
 /**
- * A learner that is last, and why.
+ * A straggler and its likely cause.
  *
- * @param learner its id
- * @param staleness its mean over origins as a holder, in updates; null when not measured
- * @param updates that it had made
- * @param medianUpdates what the learner in the middle had made
- * @param cause {@code compute}, {@code link}, {@code queue}, or {@code chance} when nothing about
- *     it stands out
- * @param symptom what stands out, such as {@code unsent-pushes}; null when nothing does
- * @param share how much of it, 0 to 1; null when nothing stands out
+ * @param staleness its mean staleness as a holder, in updates; null if not measured
+ * @param updates its number of updates
+ * @param medianUpdates updates of the median learner
+ * @param cause {@code compute}, {@code link}, {@code queue}, or {@code chance} without a symptom
+ * @param symptom the evidence for the cause, such as {@code unsent-pushes}; null without any
+ * @param share magnitude of the symptom, 0 to 1; null without a symptom
  */
 public record LaggingLearner(
     int learner,
@@ -24,13 +22,12 @@ public record LaggingLearner(
     String cause,
     String symptom,
     Double share) {
-  /** Drops what is not finite. */
   public LaggingLearner {
     staleness = Finite.orNull(staleness);
     share = Finite.orNull(share);
   }
 
-  /** As it was found; null when nobody was. */
+  /** Returns null if the diagnosis names no learner. */
   public static LaggingLearner of(LearnerDiagnosis found) {
     boolean clear = found.symptom() != Symptom.NONE;
     return !found.isKnown()

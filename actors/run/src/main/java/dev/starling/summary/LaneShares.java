@@ -4,15 +4,15 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 
 /**
- * What the lanes spent their time on after the burn-in, as shares of it. What is left of 1 went
- * into mailboxes and duty cycles.
+ * The shares of their time that lanes (worker threads) spent on each activity after the burn-in.
+ * The remainder went into mailboxes and the duty cycle itself.
  *
- * @param count of lanes
- * @param step in mini-batches
- * @param poll in receiving and mixing
- * @param send in gossip ticks and sending
- * @param evaluation in scoring models
- * @param idle with nothing to do
+ * @param count number of lanes
+ * @param step computing mini-batches
+ * @param poll receiving and mixing
+ * @param send gossip ticks and sending
+ * @param evaluation evaluating models
+ * @param idle waiting for work or for the transport
  */
 public record LaneShares(
     int count, double step, double poll, double send, double evaluation, double idle) {

@@ -3,11 +3,8 @@ package dev.starling.summary;
 import dev.starling.measure.Lateness;
 
 /**
- * How late something ran, in milliseconds after it was due.
- *
- * @param p50 median
- * @param p99 99th percentile
- * @param max largest ever
+ * Median, 99th percentile and maximum of how long after their deadlines events ran, in
+ * milliseconds.
  */
 public record LatenessMillis(double p50, double p99, double max) {
   private static final double NS_PER_MS = 1e6;

@@ -6,27 +6,23 @@ import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
 
 /**
- * Staleness in updates: the time average over ordered pairs of learners after the burn-in.
+ * Staleness in updates, over ordered pairs of learners and over the time after the burn-in.
  *
- * @param mean over pairs and time
  * @param se standard error of the mean, by batch means
- * @param p50 median over pairs and time
- * @param p99 99th percentile over pairs and time
- * @param max largest ever measured
- * @param worstHolder time mean of the largest staleness over holders
- * @param law what the law gives for the achieved rates; null where it does not hold
- * @param lawIsBound true when the rates of the learners differ, so that the law is an upper bound;
- *     null without a law
- * @param target asked for; null without one
- * @param coverage share of ordered pairs where the holder has ever heard of the origin, 0 to 1
+ * @param worstHolder time average of the maximum over holders
+ * @param law the analytical prediction for the achieved rates; null if it does not apply
+ * @param lawIsBound whether the prediction is only an upper bound, because the learners' rates
+ *     differ; null without a prediction
+ * @param target the configured target; null without one
+ * @param coverage share of the pairs whose holder has ever heard of the origin, 0 to 1
  * @param windowSeconds length of the measurement
  * @param local mean of the learners' own samples, taken when a push arrives
- * @param tooShort true when the measurement has under 500 updates per learner, so that its mean
- *     says little; null otherwise
- * @param neverHeard ordered pairs whose holder has never heard of the origin; they count with all
- *     of its updates, and not in {@code age}
- * @param age of information, in milliseconds; null when not measured
- * @param stalest the learner that is stalest as a holder; null when not known
+ * @param tooShort true if the measurement covers under 500 updates per learner, which makes the
+ *     mean unreliable; null otherwise
+ * @param neverHeard pairs whose holder has never heard of the origin; their staleness is all of the
+ *     origin's updates, and {@code age} leaves them out
+ * @param age age of information; null if not measured
+ * @param stalest the learner that is stalest as a holder; null if unknown
  */
 public record MeasuredStaleness(
     Double mean,
@@ -53,7 +49,7 @@ public record MeasuredStaleness(
 
   private static final double NS_PER_SECOND = 1e9;
 
-  /** Drops what is not finite, and a {@code tooShort} that is false. */
+  /** Replaces non-finite numbers, and a false {@code tooShort}, with null. */
   public MeasuredStaleness {
     mean = Finite.orNull(mean);
     se = Finite.orNull(se);

@@ -3,16 +3,13 @@ package dev.starling.summary;
 import dev.starling.measure.NodeMemory;
 
 /**
- * Memory that the run took on its nodes, measured: at its end less what was taken when its data had
- * been loaded and no learner was there yet.
+ * The memory that a run took on all nodes: usage at its end, minus usage after loading the data and
+ * before creating learners.
  *
- * @param heapBytesPerLearner Java heap in use after a collection, all that the run keeps included;
- *     null when it took less than the heap shrank by meanwhile, as with a few small learners
- * @param offHeapBytesPerLearner parameters, gradients and batches outside the heap
- * @param logBytesPerLearner files of the transport mapped into memory, as many as there are now
- * @param heapBytes in use on all nodes
- * @param offHeapBytes on all nodes
- * @param logBytes on all nodes
+ * @param heapBytesPerLearner Java heap after a collection; null if the heap shrank by more than the
+ *     run took, as with a few small learners
+ * @param offHeapBytesPerLearner parameters, gradients and batches
+ * @param logBytesPerLearner Aeron's memory-mapped log buffers at the end
  */
 public record MemorySummary(
     Double heapBytesPerLearner,

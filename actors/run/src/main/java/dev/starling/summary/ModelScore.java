@@ -3,20 +3,18 @@ package dev.starling.summary;
 import dev.starling.model.Evaluation;
 
 /**
- * How well one model does on one part of the data. The components are the keys of its JSON, in this
- * order; what is null has none.
+ * The scores of one model on one data set. The components are the JSON keys, in order; null
+ * components are omitted.
  *
- * @param samples looked at
- * @param loss mean over them: nats, or half the squared error as models see targets
- * @param accuracy share told right, 0 to 1; null for numbers
- * @param rmse root of the mean squared error, in the unit of the target; null for classes
- * @param r2 1 where all is right, 0 where always answering the mean is as good; null for classes,
- *     and where all samples have the same target
- * @param classes one by one; null for numbers
+ * @param samples size of the data set
+ * @param loss mean loss: nats, or half the squared error of the standardised target
+ * @param accuracy 0 to 1; null for regression
+ * @param rmse root mean squared error in the target's unit; null for classification
+ * @param r2 coefficient of determination; null for classification or a constant target
+ * @param classes scores per class; null for regression
  */
 public record ModelScore(
     int samples, Double loss, Double accuracy, Double rmse, Double r2, ClassesSummary classes) {
-  /** Drops what is not finite. */
   public ModelScore {
     loss = Finite.orNull(loss);
     accuracy = Finite.orNull(accuracy);

@@ -20,7 +20,7 @@ public record NodeArrival(
     int learners,
     @OptionalNumber double takeoverSeconds) {
 
-  /** That its clocks run, in one line. */
+  /** Describes the arrival in one line. */
   public String text() {
     return String.format(
         Locale.ROOT,
@@ -29,7 +29,7 @@ public record NodeArrival(
         beginSeconds);
   }
 
-  /** One more learner goes on there. */
+  /** Returns a copy that counts one more learner, resumed at run time {@code nowSeconds}. */
   public NodeArrival withLearner(double nowSeconds) {
     return new NodeArrival(
         node, atSeconds, beginSeconds, learners + 1, nowSeconds - atSeconds - beginSeconds);

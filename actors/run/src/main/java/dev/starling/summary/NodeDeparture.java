@@ -6,21 +6,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a node left a run, and what became of its learners. Times are in seconds, as the coordinator
- * of the run has them; NaN where it cannot know, or not yet.
+ * A node that left a run, and the recovery of its learners. Times are measured by the coordinator;
+ * NaN if unknown or not yet known.
  *
- * @param node its name
- * @param cause {@code left} in good order, {@code lost}, or {@code failed} to do its part and left
- * @param atSeconds run time of the decision that it has gone
- * @param detectionSeconds from the last word of the node to the moment when the others could not
- *     reach it any more
- * @param decisionSeconds from there to the decision
- * @param recoverySeconds from the decision until the last of its learners that may move was live
- *     again
- * @param learners that lived there
- * @param live of these, those that are live again
- * @param fromCheckpoint of these, those that came back from a checkpoint
- * @param fromPush of these, those that came back from the first models pushed to them
+ * @param node the node's name, or its address
+ * @param cause {@code left} (gracefully), {@code lost}, or {@code failed} (left after an error)
+ * @param atSeconds run time at which the node was removed
+ * @param detectionSeconds time from its last message until it was marked unreachable
+ * @param decisionSeconds time from then until its removal
+ * @param recoverySeconds time from its removal until its last movable learner had recovered
+ * @param learners learners that it hosted
+ * @param live those that have recovered so far; for status answers, and not stored in the summary
+ * @param fromCheckpoint those that recovered from a checkpoint
+ * @param fromPush those that recovered from a peer's push
  */
 public record NodeDeparture(
     String node,
@@ -34,14 +32,14 @@ public record NodeDeparture(
     int fromCheckpoint,
     int fromPush) {
 
-  /** How it left, in one line: what can be said when it has just gone. */
+  /** Describes the departure in one line, without the recovery. */
   public String goneText() {
     String lived =
         learners == 1 ? "1 learner" : String.format(Locale.ROOT, "%,d learners", learners);
     return learners == 0 ? how() : how() + "; " + lived + " lived there";
   }
 
-  /** That its learners are back, in one line. */
+  /** Describes the completed recovery in one line. */
   public String recoveryText() {
     return String.format(
         Locale.ROOT,
@@ -52,7 +50,7 @@ public record NodeDeparture(
         origins());
   }
 
-  /** In one line, as it stands by now. */
+  /** Describes the departure and the current state of the recovery in one line. */
   public String text() {
     if (!isLost()) {
       return how();

@@ -3,8 +3,8 @@ package dev.starling.summary;
 import java.util.Locale;
 
 /**
- * Numbers as people read them, the same in every locale. One that is absent, or not finite, is an
- * en dash.
+ * Formats numbers for display, independently of the locale. A null or non-finite number is an en
+ * dash.
  */
 public final class NumberFormats {
   public static final String ABSENT = "–";
@@ -13,20 +13,22 @@ public final class NumberFormats {
 
   private NumberFormats() {}
 
-  /** With so many decimals and thousands apart. */
+  /** Formats with a fixed number of decimals and thousands separators. */
   public static String fixed(Number value, int decimals) {
     return value == null || !Double.isFinite(value.doubleValue())
         ? ABSENT
         : String.format(Locale.ROOT, "%,." + decimals + "f", value.doubleValue());
   }
 
-  /** As short as people like it: 0, 1.23e-05, 0.0123, 0.12, 1.23, 12.3, 123, 1,234. */
+  /**
+   * Formats with about three significant digits: 0, 1.23e-05, 0.0123, 0.12, 1.23, 12.3, 123, 1,234.
+   */
   public static String compact(Number value) {
     double magnitude = magnitude(value);
     return magnitude >= 0.1 && magnitude < 1 ? fixed(value, 2) : precise(value);
   }
 
-  /** The same with three digits also below 1: 0.123. */
+  /** Formats like {@link #compact}, but keeps three digits between 0.1 and 1: 0.123. */
   public static String precise(Number value) {
     double magnitude = magnitude(value);
     if (magnitude == 0) {
@@ -44,12 +46,12 @@ public final class NumberFormats {
     return value == null ? Double.NaN : Math.abs(value.doubleValue());
   }
 
-  /** A share as a percentage with one decimal and without the sign: 0.846 is "84.6". */
+  /** Formats a fraction as a percentage without the percent sign: 0.846 is "84.6". */
   public static String percent(Number share) {
     return fixed(share == null ? null : (Double) (100 * share.doubleValue()), 1);
   }
 
-  /** The same with its sign: "84.6 %". */
+  /** Formats a fraction as a percentage: "84.6 %". */
   public static String share(Number share) {
     return share == null ? ABSENT : percent(share) + " %";
   }
@@ -58,17 +60,17 @@ public final class NumberFormats {
     return String.format(Locale.ROOT, "%,d", value);
   }
 
-  /** "1 learner", "16 learners". */
+  /** Returns "1 learner", "16 learners" and so on. */
   public static String learners(int learners) {
     return count(learners) + (learners == 1 ? " learner" : " learners");
   }
 
-  /** "1 feature", "784 features". */
+  /** Returns "1 feature", "784 features" and so on. */
   public static String features(int features) {
     return count(features) + (features == 1 ? " feature" : " features");
   }
 
-  /** In the decimal unit that leaves one to three digits before the point. */
+  /** Formats a size in the decimal unit that leaves one to three digits before the point. */
   public static String bytes(long bytes) {
     double value = bytes;
     int unit = 0;
@@ -83,7 +85,7 @@ public final class NumberFormats {
     return compact(bytes / BYTES_PER_MEGABYTE);
   }
 
-  /** Minutes and seconds, hours when there are any: "0:07", "1:02:03". */
+  /** Formats a duration as "0:07" or "1:02:03". */
   public static String clock(double seconds) {
     if (!Double.isFinite(seconds)) {
       return ABSENT;

@@ -1,13 +1,13 @@
 package dev.starling.summary;
 
 /**
- * What learners did to send less. Immutable.
+ * Compression and throttling with which learners reduced their traffic.
  *
- * @param pushes that left compressed
- * @param updatesSlowed updates that waited because the link had no room for their pushes
+ * @param pushes compressed pushes
+ * @param updatesSlowed updates delayed because the link had no capacity for their pushes
  */
 public record Packing(long pushes, long updatesSlowed) {
-  /** Null where they did neither. */
+  /** Returns null if both counts are 0. */
   public static Packing of(long pushes, long updatesSlowed) {
     return pushes == 0 && updatesSlowed == 0 ? null : new Packing(pushes, updatesSlowed);
   }

@@ -1,14 +1,13 @@
 package dev.starling.summary;
 
 /**
- * How a run that had stopped went on. Immutable.
+ * The last resumption of a stopped run.
  *
- * @param times that it was resumed
- * @param atSeconds run time at which it went on last
- * @param fromCheckpoint learners that went on from a checkpoint then
- * @param fromPush learners that had none that could be read, and took over a pushed model
- * @param updatesLost updates that were made before, as far as {@code metrics.csv} told, and are in
- *     no checkpoint
+ * @param times number of resumptions so far
+ * @param atSeconds run time of the last one
+ * @param fromCheckpoint learners that resumed from a checkpoint
+ * @param fromPush learners without a readable checkpoint, which adopted a pushed model
+ * @param updatesLost updates that {@code metrics.csv} had recorded but no checkpoint contains
  */
 public record ResumeSummary(
     int times, double atSeconds, int fromCheckpoint, int fromPush, long updatesLost) {}

@@ -1,24 +1,24 @@
 package dev.starling.summary;
 
 /**
- * How a learner that was lost with its node, or that moved, came to live again. Accuracies are
- * shares of the part that curves are drawn from; what nobody knows is null. Immutable.
+ * The recovery of a learner that was lost with its node or migrated. Accuracies are on the
+ * validation set, 0 to 1. Unknown values are null.
  *
- * @param cause {@code lost} with its node, or {@code moved} in good order
- * @param from node where it lived before
- * @param to node where it lives then
- * @param atSeconds run time of the decision that its node has gone, or at which it left that
- * @param secondsToLive from there until it went on with a model
- * @param incarnationBefore as its coordinator had it
- * @param updatesBefore that it had made when it was last heard
- * @param incarnationAfter which is higher, and its version with it
- * @param updatesAfter that it counts as it goes on
- * @param origin of its model: {@code checkpoint}, {@code handed-over} (a checkpoint of when it left
- *     its node), {@code push} or {@code fresh}
- * @param giver the peer whose push that was; null for other origins
- * @param accuracyBefore when it was last scored
- * @param accuracyAgeSeconds of that score at {@code atSeconds}
- * @param accuracyAfter of the model with which it goes on, before its first step or mixing
+ * @param cause {@code lost} with its node, or {@code moved} gracefully
+ * @param from the previous node
+ * @param to the new node
+ * @param atSeconds run time at which the previous node was removed, or the learner left it
+ * @param secondsToLive time from then until the learner resumed with a model
+ * @param incarnationBefore the previous incarnation, as the coordinator knew it
+ * @param updatesBefore updates in the learner's last report
+ * @param incarnationAfter the new incarnation, which is higher and so raises the learner's version
+ * @param updatesAfter the update count with which it resumed
+ * @param origin source of its model: {@code checkpoint}, {@code handed-over} (a checkpoint taken as
+ *     it left its node), {@code push} or {@code fresh}
+ * @param giver the peer that pushed the model; null for other origins
+ * @param accuracyBefore accuracy at its last evaluation
+ * @param accuracyAgeSeconds age of that evaluation at {@code atSeconds}
+ * @param accuracyAfter accuracy of the recovered model, before any step or mixing
  */
 public record ReturnedLearner(
     int learner,
@@ -36,7 +36,6 @@ public record ReturnedLearner(
     Double accuracyBefore,
     Double accuracyAgeSeconds,
     Double accuracyAfter) {
-  /** Makes figures that are not finite absent. */
   public ReturnedLearner {
     atSeconds = Finite.orNull(atSeconds);
     secondsToLive = Finite.orNull(secondsToLive);
@@ -45,7 +44,7 @@ public record ReturnedLearner(
     accuracyAfter = Finite.orNull(accuracyAfter);
   }
 
-  /** The accuracy after less that before, as shares; NaN where one of them is not known. */
+  /** Returns the accuracy after minus the accuracy before; NaN if either is unknown. */
   public double accuracyChange() {
     return accuracyBefore == null || accuracyAfter == null
         ? Double.NaN

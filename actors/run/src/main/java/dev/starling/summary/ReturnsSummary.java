@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The learners that came to live again after their node was lost or they had moved. Figures are of
- * those that are listed. Immutable.
+ * The recoveries of lost or migrated learners. Except for {@code live} and {@code missing}, the
+ * figures cover only the listed recoveries.
  *
- * @param live how often one came to live again
- * @param missing learners that did not, by the end of the run
- * @param fromCheckpoint of those listed, those that went on from a checkpoint
- * @param handedOver those that went on from what they were when they left their last node
- * @param fromPush those that went on from the first model pushed to them
- * @param fresh those that went on with a fresh model
- * @param slowestSeconds longest time from the decision to the return
- * @param worstAccuracyChange least difference of the first accuracy after and the last one before,
- *     as a share: -0.01 is one point lost; null where none is known
- * @param learners each of them, in the order in which they went on; a bounded number
+ * @param live number of recoveries
+ * @param missing learners that had not recovered by the end of the run
+ * @param fromCheckpoint recoveries from a checkpoint
+ * @param handedOver recoveries from the state at which the learner left its node
+ * @param fromPush recoveries from a peer's push
+ * @param fresh recoveries with a fresh model
+ * @param slowestSeconds maximum of {@link ReturnedLearner#secondsToLive}
+ * @param worstAccuracyChange minimum of {@link ReturnedLearner#accuracyChange}, where -0.01 is one
+ *     point lost; null if none is known
+ * @param learners the recoveries in time order; a bounded number
  */
 public record ReturnsSummary(
     int live,
@@ -29,16 +29,14 @@ public record ReturnsSummary(
     Double slowestSeconds,
     Double worstAccuracyChange,
     List<ReturnedLearner> learners) {
-  /** Copies the list. */
   public ReturnsSummary {
     learners = List.copyOf(learners);
   }
 
   /**
-   * Of these learners.
+   * Returns null if no learner was lost or migrated.
    *
-   * @param notListed how often another one came to live again
-   * @return null when nobody was lost or moved
+   * @param notListed further recoveries
    */
   public static ReturnsSummary of(List<ReturnedLearner> learners, int notListed, int missing) {
     if (learners.isEmpty() && missing == 0) {

@@ -3,31 +3,29 @@ package dev.starling.summary;
 import java.util.List;
 
 /**
- * How staleness came back to its target after each change in mid-run. It is judged by its mean over
- * a sliding window, which at each row of metrics spans the rows of the last {@code windowSeconds}:
- * it has settled at the first row from which on that mean stays within the band until the next
- * change. Immutable.
+ * The step response of staleness to each scheduled change. Staleness is averaged over a sliding
+ * window of metrics rows. It has settled at the first row from which that average stays within the
+ * band around the target until the next change.
  *
  * @param windowSeconds length of the sliding window
- * @param band half its width, as a share of the target
- * @param changes in the order of time
+ * @param band half-width of the band, as a fraction of the target
+ * @param changes in time order
  */
 public record Settling(double windowSeconds, double band, List<Change> changes) {
-  /** Copies the list. */
   public Settling {
     changes = List.copyOf(changes);
   }
 
   /**
-   * What follows one change.
+   * The response to one change.
    *
    * @param atSeconds run time of the change
-   * @param event what happened, in a few words
-   * @param settlingSeconds from the change until staleness has settled, 0 when it never left the
-   *     band; null when it did not settle, or was not watched for a whole window
-   * @param overshoot largest windowed mean over the target until then, and for one window at least,
-   *     less 1; 0 when it was never above the target
-   * @param undershoot 1 less the smallest of these; 0 when it was never below the target
+   * @param event a short description of the change
+   * @param settlingSeconds settling time; 0 if staleness never left the band; null if it did not
+   *     settle, or was observed for less than one window
+   * @param overshoot largest relative excess over the target until settling, observed for at least
+   *     one window; 0 if there was none
+   * @param undershoot largest relative shortfall in the same time; 0 if there was none
    */
   public record Change(
       double atSeconds,

@@ -6,15 +6,11 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What is kept of one number per learner: the smallest, the median and the largest. The median of
- * an even count is the mean of the two in the middle. Immutable.
- *
- * @param min the smallest
- * @param median the median
- * @param max the largest
+ * Minimum, median and maximum of one value per learner. The median of an even count is the mean of
+ * the two middle values.
  */
 public record Spread(double min, double median, double max) {
-  /** Checks the order; a spread holds finite numbers only. */
+  /** Checks that the values are finite and in order. */
   public Spread {
     if (!(Double.isFinite(min) && Double.isFinite(max) && min <= median && median <= max)) {
       throw new IllegalArgumentException(
@@ -23,10 +19,9 @@ public record Spread(double min, double median, double max) {
   }
 
   /**
-   * The spread of the values that are finite: a learner in quarantine has no accuracy and no loss.
+   * Returns the spread of the finite values; null if there are none.
    *
-   * @param values one per learner, in any order; not changed
-   * @return null when none of them is finite
+   * @param values in any order; not modified
    */
   public static Spread of(double[] values) {
     double[] sorted = Arrays.stream(values).filter(Double::isFinite).sorted().toArray();
@@ -35,7 +30,7 @@ public record Spread(double min, double median, double max) {
     }
     int upper = sorted.length / 2;
     int lower = (sorted.length - 1) / 2;
-    // Halves first: two large values must not overflow.
+    // Halve first, so that two large values do not overflow.
     double median = lower == upper ? sorted[upper] : 0.5 * sorted[lower] + 0.5 * sorted[upper];
     return new Spread(sorted[0], median, sorted[sorted.length - 1]);
   }

@@ -4,16 +4,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The stages of a model that several learners hold together. Immutable.
+ * Gradient delay in a run with pipeline parallelism.
  *
- * @param copies of the whole model
- * @param delay by stage: updates that were made between a pass and its gradient, in the mean
- * @param expected by stage: how many there are when all stages are busy, S − 1 − s
+ * @param copies number of model replicas
+ * @param delay per stage, the mean number of updates between a micro-batch's forward pass and its
+ *     gradient
+ * @param expected per stage s, the delay of a full pipeline: S − 1 − s
  */
 public record StagesSummary(int copies, List<Double> delay, List<Integer> expected) {
   /**
-   * @param delays by learner; NaN of one that is not there
-   * @return null where learners hold whole models
+   * Returns null if learners hold whole models.
+   *
+   * @param delays by learner id; NaN for an absent learner
    */
   public static StagesSummary of(int stages, double[] delays) {
     if (stages == 1) {
@@ -34,7 +36,6 @@ public record StagesSummary(int copies, List<Double> delay, List<Integer> expect
     return new StagesSummary(delays.length / stages, Arrays.asList(means), Arrays.asList(expected));
   }
 
-  /** Copies the lists. */
   public StagesSummary {
     delay = List.copyOf(delay);
     expected = List.copyOf(expected);

@@ -11,8 +11,8 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * Writes a {@link RunSummary} as {@code summary.json} has it, and reads it back; writes a {@link
- * ModelScore}. Stateless.
+ * Converts a {@link RunSummary} to and from the text of {@code summary.json}, and a {@link
+ * ModelScore} to JSON. {@code ops.results.SummaryJsonWriter} writes the file.
  */
 public final class SummaryJson {
   private static final JsonMapper MAPPER =
@@ -20,7 +20,7 @@ public final class SummaryJson {
           .defaultPropertyInclusion(
               JsonInclude.Value.construct(
                   JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
-          // The shortest decimal that reads back equal, on every JDK: Double.toString is not before
+          // Writes the shortest decimal that round-trips; Double.toString does so only from JDK
           // 19.
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
           // A summary written by a later version has keys that this one does not know.
@@ -32,17 +32,16 @@ public final class SummaryJson {
 
   private SummaryJson() {}
 
-  /** JSON in the documented key order, indented, with a line end after the last brace. */
+  /** Returns indented JSON in the documented key order, with a final newline. */
   public static String write(RunSummary summary) {
     return write(WRITER, summary) + "\n";
   }
 
-  /** The same as a tree. */
   public static JsonNode tree(RunSummary summary) {
     return MAPPER.valueToTree(summary);
   }
 
-  /** JSON in one line, without its end. */
+  /** Returns JSON on one line, without a newline. */
   public static String write(ModelScore score) {
     return write(MAPPER.writer(), score);
   }
@@ -56,9 +55,9 @@ public final class SummaryJson {
   }
 
   /**
-   * Reads what {@link #write} wrote; unknown keys are passed over.
+   * Parses a summary, ignoring unknown keys.
    *
-   * @throws IllegalArgumentException when the text is no summary; the message tells where
+   * @throws IllegalArgumentException if the text is not a summary; the message names the line
    */
   public static RunSummary read(String json) {
     try {

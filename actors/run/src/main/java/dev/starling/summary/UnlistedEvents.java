@@ -1,15 +1,15 @@
 package dev.starling.summary;
 
 /**
- * How much more came and went in a run than its lists hold. Immutable.
+ * The membership events that did not fit into the summary's lists.
  *
- * @param departures of nodes
- * @param arrivals of nodes
- * @param outages nodes that had any
+ * @param departures further departures of nodes
+ * @param arrivals further arrivals of nodes
+ * @param outages further nodes with outages
  */
 public record UnlistedEvents(int departures, int arrivals, int outages) {
 
-  /** The same; null when all is listed. */
+  /** Returns null if all events are listed. */
   public static UnlistedEvents of(int departures, int arrivals, int outages) {
     return departures + arrivals + outages == 0
         ? null

@@ -6,15 +6,14 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.run.RunDescription;
 
 /**
- * The update process.
+ * Number and rate of updates.
  *
  * @param total updates of all learners
- * @param rate achieved updates per second of one learner, on average
- * @param configuredRate the rate asked for, per second; null with the natural clock
- * @param lateMsP99 how late updates ended, 99th percentile in milliseconds; null with the natural
- *     clock and in virtual time
- * @param lateMs the same with its median and its largest; null where that is
- * @param slowest the learner with the fewest updates while all trained; null when not known
+ * @param rate achieved updates per second and learner
+ * @param configuredRate null with the natural (free-running) clock
+ * @param lateMsP99 the 99th percentile of {@code lateMs}
+ * @param lateMs lateness of updates; null with the natural clock and in virtual time
+ * @param slowest the learner with the fewest updates while all were training; null if unknown
  */
 public record UpdateSummary(
     long total,
@@ -23,7 +22,6 @@ public record UpdateSummary(
     Double lateMsP99,
     LatenessMillis lateMs,
     LaggingLearner slowest) {
-  /** Drops what is not finite. */
   public UpdateSummary {
     rate = Finite.orNull(rate);
     configuredRate = Finite.orNull(configuredRate);

@@ -1,10 +1,9 @@
 /**
- * The result of a run as data, and as JSON: {@link dev.starling.summary.RunSummary} has a record
- * for each section, and {@link dev.starling.summary.SummaryJson} writes and reads it as {@code
- * summary.json}. The same for real and for virtual time; nothing here knows what hosted the
- * learners, or how people are told of it.
+ * The result of a run, for both hosts. {@link dev.starling.summary.RunSummary} has a record for
+ * each section of {@code summary.json}, {@link dev.starling.summary.RunSummariser} fills it, and
+ * {@link dev.starling.summary.SummaryJson} converts it to and from JSON.
  *
- * <p>What is not known is null, and no key in the JSON; 0 means measured as 0. Every number over
- * learners keeps its {@link dev.starling.summary.Spread}.
+ * <p>An unknown value is null and has no JSON key; 0 means measured as 0. A value over learners is
+ * kept as a {@link dev.starling.summary.Spread}.
  */
 package dev.starling.summary;

@@ -6,32 +6,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the record of the nodes that have joined a run in its course, and of the learners that they
- * took over. What moves after another node has come or gone may move for that. Used by one thread.
+ * Logs the nodes that joined a running run, and the learners that they took over. Migrations after
+ * the next membership change are not attributed to an arrival. Used by one thread.
  */
 public final class ArrivalLog {
-  /** Longer records would not fit a message; the oldest stay. */
+  /** A longer log would not fit into a message; the oldest entries are kept. */
   static final int MAX_KEPT = 100;
 
   private final List<NodeArrival> kept;
   private int notKept;
 
-  /** Whether the last of the list may still take learners over. */
+  /** Whether migrations are still attributed to the last arrival. */
   private boolean isOpen;
 
-  /**
-   * @param before what the coordinator before this one has recorded
-   */
+  /** Continues the log of the previous coordinator. */
   ArrivalLog(MembershipEvents before) {
     kept = new ArrayList<>(before.arrivals());
     notKept = before.arrivalsNotKept();
   }
 
   /**
-   * The clocks of a node have started that was not there at first.
+   * Logs that the clocks of a newly joined node have started.
    *
-   * @param atSeconds when it was asked to take part
-   * @return as it stands in the record; empty when that is full
+   * @param atSeconds run time at which it was asked to take part
+   * @return the entry; empty if the log is full
    */
   public Optional<NodeArrival> add(String node, double atSeconds, double nowSeconds) {
     isOpen = kept.size() < MAX_KEPT;
@@ -44,7 +42,7 @@ public final class ArrivalLog {
     return Optional.of(come);
   }
 
-  /** A learner that left another node in good order goes on at this one. */
+  /** Counts a learner that has migrated gracefully to {@code node}. */
   void onMoved(String node, double nowSeconds) {
     int last = kept.size() - 1;
     if (isOpen && kept.get(last).node().equals(node)) {
@@ -52,7 +50,6 @@ public final class ArrivalLog {
     }
   }
 
-  /** A node has gone. */
   void onDeparture() {
     isOpen = false;
   }
@@ -61,7 +58,7 @@ public final class ArrivalLog {
     return List.copyOf(kept);
   }
 
-  /** Arrivals beyond the {@value #MAX_KEPT} that are kept. */
+  /** Returns the number of arrivals beyond the first {@value #MAX_KEPT}. */
   int notKept() {
     return notKept;
   }

@@ -10,25 +10,25 @@ import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * Keeps the record of the nodes that a run has lost, and of how their learners came back. Times are
- * seconds of run time. Used by one thread.
+ * Logs the nodes that left a run, and the recovery of their learners. Times are seconds of run
+ * time. Used by one thread.
  */
 public final class DepartureLog {
-  /** Longer records would not fit a message; the oldest stay. */
+  /** A longer log would not fit into a message; the oldest entries are kept. */
   static final int MAX_KEPT = 100;
 
   private final List<Gone> all = new ArrayList<>();
   private int notKept;
 
-  /**
-   * @param before what the coordinator before this one has recorded
-   */
+  /** Continues the log of the previous coordinator. */
   DepartureLog(MembershipEvents before) {
     before.departures().forEach(gone -> all.add(new Gone(gone, learnersOf(gone, before))));
     notKept = before.departuresNotKept();
   }
 
-  /** Learners that one of the departures before is not yet made up for; none if not all listed. */
+  /**
+   * Returns the unrecovered learners of an earlier departure; none unless all of them are listed.
+   */
   private static BitSet learnersOf(NodeDeparture gone, MembershipEvents before) {
     BitSet missing = new BitSet();
     before.missing().stream()
@@ -39,13 +39,13 @@ public final class DepartureLog {
   }
 
   /**
-   * A node has gone.
+   * Logs a departure.
    *
-   * @param absence as the coordinator's node has it
-   * @param runSeconds run time of a moment of the node's clock; NaN of {@link Membership#NEVER}
-   * @param decidedSeconds when its learners were given up; NaN when nobody here saw it
-   * @param homeless its learners
-   * @return as it stands in the record; empty when that is full
+   * @param absence the departure as the coordinator's node observed it
+   * @param runSeconds converts that node's clock to run time; NaN for {@link Membership#NEVER}
+   * @param decidedSeconds when the node was removed; NaN if this coordinator did not observe it
+   * @param homeless the learners that it hosted
+   * @return the entry; empty if the log is full
    */
   Optional<NodeDeparture> add(
       String node,
@@ -76,9 +76,9 @@ public final class DepartureLog {
   }
 
   /**
-   * A learner is live again: it has a model and goes on with it.
+   * Logs that a learner has recovered with a model.
    *
-   * @return the departures that are made up for with it
+   * @return the departures whose recovery this completes
    */
   List<NodeDeparture> onLive(int learner, ModelOrigin origin, double nowSeconds) {
     return all.stream()
@@ -87,7 +87,7 @@ public final class DepartureLog {
         .toList();
   }
 
-  /** Departures beyond the {@value #MAX_KEPT} that are kept. */
+  /** Returns the number of departures beyond the first {@value #MAX_KEPT}. */
   int notKept() {
     return notKept;
   }
@@ -96,7 +96,7 @@ public final class DepartureLog {
     return all.stream().map(gone -> gone.departure).toList();
   }
 
-  /** One departure, and which of its learners are still missing. */
+  /** A departure and its unrecovered learners. */
   private static final class Gone {
     private NodeDeparture departure;
     private final BitSet missing;

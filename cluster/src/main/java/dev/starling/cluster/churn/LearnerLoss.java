@@ -3,16 +3,16 @@ package dev.starling.cluster.churn;
 import dev.starling.actor.ControlMessage;
 
 /**
- * What was known of a learner when its node was given up, or when it left that node to live on
- * another. Times are seconds of run time, as the coordinator has it.
+ * The last known state of a learner that was lost with its node, or left it to migrate. Times are
+ * seconds of the coordinator's run time.
  *
- * @param node where it lived
- * @param isHandedOver whether it left in good order
- * @param incarnation as which it was to live there
- * @param updates that it had made when it was last heard
- * @param accuracy when it was last scored; NaN when it never was
- * @param scoredSeconds when that was
- * @param atSeconds when it was given up, or left; NaN when nobody here saw it
+ * @param node the previous node
+ * @param isHandedOver whether the learner left gracefully
+ * @param incarnation the incarnation assigned to it there
+ * @param updates updates in its last report
+ * @param accuracy accuracy at its last evaluation; NaN if there was none
+ * @param scoredSeconds time of that evaluation
+ * @param atSeconds time of the loss; NaN if this coordinator did not observe it
  */
 public record LearnerLoss(
     int learner,

@@ -6,12 +6,12 @@ import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.summary.ReturnedLearner;
 
 /**
- * How a learner that was lost or has moved came to live again.
+ * The recovery of a lost or migrated learner.
  *
- * @param lost what was known of it before
- * @param node where it lives now
- * @param back as what it goes on
- * @param atSeconds run time when its coordinator heard that it does
+ * @param lost its last known state before
+ * @param node its new node
+ * @param back the state with which it resumed
+ * @param atSeconds run time at which the coordinator learned of the recovery
  */
 public record LearnerReturn(LearnerLoss lost, String node, ResumedLearner back, double atSeconds)
     implements ControlMessage {

@@ -8,19 +8,19 @@ import dev.starling.summary.ReturnsSummary;
 import java.util.List;
 
 /**
- * Who has come and gone in mid-run, and which nodes were without their media driver meanwhile.
+ * An immutable snapshot of a {@link MembershipLog}. All lists are bounded, so that it fits into a
+ * message.
  *
- * @param departures of nodes; a bounded number
- * @param arrivals of nodes; a bounded number
- * @param returns of learners that were lost or have moved, in the order in which they went on; a
- *     bounded number
- * @param missing learners that were lost or have moved and do not live again; as many at most
- * @param unlisted more of these
- * @param outages of nodes; a bounded number
- * @param departuresNotKept departures beyond those that are listed
- * @param arrivalsNotKept arrivals beyond those that are listed
- * @param outagesNotKept nodes with outages beyond those that are listed
- * @param notKept returns beyond those that are listed
+ * @param departures nodes that left
+ * @param arrivals nodes that joined
+ * @param returns recoveries of lost or migrated learners, in time order
+ * @param missing lost or migrated learners that have not recovered
+ * @param unlisted further unrecovered learners
+ * @param outages nodes whose media driver had outages
+ * @param departuresNotKept departures beyond the listed ones
+ * @param arrivalsNotKept arrivals beyond the listed ones
+ * @param outagesNotKept nodes with outages beyond the listed ones
+ * @param notKept recoveries beyond the listed ones
  */
 public record MembershipEvents(
     List<NodeDeparture> departures,
@@ -52,7 +52,7 @@ public record MembershipEvents(
         returns.stream().map(LearnerReturn::summary).toList(), notKept, missingCount());
   }
 
-  /** Learners that do not live again, listed or not. */
+  /** Returns the number of unrecovered learners, listed or not. */
   public int missingCount() {
     return missing.size() + unlisted.count();
   }

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
-/** The record of who came and went in a run. Used by one thread. */
+/**
+ * Logs the membership events of a run: departures, arrivals, recoveries and outages. Used by one
+ * thread.
+ */
 public final class MembershipLog {
   private final DepartureLog departures;
   private final ArrivalLog arrivals;
   private final ReturnLog returns;
   private final OutageLog outages;
 
-  /**
-   * @param before what the coordinator before this one has recorded
-   */
+  /** Continues the log of the previous coordinator. */
   public MembershipLog(MembershipEvents before) {
     departures = new DepartureLog(before);
     arrivals = new ArrivalLog(before);
@@ -26,7 +27,7 @@ public final class MembershipLog {
     outages = new OutageLog(before);
   }
 
-  /** To be read; {@link #addDeparture} writes. */
+  /** Returns the departures for reading; add to them through {@link #addDeparture}. */
   public DepartureLog departures() {
     return departures;
   }
@@ -56,9 +57,9 @@ public final class MembershipLog {
   }
 
   /**
-   * A node says that a learner goes on there.
+   * Logs that a learner has resumed on {@code node}.
    *
-   * @return the departures that are made up for with it
+   * @return the departures whose recovery this completes
    */
   public List<NodeDeparture> onResumed(String node, ResumedLearner back, double nowSeconds) {
     Optional<LearnerReturn> news = returns.onResumed(node, back, nowSeconds);
@@ -69,15 +70,15 @@ public final class MembershipLog {
   }
 
   /**
-   * A learner has its slot again, and goes on there when the plan of its run has it.
+   * Logs that a learner has a slot again, and will start when the churn plan says so.
    *
-   * @return the departures that are made up for with it
+   * @return the departures whose recovery this completes
    */
   public List<NodeDeparture> onPlaced(int learner, double nowSeconds) {
     return departures.onLive(learner, ModelOrigin.FRESH, nowSeconds);
   }
 
-  /** All of it. */
+  /** Returns a snapshot of all events. */
   public MembershipEvents list() {
     return new MembershipEvents(
         departures.list(),

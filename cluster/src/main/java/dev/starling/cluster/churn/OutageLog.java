@@ -7,27 +7,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the record of the outages that the nodes of a run have reported. What a node had that has
- * gone stays; one that comes back under its name counts anew, in an entry of its own. Used by one
- * thread.
+ * Logs the media driver outages that nodes report. The entry of a departed node stays; a node that
+ * rejoins under the same name gets a new one. Used by one thread.
  */
 public final class OutageLog {
-  /** Longer records would not fit a message; the oldest stay. */
+  /** A longer log would not fit into a message; the oldest entries are kept. */
   static final int MAX_KEPT = 100;
 
-  /** Where a node stands that has no place in the list. */
+  /** The index of a node that did not fit into the list. */
   private static final int NOWHERE = -1;
 
   private final List<NodeOutages> kept;
 
-  /** By name, where nodes that take part and had an outage stand in the list. */
+  /** The list index of each current member that has had an outage, by name. */
   private final Map<String, Integer> open = new HashMap<>();
 
   private int notKept;
 
-  /**
-   * @param before what the coordinator before this one has recorded
-   */
+  /** Continues the log of the previous coordinator. */
   OutageLog(MembershipEvents before) {
     kept = new ArrayList<>(before.outages());
     notKept = before.outagesNotKept();
@@ -36,7 +33,7 @@ public final class OutageLog {
     }
   }
 
-  /** A node has reported; one that had none needs no entry. */
+  /** Updates a node's entry from its report; a node without outages has no entry. */
   public void hear(NodeOutages now) {
     if (now.count() == 0) {
       return;
@@ -53,22 +50,21 @@ public final class OutageLog {
     }
   }
 
-  /** What a node reports only grows, until it comes back as a new one. */
+  /** Detects a restart: a node's figures never decrease while it stays. */
   private static boolean isSameStay(NodeOutages before, NodeOutages now) {
     return now.count() >= before.count() && now.seconds() >= before.seconds();
   }
 
-  /** A node has gone. */
   void onDeparture(String node) {
     open.remove(node);
   }
 
-  /** Nodes with outages beyond the {@value #MAX_KEPT} that are kept. */
+  /** Returns the number of nodes with outages beyond the first {@value #MAX_KEPT}. */
   int notKept() {
     return notKept;
   }
 
-  /** In the order in which the nodes had their first; at most {@value #MAX_KEPT}. */
+  /** Returns at most {@value #MAX_KEPT} entries, in the order of each node's first outage. */
   public List<NodeOutages> list() {
     return List.copyOf(kept);
   }

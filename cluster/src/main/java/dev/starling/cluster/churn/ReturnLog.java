@@ -11,26 +11,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the record of the learners that were lost or have moved, and of how they went on. A learner
- * that is lost again before it has gone on stays lost as it was the first time. Of one whose loss
- * the coordinator before had no room to list, the return is counted alone. Used by one thread.
+ * Logs lost or migrated learners and their recoveries. If a learner is lost again before it has
+ * recovered, the first loss stands. If the previous coordinator had no room to list a loss, its
+ * recovery is only counted. Used by one thread.
  */
 public final class ReturnLog {
-  /** Longer records would not fit a message; the oldest stay. */
+  /** A longer log would not fit into a message; the oldest entries are kept. */
   public static final int MAX_KEPT = 1_000;
 
-  /** By learner. */
+  /** Unrecovered learners, by id. */
   private final Map<Integer, LearnerLoss> missing = new LinkedHashMap<>();
 
-  /** Those of them of which little more is known than that they are missing. */
+  /** The unrecovered learners that are known only from {@link UnlistedLosses}. */
   private final BitSet unlisted = new BitSet();
 
   private final List<LearnerReturn> kept;
   private int notKept;
 
-  /**
-   * @param before what the coordinator before this one has recorded
-   */
+  /** Continues the log of the previous coordinator. */
   ReturnLog(MembershipEvents before) {
     kept = new ArrayList<>(before.returns());
     notKept = before.notKept();
@@ -46,9 +44,9 @@ public final class ReturnLog {
   }
 
   /**
-   * A node says that a learner goes on there.
+   * Logs that a learner has resumed on {@code node}.
    *
-   * @return empty when it is known already, or of a life that the learner has lost since
+   * @return empty if the notice is a duplicate, or concerns an incarnation that has since been lost
    */
   Optional<LearnerReturn> onResumed(String node, ResumedLearner back, double nowSeconds) {
     LearnerLoss lost = missing.get(back.learner());
@@ -73,17 +71,17 @@ public final class ReturnLog {
     return Optional.of(whole);
   }
 
-  /** In the order in which the learners went on. */
+  /** Returns the recoveries in time order. */
   List<LearnerReturn> list() {
     return List.copyOf(kept);
   }
 
-  /** Learners that do not live again, the first lost first; as many as are kept of returns. */
+  /** Returns the first {@value #MAX_KEPT} unrecovered learners, in the order of their loss. */
   List<LearnerLoss> missing() {
     return missingByListing(true).limit(MAX_KEPT).toList();
   }
 
-  /** All others that do not live again. */
+  /** Returns the unrecovered learners that {@link #missing} leaves out. */
   UnlistedLosses unlisted() {
     return UnlistedLosses.of(
         Stream.concat(missingByListing(true).skip(MAX_KEPT), missingByListing(false)).toList());
@@ -93,7 +91,7 @@ public final class ReturnLog {
     return missing.values().stream().filter(loss -> unlisted.get(loss.learner()) != isListed);
   }
 
-  /** Returns beyond the {@value #MAX_KEPT} that are kept. */
+  /** Returns the number of recoveries beyond the listed ones. */
   int notKept() {
     return notKept;
   }

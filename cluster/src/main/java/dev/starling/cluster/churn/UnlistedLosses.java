@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Learners that were lost or have moved, beyond those that a record has in full: as much of them as
- * makes their returns count.
+ * A compact form of the lost or migrated learners that do not fit into the log, with just enough to
+ * recognise their recovery.
  *
  * @param learners their ids
- * @param incarnations as which each of them was to live
- * @param handedOver which of the learners left in good order, as {@link BitSet#toLongArray}
+ * @param incarnations their last assigned incarnations, parallel to {@code learners}
+ * @param handedOver the learners that left gracefully, as {@link BitSet#toLongArray}
  */
 public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOver)
     implements ControlMessage {
   static final UnlistedLosses NONE = of(List.of());
 
-  /** Refuses lists of different lengths. */
   public UnlistedLosses {
     if (incarnations.length != learners.length) {
       throw new IllegalArgumentException(
@@ -45,7 +44,7 @@ public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOv
     return learners.length;
   }
 
-  /** Each of them, with nothing known but what is kept here. */
+  /** Returns the losses, with placeholders for the values that this form does not keep. */
   List<LearnerLoss> losses() {
     BitSet inGoodOrder = BitSet.valueOf(handedOver);
     return IntStream.range(0, count())

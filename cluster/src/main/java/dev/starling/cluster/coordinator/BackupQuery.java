@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks all nodes for the backup of a run that the coordinator before this one left there, and picks
- * the newest. A new coordinator does this before anything else. Used by one thread.
+ * Asks all nodes for the run backup of the previous coordinator, and picks the newest. A new
+ * coordinator does this first. Used by one thread.
  */
 final class BackupQuery {
-  /** Nodes that have not said yet what they have kept. */
+  /** Nodes that have not answered yet. */
   private final Set<ActorRef<ReporterMessage>> asked = new HashSet<>();
 
   private RunBackup newest;
@@ -21,9 +21,9 @@ final class BackupQuery {
   private boolean isOver;
 
   /**
-   * These nodes can be reached.
+   * Queries the reachable nodes, once.
    *
-   * @return whether they were asked, which is done once
+   * @return whether this call sent the query
    */
   boolean ask(Set<ActorRef<ReporterMessage>> nodes, ActorRef<CoordinatorMessage> coordinator) {
     if (isOver || !asked.isEmpty() || nodes.isEmpty()) {
@@ -34,11 +34,7 @@ final class BackupQuery {
     return true;
   }
 
-  /**
-   * A node has answered.
-   *
-   * @return whether it was the last
-   */
+  /** Records a node's answer, and returns whether it was the last one outstanding. */
   boolean hear(CoordinatorMessage.Recalled recalled) {
     isLast |= recalled.kept().isLast();
     recalled.kept().record().stream()
@@ -48,17 +44,17 @@ final class BackupQuery {
     return asked.isEmpty();
   }
 
-  /** Whether it is known if there was a coordinator before. */
+  /** Returns whether the query has concluded. */
   boolean isOver() {
     return isOver;
   }
 
-  /** Whether all nodes are to end, after a run or at once where there is none. */
+  /** Returns whether the cluster is to shut down: after the run, or at once without one. */
   boolean isLast() {
     return isLast;
   }
 
-  /** Waits for no more answers; returns the run to go on with, the first time. */
+  /** Stops waiting for answers. The first call returns the run to take over, if there is one. */
   Optional<RunBackup> conclude() {
     if (isOver) {
       return Optional.empty();

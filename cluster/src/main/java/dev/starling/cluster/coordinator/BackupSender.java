@@ -11,8 +11,8 @@ import java.util.List;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Sends the backup of a run to all of its nodes, so that another coordinator can go on with the
- * run. Used by the coordinator's thread.
+ * Replicates a {@link RunBackup} to all nodes of a run, for coordinator failover. Used by the
+ * coordinator's thread.
  */
 final class BackupSender {
   private static final long INTERVAL_NS = 1_000_000_000L;
@@ -26,25 +26,24 @@ final class BackupSender {
     this.clock = clock;
   }
 
-  /** Gives every node the run as it stands. */
+  /** Sends the current backup to every node. */
   void handOut() {
     handedOutNs = clock.nanoTime();
     run.tellNodes(new ReporterMessage.Remember(List.of(run.record()), run.isLast()));
   }
 
-  /** Where the learners are changes all the time; what is lost is counted again by a follower. */
+  /** Sends a backup at most once per interval; a successor recounts what the last one lacks. */
   void handOutNowAndThen() {
     if (clock.nanoTime() - handedOutNs > INTERVAL_NS) {
       handOut();
     }
   }
 
-  /** The run is over: nobody is to go on with it, but the nodes may have to end. */
+  /** Clears the backup of a finished run, but keeps any request to shut down. */
   void takeBack() {
     run.tellNodes(new ReporterMessage.Remember(List.of(), run.isLast()));
   }
 
-  /** Of a run as its coordinator has it. */
   static RunBackup of(
       RunState run,
       long sequence,

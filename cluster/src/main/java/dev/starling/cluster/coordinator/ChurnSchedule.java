@@ -10,17 +10,17 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Who is there as the plan of a run has it, and what the nodes are told of it and when. Times are
+ * Executes a run's churn plan: tracks the live learners, and what to tell the nodes when. Times are
  * seconds of run time. Used by one thread.
  */
 final class ChurnSchedule {
   private final ChurnPlan plan;
   private final BitSet live;
 
-  /** Those of whom the others know that they are there. */
+  /** The learners that their peers believe to be live. */
   private final BitSet known;
 
-  /** For each learner, how often it has been seated. */
+  /** Per learner, how often it has been started. */
   private final int[] incarnations;
 
   private final ArrayDeque<Notice> notices = new ArrayDeque<>();
@@ -36,14 +36,14 @@ final class ChurnSchedule {
     live.stream().forEach(learner -> incarnations[learner] = 1);
   }
 
-  /** When something happens next; infinite when nothing does. */
+  /** Returns the time of the next event; infinite if there is none. */
   double nextSeconds() {
     double event =
         next == plan.events().size() ? Double.POSITIVE_INFINITY : plan.events().get(next).seconds();
     return notices.isEmpty() ? event : Math.min(event, notices.peek().seconds());
   }
 
-  /** Takes all that happens up to {@code nowSeconds}, for the nodes to carry out. */
+  /** Consumes all events up to {@code nowSeconds}, and returns them for the nodes to apply. */
   ReporterMessage.Change take(String runId, double nowSeconds) {
     countUntil(nowSeconds);
     List<LearnerChange> changes = new ArrayList<>();
@@ -59,9 +59,9 @@ final class ChurnSchedule {
   }
 
   /**
-   * A learner has lost its slot with its node, against all plans.
+   * Records the unplanned loss of a learner with its node.
    *
-   * @return the incarnation as which it comes back
+   * @return the learner's next incarnation
    */
   int lose(int learner, double nowSeconds) {
     countUntil(nowSeconds);
@@ -70,26 +70,26 @@ final class ChurnSchedule {
     return incarnations[learner]++;
   }
 
-  /** A learner that was lost has a slot again. */
+  /** Records that a lost learner has a slot again. */
   void regain(int learner, double nowSeconds) {
     countUntil(nowSeconds);
     live.set(learner);
     known.set(learner);
   }
 
-  /** Goes on where another schedule of the plan was, which had come to these incarnations. */
+  /** Continues from the incarnations that an earlier schedule had reached. */
   void resume(int[] current) {
     for (int learner = 0; learner < incarnations.length; learner++) {
       incarnations[learner] = Math.max(incarnations[learner], current[learner] + 1);
     }
   }
 
-  /** Who is there; not to be changed. */
+  /** Returns the live learners; the caller must not modify the set. */
   BitSet live() {
     return live;
   }
 
-  /** Sum over the learners of the time for which they have been there. */
+  /** Returns the time for which learners have been live, summed over learners. */
   double learnerSeconds(double nowSeconds) {
     return learnerSeconds + live.cardinality() * (nowSeconds - countedUntil);
   }
@@ -128,7 +128,7 @@ final class ChurnSchedule {
     }
   }
 
-  /** Peers hear of it after the time that detection takes. */
+  /** Schedules the notice to peers after the plan's detection time. */
   private void giveNotice(ChurnEvent event) {
     notices.add(
         new Notice(

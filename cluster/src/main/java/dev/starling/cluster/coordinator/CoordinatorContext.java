@@ -13,13 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * What the coordinator of runs works with, beside the run itself.
+ * The coordinator's dependencies that outlive a run.
  *
- * @param self the coordinator
- * @param learners the ways to the learners
- * @param fromLearners where learners answer
- * @param parts sends what grows with the learners
- * @param membership who came and went, as this node has it
+ * @param learners routes messages to learners
+ * @param fromLearners the address to which learners reply
+ * @param parts sends messages whose size grows with the number of learners
+ * @param membership cluster membership as this node observes it
  */
 record CoordinatorContext(
     ActorRef<CoordinatorMessage> self,
@@ -32,12 +31,12 @@ record CoordinatorContext(
     NanoClock clock,
     Logger log) {
 
-  /** A node of a run as logs have it. */
+  /** Describes a node for the log. */
   String whois(RunNode node) {
     return membership.whois(NodeAddress.text(node.address()));
   }
 
-  /** Logs that a node of a run has gone, with so many learners. */
+  /** Logs the departure of a node that hosted {@code learners} learners. */
   void logFarewell(String runId, RunNode node, Membership.Absence absence, int learners) {
     log.atLevel(absence.cause().equals("lost") ? Level.WARN : Level.INFO)
         .log(

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which learners of a run may live on which node only, because its data are there: found out by
- * asking every node what it has, before the first learner starts. Of shared data that is nobody.
- * Used by one thread.
+ * Pins learners to the nodes that hold their data. The assignment follows from each node's sample
+ * count, which is queried before any learner starts. With shared data no learner is pinned. Used by
+ * one thread.
  */
 final class DataAffinity {
   private final int learners;
@@ -32,11 +32,12 @@ final class DataAffinity {
   }
 
   /**
-   * A node has said how many samples of its own it has.
+   * Records a node's local sample count.
    *
-   * @param all nodes that take part
-   * @return who belongs where, once all of them have said that
-   * @throws IllegalArgumentException with one line when the learners cannot be divided among them
+   * @param all the nodes of the run
+   * @return the assignment of learners to nodes, once all nodes have answered
+   * @throws IllegalArgumentException with a one-line message if the learners cannot be divided
+   *     among the nodes
    */
   Optional<DataPlacement> hear(
       RunNode node, CoordinatorMessage.NodeHolds holds, Collection<RunNode> all) {
@@ -56,16 +57,14 @@ final class DataAffinity {
     return Optional.of(placement);
   }
 
-  /**
-   * A learner has given up its slot there; one that may live nowhere else does so with its node.
-   */
+  /** Notes that a learner has left {@code node}; for a pinned learner, the node is leaving too. */
   void leaves(RunNode node) {
     if (isLocal()) {
       leaving.add(node);
     }
   }
 
-  /** Learners who may live on that node alone; empty also when they are not divided yet. */
+  /** Returns the learners pinned to {@code node}; empty before the assignment. */
   BitSet of(RunNode node) {
     BitSet its = new BitSet();
     placement
@@ -74,7 +73,7 @@ final class DataAffinity {
     return its;
   }
 
-  /** The node that alone may host a learner, when it is there and ready to. */
+  /** Returns the node to which a learner is pinned, if that node is present and prepared. */
   Optional<RunNode> home(int learner, Collection<RunNode> all) {
     return placement
         .owner(learner)
@@ -87,7 +86,7 @@ final class DataAffinity {
                     .findFirst());
   }
 
-  /** Whether a learner cannot live anywhere now: its data are not there. */
+  /** Returns whether a learner cannot run now, because the node with its data is absent. */
   boolean isAway(int learner, Collection<RunNode> all) {
     return isLocal() && home(learner, all).isEmpty();
   }

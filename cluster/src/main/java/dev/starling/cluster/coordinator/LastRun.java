@@ -6,18 +6,14 @@ import dev.starling.cluster.messages.RunEvent;
 import java.util.Set;
 
 /**
- * The run that ended last, for a program that begins to follow it only then. Immutable.
+ * The most recently finished run, kept for clients that attach after its end.
  *
- * @param part of which run it was
- * @param word the last that was told of it
+ * @param part the run's id and part number
+ * @param word its final event
  */
 record LastRun(String part, int learners, RunEvent word) {
 
-  /**
-   * What one hears who comes now.
-   *
-   * @param reachable nodes that are there; of others nothing can be read any more
-   */
+  /** Returns the final event, restricted to the nodes from which results can still be read. */
   RunEvent word(Set<ActorRef<ReporterMessage>> reachable) {
     return word instanceof RunEvent.Finished finished
         ? new RunEvent.Finished(finished.result().on(reachable))

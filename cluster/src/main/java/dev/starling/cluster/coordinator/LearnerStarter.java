@@ -16,9 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Starts the learners of a run: tells each one that has no slot to start, again and again until it
- * answers. It also writes into the attendance book how lost learners came back. Used by the
- * coordinator's thread.
+ * Starts the learners of a run, repeating each start message until the learner confirms its slot.
+ * Also logs the recoveries of lost learners. Used by the coordinator's thread.
  */
 final class LearnerStarter {
   private final CoordinatorContext coordinator;
@@ -40,7 +39,7 @@ final class LearnerStarter {
     this.timers = timers;
   }
 
-  /** Every node is prepared. */
+  /** Starts the learners; call when every node is prepared. */
   void begin() {
     if (!run.isPinned() && !run.description().isStaged()) {
       for (String line : run.spared().choose(run.nodes(), run.size())) {
@@ -52,7 +51,7 @@ final class LearnerStarter {
     startMissing();
   }
 
-  /** Starts all that have no slot, in the phases in which learners may have one. */
+  /** Starts all learners without a slot, if the phase allows it. */
   void startMissing() {
     if (run.phase() == RunPhase.SEATING || run.isRunning()) {
       placeStages();
@@ -63,14 +62,14 @@ final class LearnerStarter {
     }
   }
 
-  /** Some may not have heard it, or were asked before their node could slot them. */
+  /** Retries, because a message may have been lost or have arrived before its node was ready. */
   void startMissingAgain() {
     if (run.missing().findAny().isPresent()) {
       startMissing();
     }
   }
 
-  /** These nodes are all that are left, reachable or not. */
+  /** Forgets the nodes that are not among {@code all}, the remaining members. */
   void retain(Set<ActorRef<ReporterMessage>> all) {
     run.stageAffinity()
         .retain(
@@ -96,8 +95,8 @@ final class LearnerStarter {
   }
 
   /**
-   * A learner has its slot; returns whether that is news. Of a node that is not known, or not any
-   * more, nothing is believed: the learner will be asked again.
+   * Records a learner's slot, and returns whether it is new. A confirmation from an unknown or
+   * departed node is ignored, and the learner is started again.
    */
   boolean onStarted(LearnerEvent.Started started) {
     int learner = started.learner();
@@ -115,7 +114,7 @@ final class LearnerStarter {
     return isNews;
   }
 
-  /** Learners that were lost or have moved go on. */
+  /** Records the recovery of lost or migrated learners. */
   void onResumed(CoordinatorMessage.Resumed resumed) {
     double nowSeconds = clock.nowSeconds();
     for (ResumedLearner back : resumed.learners()) {
@@ -131,7 +130,7 @@ final class LearnerStarter {
     }
   }
 
-  /** A learner's shard is handed over to another node, where it goes on. */
+  /** Restarts a learner whose shard is moving to another node. */
   void onLeft(LearnerEvent.Left left) {
     if (run.isRunning() && run.learnerSlots().livesOn(left.learner(), left.node())) {
       run.learnerSlots().noteUpdates(left.learner(), left.updates());

@@ -2,14 +2,11 @@ package dev.starling.cluster.coordinator;
 
 import java.util.List;
 
-/**
- * Names the nodes or learners that have not answered yet, for the message of a run that took too
- * long. Stateless.
- */
+/** Names the nodes or learners that have not answered, for a timeout message. */
 final class MissingAnswers {
   private MissingAnswers() {}
 
-  /** Who has not answered yet, for a message that goes on with it; empty when nobody is known. */
+  /** Returns a suffix for the message; empty if no answer is known to be missing. */
   static String text(RunState run) {
     return switch (run.phase()) {
       case PREPARING -> nodesBelow(RunNode.State.PREPARED, run);

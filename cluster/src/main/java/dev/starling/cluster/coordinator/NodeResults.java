@@ -9,26 +9,26 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** Collects what the nodes of a run report at its end. Used by one thread. */
+/** Collects the final reports and scores of a run's nodes. Used by one thread. */
 final class NodeResults {
   private final List<CoordinatorMessage.NodeEnded> ends = new ArrayList<>();
 
-  /** A node has ended; once for each. */
+  /** Adds a node's result; call once per node. */
   void add(CoordinatorMessage.NodeEnded end) {
     ends.add(end);
   }
 
-  /** The longest for which clocks have run; 0 without a node. */
+  /** Returns the longest run time of any node; 0 without nodes. */
   double seconds() {
     return ends.stream().mapToDouble(end -> end.report().elapsedSeconds()).max().orElse(0);
   }
 
-  /** On the validation part, by ascending learner. */
+  /** Returns the validation scores by ascending learner id. */
   List<LearnerScore> validation() {
     return byLearner(CoordinatorMessage.NodeEnded::validation);
   }
 
-  /** On the test part, by ascending learner. */
+  /** Returns the test scores by ascending learner id. */
   List<LearnerScore> test() {
     return byLearner(CoordinatorMessage.NodeEnded::test);
   }

@@ -11,28 +11,25 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Where each learner of a run lives, and as whom it is to be started where it does not. Used by one
- * thread.
- */
+/** Tracks each learner's node, last known state and next incarnation. Used by one thread. */
 final class PlacementTable {
   static final int NOWHERE = -1;
 
   private final RunNode[] homes;
 
-  /** For each learner, as which of its lives it is to be started next; the first is 0. */
+  /** Per learner, the incarnation with which it is started next; the first is 0. */
   private final int[] incarnations;
 
-  /** For each learner, in which of its lives it was when it last took a slot. */
+  /** Per learner, the incarnation with which it last took a slot. */
   private final int[] lives;
 
-  /** For each learner, the updates that it had made when it was last heard. */
+  /** Per learner, the updates in its last report. */
   private final long[] updates;
 
-  /** For each learner, its accuracy when it was last scored; NaN when it never was. */
+  /** Per learner, the accuracy at its last evaluation; NaN without one. */
   private final float[] accuracies;
 
-  /** For each learner, the run time of that. */
+  /** Per learner, the run time of that evaluation. */
   private final float[] scoredSeconds;
 
   private final BitSet returning = new BitSet();
@@ -48,14 +45,14 @@ final class PlacementTable {
     Arrays.fill(scoredSeconds, Float.NaN);
   }
 
-  /** All learners come back from the part of the run before, as that incarnation. */
+  /** Marks all learners as returning from the previous part of the run, with this incarnation. */
   void resume(int incarnation) {
     returning.set(0, homes.length);
     Arrays.fill(incarnations, incarnation);
     Arrays.fill(lives, incarnation);
   }
 
-  /** All learners were started by another coordinator. */
+  /** Restores the table from a previous coordinator's backup. */
   void resume(RunBackup record) {
     System.arraycopy(record.lives(), 0, lives, 0, lives.length);
     System.arraycopy(record.updates(), 0, updates, 0, updates.length);
@@ -63,29 +60,29 @@ final class PlacementTable {
     System.arraycopy(record.scoredSeconds(), 0, scoredSeconds, 0, scoredSeconds.length);
     returning.set(0, homes.length);
     for (int learner = 0; learner < incarnations.length; learner++) {
-      // Who lived on the coordinator's node comes back, and nobody may come back as who it was.
+      // The learners of the previous coordinator's node restart, and must not reuse an
+      // incarnation.
       incarnations[learner] = 1 + Math.max(record.incarnations()[learner], record.lives()[learner]);
     }
   }
 
-  /** The node of a learner; null when it has none. */
+  /** Returns a learner's node; null if it has none. */
   RunNode home(int learner) {
     return homes[learner];
   }
 
-  /** Whether a learner's slot is on that node. */
   boolean livesOn(int learner, String node) {
     return homes[learner] != null && homes[learner].name().equals(node);
   }
 
-  /** A learner has its slot on a node; returns whether that is news. */
+  /** Records a learner's node, and returns whether it has changed. */
   boolean learnerSlot(int learner, RunNode node) {
     boolean isNew = homes[learner] != node;
     homes[learner] = node;
     return isNew;
   }
 
-  /** A learner that has its slot took it as that incarnation. */
+  /** Records the incarnation with which a learner took its slot. */
   void noteLife(int learner, int incarnation) {
     lives[learner] = incarnation;
   }
@@ -94,44 +91,44 @@ final class PlacementTable {
     homes[learner] = null;
   }
 
-  /** A learner that has lost its slot in mid-run comes back as that incarnation. */
+  /** Sets the incarnation with which a lost learner restarts. */
   void comesBack(int learner, int incarnation) {
     returning.set(learner);
     incarnations[learner] = incarnation;
   }
 
-  /** What a learner is to be started as; it answers to {@code replyTo}. */
+  /** Returns the start message for a learner. */
   LearnerMessage.Start start(String runId, int learner, ActorRef<LearnerEvent> replyTo) {
     return new LearnerMessage.Start(
         runId, incarnations[learner], returning.get(learner), updates[learner], replyTo);
   }
 
-  /** Copy of what each learner is to be started as. */
+  /** Returns a copy of the next incarnations. */
   int[] incarnations() {
     return incarnations.clone();
   }
 
-  /** Copy of what each learner was when it last took a slot. */
+  /** Returns a copy of the incarnations with which the learners last took a slot. */
   int[] lives() {
     return lives.clone();
   }
 
-  /** Copy of the updates that each learner had made when it was last heard. */
+  /** Returns a copy of the last reported update counts. */
   long[] updates() {
     return updates.clone();
   }
 
-  /** Copy of the accuracies when the learners were last scored. */
+  /** Returns a copy of the last accuracies. */
   float[] accuracies() {
     return accuracies.clone();
   }
 
-  /** Copy of the run times of these. */
+  /** Returns a copy of the run times of the last evaluations. */
   float[] scoredSeconds() {
     return scoredSeconds.clone();
   }
 
-  /** Learners have been scored; one in quarantine has no score. */
+  /** Records an evaluation, ignoring the accuracy of diverged learners. */
   void noteScores(List<LearnerScore> scores, double nowSeconds) {
     for (LearnerScore score : scores) {
       double accuracy = score.quarantined() ? Double.NaN : score.accuracy();
@@ -139,7 +136,7 @@ final class PlacementTable {
     }
   }
 
-  /** A learner has been scored; NaN is no score. */
+  /** Records one learner's evaluation, ignoring an accuracy of NaN. */
   void noteScore(int learner, long made, double accuracy, double nowSeconds) {
     noteUpdates(learner, made);
     if (!Double.isNaN(accuracy)) {
@@ -149,9 +146,9 @@ final class PlacementTable {
   }
 
   /**
-   * What is known of a learner that loses its slot now.
+   * Returns the last known state of a learner that is about to lose its slot.
    *
-   * @param isHandedOver whether it leaves in good order
+   * @param isHandedOver whether it leaves gracefully
    */
   LearnerLoss loss(int learner, boolean isHandedOver, double nowSeconds) {
     return new LearnerLoss(
@@ -165,24 +162,24 @@ final class PlacementTable {
         nowSeconds);
   }
 
-  /** A learner has made so many updates. */
+  /** Raises a learner's update count to at least {@code made}. */
   void noteUpdates(int learner, long made) {
     updates[learner] = Math.max(updates[learner], made);
   }
 
-  /** Learners that have not said that they have a slot. */
+  /** Returns the learners that have not confirmed a slot. */
   IntStream missing() {
     return IntStream.range(0, homes.length).filter(learner -> homes[learner] == null);
   }
 
-  /** Learners that live on a node. */
+  /** Returns the learners on a node. */
   BitSet on(RunNode node) {
     BitSet there = new BitSet();
     IntStream.range(0, homes.length).filter(learner -> homes[learner] == node).forEach(there::set);
     return there;
   }
 
-  /** For each learner the index of its home in {@code nodes}, or {@link #NOWHERE}. */
+  /** Returns, per learner, the index of its node in {@code nodes}, or {@link #NOWHERE}. */
   int[] indicesIn(List<RunNode> nodes) {
     return Arrays.stream(homes)
         .mapToInt(home -> home == null ? NOWHERE : nodes.indexOf(home))

@@ -5,19 +5,18 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides when the coordinator has enough new reports to tell how the whole run stands, since nodes
- * report at different times. Used by one thread.
+ * Decides when enough new reports have arrived to aggregate them, since nodes report at different
+ * times. Used by one thread.
  */
 final class ReportRound {
   private final Set<RunNode> reported = new HashSet<>();
 
   /**
-   * A node has reported.
+   * Records a node's report.
    *
-   * @param nodes all that take part
-   * @param isFirst whether there was no whole yet: then nobody is left out
-   * @return whether every node has reported since the last whole, or one has twice while another is
-   *     silent
+   * @param nodes the nodes of the run
+   * @param isFirst whether this is the first round, which waits for every node
+   * @return whether the round is complete: every node has reported, or one has reported twice
    */
   boolean hear(RunNode node, Collection<RunNode> nodes, boolean isFirst) {
     boolean isSecond = !reported.add(node) && !isFirst;

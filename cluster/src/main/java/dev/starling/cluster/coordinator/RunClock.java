@@ -4,25 +4,25 @@ import dev.starling.cluster.membership.Membership;
 import java.time.Duration;
 import org.agrona.concurrent.NanoClock;
 
-/** Seconds since the clocks of a run were started, as its coordinator counts them. */
+/** The coordinator's run time: seconds since the clocks of a run started. */
 final class RunClock {
   private static final double NANOS = 1e9;
 
   private final NanoClock clock;
   private long startNs;
 
-  /** A run whose clocks stand still; until they start, its time counts from now. */
+  /** Creates a clock that counts from now until {@link #start} is called. */
   RunClock(NanoClock clock) {
     this.clock = clock;
     startNs = clock.nanoTime();
   }
 
-  /** The clocks start now, at that run time: 0 unless the run is resumed. */
+  /** Starts the clock at {@code atSeconds}, which is 0 unless the run is resumed. */
   void start(double atSeconds) {
     startNs = clock.nanoTime() - (long) (atSeconds * NANOS);
   }
 
-  /** The clocks have run for so long on some node; the longest of all nodes counts. */
+  /** Adopts a node's run time if it is longer than this clock's. */
   void adopt(long elapsedNs) {
     startNs = Math.min(startNs, clock.nanoTime() - elapsedNs);
   }
@@ -35,12 +35,12 @@ final class RunClock {
     return elapsedNs() / NANOS;
   }
 
-  /** The run time of a moment of the node's clock; NaN of {@link Membership#NEVER}. */
+  /** Converts a reading of the node's clock to run time; NaN for {@link Membership#NEVER}. */
   double secondsAt(long atNs) {
     return atNs == Membership.NEVER ? Double.NaN : (atNs - startNs) / NANOS;
   }
 
-  /** How long until that run time; zero when it is past. */
+  /** Returns the time until {@code dueSeconds}; zero if it has passed. */
   Duration until(double dueSeconds) {
     return Duration.ofNanos((long) (Math.max(0, dueSeconds - nowSeconds()) * NANOS));
   }

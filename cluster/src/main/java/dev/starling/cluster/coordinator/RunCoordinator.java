@@ -34,18 +34,23 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Keeps the one run of a cluster, as a singleton: takes it from whoever submits it, and passes on
- * what nodes and learners say of it to its {@link RunLifecycle}. Nodes may join and leave
- * meanwhile, this one's included: the coordinator that follows finds the run in the {@link
- * RunBackup} that every node has, and asks nodes and learners anew.
+ * The cluster singleton that coordinates one run at a time. It accepts submissions, and forwards
+ * the messages of nodes and learners to the run's {@link RunLifecycle}. Any node may join or leave
+ * meanwhile, including this one: a successor restores the run from the {@link RunBackup} on every
+ * node, and queries nodes and learners again.
  */
 public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   private static final Duration ASK_AGAIN = Duration.ofMillis(10);
 
-  /** For a submitter to read models and links after the end of its run, before all nodes end. */
+  /**
+   * Time for the submitter to fetch models and links after its run, before the cluster shuts down.
+   */
   private static final Duration FETCHING = Duration.ofSeconds(5);
 
-  /** From the last that was heard of a run whose clocks stand: models lie where learners are. */
+  /**
+   * Pause of shard rebalancing after a stopped run's last message, so that models stay on their
+   * nodes.
+   */
   private static final Duration REST = FETCHING.multipliedBy(2);
 
   private static final Duration MAX_BACKUP_QUERY = Duration.ofSeconds(2);
@@ -56,19 +61,21 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   private Set<ActorRef<ReporterMessage>> all = Set.of();
   private Set<ActorRef<ReporterMessage>> reachable = Set.of();
 
-  /** Runs and their parts: two of one id would share their directory and their frames. */
+  /**
+   * Run ids with part numbers; two runs with one id would share their directory and their frames.
+   */
   private final Set<String> used = new HashSet<>();
 
-  /** Whether all nodes are to end, once no run is under way. */
+  /** Whether the cluster is to shut down once no run is in progress. */
   private boolean stopping;
 
-  /** The run under way; null without one. */
+  /** The run in progress; null without one. */
   private RunLifecycle lifecycle;
 
-  /** The run that ended last, until another is accepted; null without one. */
+  /** The last finished run, until another is accepted; null without one. */
   private LastRun last;
 
-  /** Of the run under way, or else of the last one. */
+  /** The membership events of the current run, or else of the last one. */
   private MembershipLog book = new MembershipLog(MembershipEvents.NONE);
 
   private RunCoordinator(ActorContext<CoordinatorMessage> context, CoordinatorContext coordinator) {
@@ -158,7 +165,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   private Behavior<CoordinatorMessage> onNodes(Nodes nodes) {
     if (ending.getShutdownReason().isPresent()) {
-      // A node that ends sees all nodes go, itself among them; the run is not over for that.
+      // A node that is shutting down sees all nodes leave; that does not end the run.
       return this;
     }
     reachable = nodes.reachable();
@@ -190,7 +197,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     stopping |= backupQuery.isLast();
     if (isNews && stopping) {
       during("", RunLifecycle::stopForGood);
-      // The run of the coordinator before may just have ended.
+      // The previous coordinator's run may just have ended.
       stopAllWhenIdle(backupQuery.isLast() ? FETCHING : Duration.ZERO);
     }
     return this;
@@ -207,7 +214,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       String refusal = "a run " + id + " was here already: give it another id";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else if (!backupQuery.isOver()) {
-      // Its own node is about to be listed; the submitter need not know.
+      // Retry silently: the receptionist is about to list this node.
       coordinator.timers().startSingleTimer(submit, ASK_AGAIN);
     } else {
       book = new MembershipLog(MembershipEvents.NONE);
@@ -244,7 +251,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     return partOf(run.id(), run.checkpoints().part());
   }
 
-  /** A run that is resumed keeps its id. */
+  /** Adds the part number, because a resumed run keeps its id. */
   private static String partOf(String runId, int part) {
     return runId + "/" + part;
   }
@@ -265,7 +272,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   private Behavior<CoordinatorMessage> onGetStatus(CoordinatorMessage.GetStatus request) {
     if (!backupQuery.isOver()) {
-      // It would tell of no run, and the one before may have left one.
+      // Wait, because the previous coordinator may have left a run.
       coordinator.timers().startSingleTimer(request, ASK_AGAIN);
       return this;
     }
@@ -285,7 +292,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   private Behavior<CoordinatorMessage> onEndRun(CoordinatorMessage.EndRun request) {
     if (!backupQuery.isOver()) {
-      // It is the run that this coordinator is about to go on with.
+      // Wait, because the request is for the run that this coordinator is about to take over.
       coordinator.timers().startSingleTimer(request, ASK_AGAIN);
       return this;
     }
@@ -309,7 +316,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   }
 
   private void stopAllWhenIdle(Duration delay) {
-    // A coordinator that has just come to life knows neither the nodes nor their run.
+    // A new coordinator knows neither the nodes nor their run yet.
     if (stopping && lifecycle == null && backupQuery.isOver()) {
       coordinator.timers().startSingleTimer(new StopAll(), delay);
     }
@@ -320,7 +327,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     return this;
   }
 
-  /** Ignores what is said of a run that is over; an empty id is any run. */
+  /** Applies {@code action} if the run with this id is in progress; an empty id matches any run. */
   private Behavior<CoordinatorMessage> during(String runId, Consumer<RunLifecycle> action) {
     boolean isMeant = lifecycle != null && (lifecycle.run().id().equals(runId) || runId.isEmpty());
     return isMeant ? whileUnderWay(action) : this;
@@ -342,13 +349,13 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     return this;
   }
 
-  /** What this actor tells itself beside {@link TimerMessage}: it never leaves the JVM. */
+  /** A message to self other than a {@link TimerMessage}; it never leaves the JVM. */
   private interface Internal extends CoordinatorMessage, NoSerializationVerificationNeeded {}
 
-  /** Nodes that have not answered by now are not asked any more. */
+  /** Ends the wait for backups. */
   private record BackupQueryTimeout() implements Internal {}
 
-  /** All nodes end. */
+  /** Shuts down all nodes. */
   private record StopAll() implements Internal {}
 
   private record Nodes(Set<ActorRef<ReporterMessage>> reachable, Set<ActorRef<ReporterMessage>> all)

@@ -9,19 +9,19 @@ import java.util.BitSet;
 import java.util.function.Function;
 
 /**
- * Books each node that goes in mid-run once, and tells who follows the run. A coordinator that has
- * taken over cannot date anything until a node has told it the time of the run, so nodes of the
- * former coordinator's record that it never saw wait for that. Used by the coordinator's thread.
+ * Logs each departure of a node exactly once, and notifies the run's client. After a failover the
+ * coordinator does not know the run time until a node reports it, so departures that it infers from
+ * the backup wait for that. Used by the coordinator's thread.
  */
 final class RunDepartures {
   private final RunState run;
   private final MembershipLog book;
   private final RunClock clock;
 
-  /** Of the former coordinator, until the time of the run is known; else null. */
+  /** The previous coordinator's backup, until the run time is known; otherwise null. */
   private RunBackup former;
 
-  /** Indices of its nodes whose departure has been told. */
+  /** Indexes of the backup's nodes whose departure has been logged. */
   private final BitSet booked = new BitSet();
 
   RunDepartures(RunState run, MembershipLog book, RunClock clock) {
@@ -34,27 +34,27 @@ final class RunDepartures {
     former = record;
   }
 
-  /** Whether the run was taken over, and no node has told its time yet. */
+  /** Returns whether the run was taken over and no node has reported the run time yet. */
   boolean awaitsTime() {
     return former != null;
   }
 
-  /** A node that this coordinator had asked to take part has been removed from the run. */
+  /** Logs the removal of a node that this coordinator had invited to the run. */
   void onGone(RunNode node, Membership.Absence absence, double nowSeconds, BitSet homeless) {
     int index = awaitsTime() ? former.nodes().indexOf(NodeAddress.text(node.address())) : -1;
     if (index < 0 || booked.get(index)) {
       add(node.name(), absence, nowSeconds, homeless);
     } else {
-      // Undated rather than late: the next record is without the node, and this coordinator may go
+      // Log it now without a time: the next backup omits the node, and this coordinator may fail
       // too.
       addFormer(index, absence, Double.NaN);
     }
   }
 
   /**
-   * The clock has the time of the run.
+   * Logs the pending departures, now that the run time is known.
    *
-   * @param absences of nodes, by their addresses
+   * @param absences looks up a departure by node address
    */
   void onTimeKnown(Function<String, Membership.Absence> absences) {
     if (awaitsTime()) {
@@ -69,7 +69,7 @@ final class RunDepartures {
     }
   }
 
-  /** The clocks stop: nobody is let in any more. */
+  /** Fixes the set of nodes when the clocks stop. */
   void onEnding() {
     if (awaitsTime()) {
       run.settle(former);
@@ -83,7 +83,7 @@ final class RunDepartures {
 
   private void addFormer(int node, Membership.Absence absence, double atSeconds) {
     booked.set(node);
-    // A coordinator leaves together with its node's learners, so its last record still has them
+    // A coordinator leaves together with its node's learners, so its last backup still places them
     // there.
     boolean isHandedOver = absence.isInGoodOrder() && !run.isPinned();
     former.losses(node, isHandedOver, atSeconds).forEach(book.returns()::onLost);

@@ -26,13 +26,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Takes one run from its submission to its result: has every node prepare it, starts every learner
- * (again and again until it answers), starts the clocks, tells every node who comes and goes in
- * mid-run, watches for the end, and gathers the result. What a run needs to know is in {@link
- * RunState}; this class says what is done about it. Used by its coordinator's thread alone.
+ * The state machine of one run: prepares every node, starts the learners and then the clocks,
+ * publishes membership changes, detects the end, and collects the result. {@link RunState} holds
+ * the state; this class performs the transitions. Used only by the coordinator's thread.
  */
 final class RunLifecycle {
-  /** On the validation part and on the test part. */
+  /** One on the validation set and one on the test set. */
   private static final double SCORES_PER_LEARNER = 2;
 
   private final CoordinatorContext coordinator;
@@ -44,7 +43,7 @@ final class RunLifecycle {
   private final RunDepartures departures;
   private final LearnerStarter learnerStarter;
 
-  /** Taken at the end of the run, by node. */
+  /** The number of final evaluations completed so far, by node. */
   private final Map<String, Integer> scores = new HashMap<>();
 
   private boolean isOver;
@@ -60,14 +59,14 @@ final class RunLifecycle {
     learnerStarter = new LearnerStarter(coordinator, run, book, clock, timers);
   }
 
-  /** A run that has just been submitted; nodes are {@link #welcome} from now on. */
+  /** Begins a newly submitted run; add its nodes with {@link #welcome}. */
   static RunLifecycle begin(CoordinatorContext coordinator, RunState run, MembershipLog book) {
     RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
     lifecycle.timers.limit(RunPhase.PREPARING);
     return lifecycle;
   }
 
-  /** A run whose coordinator has gone, on the nodes that can be reached. */
+  /** Takes over a run from a previous coordinator, on the reachable nodes. */
   static RunLifecycle goOn(
       CoordinatorContext coordinator,
       RunBackup record,
@@ -84,7 +83,7 @@ final class RunLifecycle {
     lifecycle.learnerStarter.retain(all);
     reachable.forEach(lifecycle::welcome);
     if (record.ending()) {
-      // Not before its nodes are known: nobody is let in any more after that.
+      // Only after adding the nodes, because an ending run admits none.
       run.end(record.end());
       run.settle(record);
       lifecycle.timers.limit(RunPhase.ENDING);
@@ -96,12 +95,12 @@ final class RunLifecycle {
     return run;
   }
 
-  /** Whether the result, or the failure, has been sent. */
+  /** Returns whether the result or the failure has been sent. */
   boolean isOver() {
     return isOver;
   }
 
-  /** A node can be reached; the first time, it is asked to take part. */
+  /** Invites a reachable node to the run, unless it already takes part. */
   void welcome(ActorRef<ReporterMessage> reporter) {
     String address = NodeAddress.text(coordinator.addresses().of(reporter));
     if ((run.isPinned() || run.description().isStaged())
@@ -124,7 +123,7 @@ final class RunLifecycle {
     return new ReporterMessage.Prepare(run.description(), run.secret(), coordinator.self());
   }
 
-  /** These nodes are all that are left, reachable or not. */
+  /** Removes the nodes that are not among {@code all}, the remaining members. */
   void retain(Set<ActorRef<ReporterMessage>> all) {
     learnerStarter.retain(all);
     run.nodesBeside(all).forEach(this::bidFarewell);
@@ -154,7 +153,7 @@ final class RunLifecycle {
     }
   }
 
-  /** When the data of all nodes are known, each is told who of the learners are its own. */
+  /** Records a node's sample count; once all are known, tells each node its learners. */
   void onNodeHolds(CoordinatorMessage.NodeHolds holds) {
     try {
       if (run.hold(holds)) {
@@ -212,9 +211,7 @@ final class RunLifecycle {
     }
   }
 
-  /**
-   * A node whose clocks run knows for how long; a coordinator that has just taken over does not.
-   */
+  /** Adopts the run time of a running node, which a coordinator lacks after a failover. */
   private void adoptClock(RunNode node, long elapsedNs) {
     if (elapsedNs >= 0) {
       node.reach(RunNode.State.RUNNING);
@@ -225,7 +222,7 @@ final class RunLifecycle {
     }
   }
 
-  /** Does what each phase begins with, as long as nothing is waited for. */
+  /** Advances through all phases whose conditions are met, performing their entry actions. */
   private void goOn() {
     while (!isOver && run.advance()) {
       switch (run.phase()) {
@@ -266,12 +263,12 @@ final class RunLifecycle {
     run.tell(new RunEvent.Begun(run.nodes().size(), run.size()));
   }
 
-  /** Somebody else hears of the run from now on. */
+  /** Sends the run's events to {@code follower} from now on. */
   void follow(ActorRef<RunEvent> follower) {
     run.audience().pass(run.id(), follower);
     if (!run.hasNotBegun()) {
       tellBegun();
-      // A coordinator that follows tells whom its record names.
+      // A successor notifies the client named in the backup.
       records.handOut();
     }
   }
@@ -298,12 +295,10 @@ final class RunLifecycle {
     }
   }
 
-  /** Learners that were lost or have moved go on. */
   void onResumed(CoordinatorMessage.Resumed resumed) {
     learnerStarter.onResumed(resumed);
   }
 
-  /** A learner's shard is handed over to another node, where it goes on. */
   void onLeft(LearnerEvent.Left left) {
     learnerStarter.onLeft(left);
   }
@@ -314,7 +309,7 @@ final class RunLifecycle {
     }
   }
 
-  /** Tells every node where the learners are now, and who is there at all. */
+  /** Sends the current placement and the live learners to every node. */
   private void publish() {
     run.tellNodes(run.whereabouts());
     run.tellNodes(run.change(clock.nowSeconds()));
@@ -330,7 +325,7 @@ final class RunLifecycle {
               node.reach(RunNode.State.CONNECTED);
               if (run.isRunning() && waits) {
                 if (departures.awaitsTime()) {
-                  // Nobody whose clocks ran is left to tell the time of the run.
+                  // No running node is left to report the run time.
                   adoptClock(node, clock.elapsedNs());
                 }
                 beginOn(node);
@@ -359,7 +354,7 @@ final class RunLifecycle {
               if (run.report(node, report) && run.isRunning()) {
                 RunProgress progress = run.progress();
                 if (progress.learners() == 0) {
-                  // They are all on their way to other nodes.
+                  // All learners are migrating.
                   return;
                 }
                 run.tell(new RunEvent.Progressed(progress));
@@ -376,7 +371,7 @@ final class RunLifecycle {
         .ifPresent(node -> end(RunEnd.UPDATES));
   }
 
-  /** Somebody wants the run to end now. */
+  /** Ends the run on request. */
   void stop() {
     if (run.isRunning()) {
       end(RunEnd.STOPPED);
@@ -385,7 +380,7 @@ final class RunLifecycle {
     }
   }
 
-  /** The same, and all nodes end after it. */
+  /** Ends the run, and shuts the cluster down after it. */
   void stopForGood() {
     run.becomesLast();
     if (run.phase() == RunPhase.ENDING) {
@@ -406,7 +401,7 @@ final class RunLifecycle {
     }
   }
 
-  /** Scoring thousands of learners takes its time, which they have as long as it goes on. */
+  /** Extends the timeout while evaluation makes progress, since thousands of learners take long. */
   void onScoring(CoordinatorMessage.Scoring scoring) {
     Integer before = scores.put(scoring.node(), scoring.scores());
     if (run.phase() == RunPhase.ENDING) {
@@ -428,10 +423,10 @@ final class RunLifecycle {
   }
 
   /**
-   * A node cannot do its part. One that joins in mid-run is told to leave the cluster, for shards
-   * are allotted to it as long as it is there, and the others go on. The run is over when it has
-   * not begun, and when a node fails that takes part already: what ails it, such as a driver's
-   * directory that is full, may ail all, and they must not be sent away one after another.
+   * Handles the failure of a node. A joining node is told to leave the cluster, because shards are
+   * allocated to it for as long as it is a member, and the run continues. The run fails if it has
+   * not begun or if the node was already running: the cause, such as a full driver directory, may
+   * affect all nodes, and they must not be dismissed one after another.
    */
   void onNodeFailed(CoordinatorMessage.NodeFailed failed) {
     boolean takesPart =

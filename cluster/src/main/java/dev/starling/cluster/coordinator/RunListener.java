@@ -5,9 +5,8 @@ import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.RunEvent;
 
 /**
- * Sends the events of a run to the program that submitted it, or to the one that has followed it
- * since. Nobody checks whether that program still runs: events to one that has ended are lost. Used
- * by one thread.
+ * Sends the events of a run to its client: the submitter, or whichever program attached last.
+ * Delivery is at most once; events for a client that has exited are lost. Used by one thread.
  */
 final class RunListener {
   private final MessageParts parts;
@@ -16,8 +15,9 @@ final class RunListener {
   private RunEvent told;
 
   /**
-   * @param parts sends what grows with the learners
-   * @param learners of the run
+   * Creates the listener.
+   *
+   * @param parts sends messages whose size grows with {@code learners}
    */
   RunListener(ActorRef<RunEvent> submitter, MessageParts parts, int learners) {
     follower = submitter;
@@ -29,7 +29,7 @@ final class RunListener {
     return follower;
   }
 
-  /** Somebody else hears of the run from now on, and the one before no more. */
+  /** Replaces the client, and notifies both. */
   void pass(String runId, ActorRef<RunEvent> next) {
     follower.tell(new RunEvent.Superseded(runId));
     follower = next;
@@ -41,7 +41,7 @@ final class RunListener {
     parts.tell(follower, event, learners);
   }
 
-  /** What was told last; null before the first word. */
+  /** Returns the last event sent; null before the first. */
   RunEvent told() {
     return told;
   }

@@ -7,11 +7,11 @@ import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.messages.ReporterMessage;
 
-/** A node as the coordinator of a run knows it. Used by one thread. */
+/** The coordinator's view of one node. Used by one thread. */
 final class RunNode {
   private static final double NANOS = 1e9;
 
-  /** So many reports may be missing before a node counts as silent. */
+  /** Missed reports after which a node counts as silent. */
   private static final double MISSED = 3;
 
   private static final double LEAST_SILENCE_SECONDS = 3;
@@ -31,17 +31,17 @@ final class RunNode {
     name = NodeAddress.text(address);
   }
 
-  /** How far a node is with the run. */
+  /** A node's progress through the run. */
   enum State {
-    /** It loads the data. */
+    /** The node is loading the data. */
     PREPARING,
-    /** It can slot learners. */
+    /** The node can host learners. */
     PREPARED,
-    /** Its streams to the others are open. */
+    /** Its streams to the other nodes are open. */
     CONNECTED,
-    /** Its clocks run. */
+    /** Its clocks are running. */
     RUNNING,
-    /** Its clocks stand and its scores are here. */
+    /** Its clocks have stopped and its scores have arrived. */
     ENDED
   }
 
@@ -49,17 +49,16 @@ final class RunNode {
     return reporter;
   }
 
-  /** Its name; until it has told that, its address. */
+  /** Returns the node's name, or its address until the name is known. */
   String name() {
     return name;
   }
 
-  /** It has told its name. */
   void named(String itsName) {
     name = itsName;
   }
 
-  /** Of its control plane. */
+  /** Returns the address of the node's actor system. */
   Address address() {
     return address;
   }
@@ -82,7 +81,7 @@ final class RunNode {
     reach(State.PREPARED);
   }
 
-  /** It does not go back: a node that answers twice has answered once. */
+  /** Advances the state, and ignores duplicate or late answers. */
   void reach(State next) {
     if (!isAtLeast(next)) {
       state = next;
@@ -90,27 +89,30 @@ final class RunNode {
   }
 
   /**
-   * It is asked to take part, at that run time.
+   * Records the invitation to the run.
    *
-   * @param knownAs until it tells its name, which one that is about to leave never does
+   * @param knownAs the name to use until the node reports one, which a leaving node never does
    */
   void arrives(String knownAs, double nowSeconds) {
     named(knownAs);
     arrivedSeconds = nowSeconds;
   }
 
-  /** Run time when it was asked to take part; of no meaning before the clocks run. */
+  /**
+   * Returns the run time of the invitation; meaningless if that preceded the start of the clocks.
+   */
   double arrivedSeconds() {
     return arrivedSeconds;
   }
 
-  /** It has said something. */
+  /** Records the time of a message from the node. */
   void heard(long nowNs) {
     heardNs = nowNs;
   }
 
   /**
-   * How long ago its last word was, where its clocks run and it has missed some reports; else 0.
+   * Returns the time since a running node's last message if it has missed several reports;
+   * otherwise 0.
    *
    * @param interval seconds between two reports
    */
@@ -123,14 +125,14 @@ final class RunNode {
     return isSilent ? seconds : 0;
   }
 
-  /** It cannot do its part, and is to leave; returns whether that is news. */
+  /** Marks the node as failed, and returns whether it was not marked before. */
   boolean becomesUnfit() {
     boolean isNews = !isUnfit;
     isUnfit = true;
     return isNews;
   }
 
-  /** Why it goes, if it goes now. */
+  /** Adds the time of the last message, and any failure, to a departure. */
   Membership.Absence dated(Membership.Absence absence) {
     return isUnfit ? absence.heardAt(heardNs).of("failed") : absence.heardAt(heardNs);
   }

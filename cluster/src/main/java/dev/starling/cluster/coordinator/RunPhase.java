@@ -1,6 +1,6 @@
 package dev.starling.cluster.coordinator;
 
-/** Where a run is on its way. */
+/** The phases of a run, in order. */
 enum RunPhase {
   /** Nodes load the data. */
   PREPARING,
@@ -10,10 +10,10 @@ enum RunPhase {
   CONNECTING,
   /** The clocks run. */
   RUNNING,
-  /** The clocks stand; frames drain and scores are taken. */
+  /** The clocks have stopped; frames drain and models are evaluated. */
   ENDING;
 
-  /** Where what is waited for leads; the end comes by other ways, and leads nowhere. */
+  /** Returns the phase that follows when this one's condition is met. */
   RunPhase next() {
     return switch (this) {
       case PREPARING -> SEATING;

@@ -31,9 +31,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The state of a run as its coordinator knows it: which nodes take part, how far each is, and where
- * each learner lives. It decides nothing, and sends only what the coordinator tells it to. Used by
- * one thread.
+ * The coordinator's state of one run: the nodes, their progress, and the placement of learners.
+ * {@link RunLifecycle} makes the decisions; this class sends only what it is told to. Used by one
+ * thread.
  */
 final class RunState {
   private RunDescription description;
@@ -61,9 +61,10 @@ final class RunState {
   private boolean isLast;
 
   /**
-   * @param secret that seals the run's frames, or none
-   * @param book where it is written who comes and goes
-   * @param parts sends what grows with the learners
+   * Creates the state of a run in its first phase.
+   *
+   * @param secret the key that encrypts the run's frames, or none
+   * @param parts sends messages whose size grows with the number of learners
    */
   RunState(
       RunDescription description,
@@ -155,8 +156,8 @@ final class RunState {
   }
 
   /**
-   * Nodes of a former coordinator's record are not there any more: what they had counted stays
-   * counted, and learners that cannot live elsewhere are away.
+   * Accounts for the backup's nodes that are absent: their counts stay in the totals, and their
+   * pinned learners are away.
    */
   void missAbsentOf(RunBackup record, double nowSeconds) {
     BitSet absent = absentOf(record);
@@ -168,8 +169,8 @@ final class RunState {
   }
 
   /**
-   * A run that was taken over ends before its nodes have told anything of it: what {@code record}
-   * has of them counts. To be called when the nodes are known, for nobody is let in any more.
+   * Falls back on the backup for a run that ends after a failover, before its nodes have reported.
+   * Call once the nodes are known, because an ending run admits none.
    */
   void settle(RunBackup record) {
     missAbsentOf(record, 0);
@@ -182,19 +183,19 @@ final class RunState {
     }
   }
 
-  /** Indices of the record's nodes that take no part any more. */
+  /** Returns the indexes of the backup's nodes that no longer take part. */
   BitSet absentOf(RunBackup record) {
     Set<String> there = new HashSet<>();
     nodes.values().forEach(node -> there.add(NodeAddress.text(node.address())));
     return record.nodesBeside(there);
   }
 
-  /** What a coordinator that follows has to know. */
+  /** Returns a new backup for a successor. */
   RunBackup record() {
     return BackupSender.of(this, ++records, audience.follower(), book.list());
   }
 
-  /** A node that can take part from now on; empty when it does already. */
+  /** Adds a node; empty if it already takes part or the run is ending. */
   Optional<RunNode> add(ActorRef<ReporterMessage> reporter, Address address) {
     if (phase == RunPhase.ENDING || nodes.containsKey(reporter)) {
       return Optional.empty();
@@ -204,27 +205,27 @@ final class RunState {
     return Optional.of(node);
   }
 
-  /** Nodes that take part and are not among {@code all}. */
+  /** Returns the run's nodes that are not among {@code all}. */
   List<RunNode> nodesBeside(Set<ActorRef<ReporterMessage>> all) {
     return nodes.values().stream().filter(node -> !all.contains(node.reporter())).toList();
   }
 
-  /** The node that {@code reporter} speaks for; empty when it takes no part. */
+  /** Returns the node of {@code reporter}; empty if it does not take part. */
   Optional<RunNode> node(ActorRef<ReporterMessage> reporter) {
     return Optional.ofNullable(nodes.get(reporter));
   }
 
-  /** The node of that name. */
   Optional<RunNode> node(String name) {
     return nodes.values().stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
   /**
-   * A node has said how many samples of its own it has.
+   * Records a node's local sample count.
    *
-   * @return whether it is known now which learners belong to which node, and the description says
-   *     so
-   * @throws IllegalArgumentException with one line when the learners cannot be divided among them
+   * @return whether this completes the assignment of learners to nodes, which the description then
+   *     contains
+   * @throws IllegalArgumentException with a one-line message if the learners cannot be divided
+   *     among the nodes
    */
   boolean hold(CoordinatorMessage.NodeHolds holds) {
     Optional<DataPlacement> known =
@@ -233,17 +234,17 @@ final class RunState {
     return known.isPresent();
   }
 
-  /** Whether learners are pinned to the nodes that have their data. */
+  /** Returns whether learners are pinned to the nodes that hold their data. */
   boolean isPinned() {
     return dataAffinity.isLocal();
   }
 
-  /** Learners that have no slot and could have one. */
+  /** Returns the learners that have no slot but could have one. */
   IntStream missing() {
     return slots.missing().filter(learner -> !dataAffinity.isAway(learner, nodes.values()));
   }
 
-  /** Address of the node to which a learner is pinned; empty when it may live anywhere. */
+  /** Returns the address of the node to which a learner is pinned; empty if there is none. */
   Optional<String> addressFor(int learner) {
     Optional<RunNode> home =
         description.isStaged()
@@ -253,9 +254,9 @@ final class RunState {
   }
 
   /**
-   * A node has gone, and its learners are seated nowhere.
+   * Removes a departed node and releases the slots of its learners.
    *
-   * @return those learners, and those who can live on no other
+   * @return the learners that it hosted, and those pinned to it
    */
   BitSet remove(RunNode gone, double nowSeconds) {
     nodes.remove(gone.reporter());
@@ -269,7 +270,7 @@ final class RunState {
     return homeless;
   }
 
-  /** Moves to the next phase when what this one waits for is there; returns whether it did. */
+  /** Moves to the next phase if this one's condition is met, and returns whether it did. */
   boolean advance() {
     boolean complete =
         switch (phase) {
@@ -288,7 +289,7 @@ final class RunState {
     return !nodes.isEmpty() && nodes.values().stream().allMatch(node -> node.isAtLeast(least));
   }
 
-  /** A learner has its slot on a node; returns whether that is news. */
+  /** Records a learner's node, and returns whether it has changed. */
   boolean learnerSlot(int learner, RunNode node, double nowSeconds) {
     boolean isNew = slots.learnerSlot(learner, node);
     if (isNew && isRunning()) {
@@ -298,7 +299,10 @@ final class RunState {
     return isNew;
   }
 
-  /** A learner has handed its slot over, for its shard to move or its node to leave. */
+  /**
+   * Records that a learner has left its slot gracefully, because its shard moves or its node
+   * leaves.
+   */
   void handOver(int learner, double nowSeconds) {
     dataAffinity.leaves(slots.home(learner));
     stageAffinity.leaves(learner);
@@ -306,7 +310,7 @@ final class RunState {
     unseat(learner, nowSeconds);
   }
 
-  /** Of learners that still have their slots. */
+  /** Logs the loss of learners; call before their slots are released. */
   private void noteLoss(IntStream learners, boolean isHandedOver, double nowSeconds) {
     if (isRunning()) {
       learners
@@ -315,12 +319,12 @@ final class RunState {
     }
   }
 
-  /** Whether a learner that takes a slot goes on there at once, and not when the plan has it. */
+  /** Returns whether a learner starts as soon as it has a slot, rather than by the churn plan. */
   boolean beginsAtOnce(int learner) {
     return liveAtFirst.get(learner);
   }
 
-  /** A learner has lost its slot and lives elsewhere next, as its next incarnation. */
+  /** Releases a learner's slot; in a running run, the learner restarts as its next incarnation. */
   void unseat(int learner, double nowSeconds) {
     slots.unseat(learner);
     if (isRunning()) {
@@ -335,30 +339,32 @@ final class RunState {
     return nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::route).toList();
   }
 
-  /** Where all nodes and learners are now. */
+  /** Returns the current routes and placement. */
   ReporterMessage.Connect whereabouts() {
     List<RunNode> known = nodesThatAre(RunNode.State.PREPARED);
     return new ReporterMessage.Connect(
         id(), known.stream().map(RunNode::route).toList(), slots.indicesIn(known));
   }
 
-  /** A node has reported; returns whether the run can be looked at as a whole. */
+  /** Records a node's report, and returns whether it completes a round. */
   boolean report(RunNode node, NodeReport report) {
     hear(node, report);
     return round.hear(node, nodes.values(), statistics.latestProgress().isEmpty());
   }
 
-  /** All that comes, goes and changes speed up to now; nodes say anew whether they are through. */
+  /**
+   * Returns the churn events that are due. Nodes must then report again that they have finished.
+   */
   ReporterMessage.Change change(double nowSeconds) {
     finished.clear();
     return churn.take(id(), nowSeconds);
   }
 
   /**
-   * A node says that these have made their updates; of learners that have moved there meanwhile it
-   * may not have known.
+   * Records the finished learners of a node, which may not know yet of learners that have just
+   * moved to it.
    *
-   * @return whether every learner has by now
+   * @return whether all learners of the run have finished
    */
   boolean finish(RunNode node, BitSet through) {
     through.and(slots.on(node));
@@ -366,7 +372,7 @@ final class RunState {
     return missing().findAny().isEmpty() && churn.live().stream().allMatch(finished::get);
   }
 
-  /** All nodes end after this run. */
+  /** Requests a cluster shutdown after this run. */
   void becomesLast() {
     isLast = true;
   }
@@ -392,7 +398,7 @@ final class RunState {
     }
   }
 
-  /** How the run stands since the last call, by what was reported and heard before. */
+  /** Aggregates the reports, with rates since the previous call. */
   RunProgress progress() {
     IntPredicate comesBack =
         learner -> beginsAtOnce(learner) && !dataAffinity.isAway(learner, nodes.values());
@@ -416,7 +422,7 @@ final class RunState {
     unheard.hear(slots.on(node), report.learners());
   }
 
-  /** Whether every node that is there and whose clocks have run has sent its scores. */
+  /** Returns whether every remaining node that has trained has sent its final scores. */
   boolean isOver() {
     List<RunNode> begun = nodesThatAre(RunNode.State.RUNNING);
     return phase == RunPhase.ENDING

@@ -5,8 +5,8 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import java.time.Duration;
 
 /**
- * The timers of a run's coordinator. There is one of each kind; setting it again replaces the one
- * before. Used by the coordinator's thread.
+ * The coordinator's timers for one run. There is one of each kind; starting it again replaces it.
+ * Used by the coordinator's thread.
  */
 final class RunTimers {
   private static final Duration START_AGAIN = Duration.ofSeconds(2);
@@ -26,7 +26,7 @@ final class RunTimers {
     this.clock = clock;
   }
 
-  /** The run fails if it is still in that phase by then. */
+  /** Starts the timeout of a phase. */
   void limit(RunPhase phase) {
     switch (phase) {
       case PREPARING -> limit(MAX_PREPARE, "to load the data on every node");
@@ -41,12 +41,12 @@ final class RunTimers {
     after(most, new TimerMessage.TooSlow(run.id(), what));
   }
 
-  /** The phase may take as long as it likes. */
+  /** Cancels the timeout of the current phase. */
   void lift() {
     timers.cancel(TimerMessage.TooSlow.class);
   }
 
-  /** Its seconds, where the run has a limit of these. */
+  /** Schedules the end of a run that has a time limit. */
   void awaitEnd() {
     double seconds = run.description().limits().seconds();
     if (seconds > 0) {
@@ -54,7 +54,7 @@ final class RunTimers {
     }
   }
 
-  /** The next change of the run's plan. */
+  /** Schedules the next event of the churn plan. */
   void awaitChange() {
     double dueSeconds = run.churn().nextSeconds();
     if (dueSeconds < Double.POSITIVE_INFINITY) {
@@ -62,19 +62,18 @@ final class RunTimers {
     }
   }
 
-  /** Learners that have been told to start may not have heard it. */
+  /** Schedules a retry of unconfirmed start messages. */
   void startAgain() {
     after(START_AGAIN, new TimerMessage.StartAgain(run.id()));
   }
 
-  /** More learners may move together with this one: the nodes are told of all at once. */
+  /** Schedules publishing the placement, with a delay that batches simultaneous migrations. */
   void publishSoon() {
     if (!timers.isTimerActive(TimerMessage.Publish.class)) {
       after(PUBLISH, new TimerMessage.Publish(run.id()));
     }
   }
 
-  /** Nothing is waited for any more. */
   void cancel() {
     timers.cancelAll();
   }

@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The nodes of a run that get no learners, chosen once by {@link SlowNodes}. Used by one thread.
+ * The slow nodes that get no learners in a run, chosen once by {@link SlowNodes}. Used by one
+ * thread.
  */
 final class SparedNodes {
   private final Map<RunNode, SlowNodes.Node> measured = new HashMap<>();
@@ -35,9 +36,9 @@ final class SparedNodes {
   }
 
   /**
-   * Chooses among {@code all}, each of which was heard.
+   * Chooses the nodes to exclude; all of {@code all} must have reported their speed.
    *
-   * @return a line for each that is spared
+   * @return one message per excluded node
    */
   List<String> choose(Collection<RunNode> all, int learners) {
     List<SlowNodes.Node> nodes = all.stream().map(measured::get).toList();

@@ -19,20 +19,22 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * On which node each stage of a model is to live: as the run names them, or as {@link StagePlanner}
- * finds. A stage keeps its node until that goes, since one that was told to start on two would live
+ * Assigns each pipeline stage to a node, as configured or as {@link StagePlanner} proposes. A stage
+ * keeps its node until that node departs, because a stage that was started on two nodes would run
  * on both. Used by one thread.
  */
 final class StageAffinity {
   private final RunDescription run;
 
-  /** By learner; null for none. */
+  /** By learner id; null if unassigned. */
   private final RunNode[] homes;
 
-  /** Of the nodes that can take stages. */
+  /** The capacities of the nodes that can take stages. */
   private final Map<RunNode, NodeStrength> strengths = new HashMap<>();
 
-  /** By learner: the address of a node that has it, and has not answered this coordinator yet. */
+  /**
+   * By learner id, the address of its node in the backup, until that node answers this coordinator.
+   */
   private final Map<Integer, String> recalled = new HashMap<>();
 
   private List<StageLoad> loads = List.of();
@@ -52,7 +54,7 @@ final class StageAffinity {
     }
   }
 
-  /** Stages are where a former coordinator knew them, until their nodes are known to be gone. */
+  /** Keeps the backup's assignment until its nodes are known to have departed. */
   void resume(RunBackup record) {
     for (int learner = 0; learner < homes.length; learner++) {
       if (record.homes()[learner] >= 0) {
@@ -61,15 +63,16 @@ final class StageAffinity {
     }
   }
 
-  /** The nodes at these addresses are all that are left, reachable or not. */
+  /** Forgets the nodes that are not among {@code addresses}, the remaining members. */
   void retain(Set<String> addresses) {
     recalled.values().retainAll(addresses);
     strengths.keySet().removeIf(node -> !addresses.contains(NodeAddress.text(node.address())));
   }
 
   /**
-   * A learner has given up its slot, which it does when its node leaves. It gets another once that
-   * is gone: it may be the coordinator's, and the next coordinator would not know where it went.
+   * Notes that a learner has left its slot because its node is leaving. The stage is reassigned
+   * only after the node has gone: the node may be the coordinator's, whose successor would not know
+   * the new assignment.
    */
   void leaves(int learner) {
     if (run.isStaged()) {
@@ -82,7 +85,7 @@ final class StageAffinity {
     Arrays.setAll(homes, learner -> homes[learner] == gone ? null : homes[learner]);
   }
 
-  /** Why the run cannot begin on {@code all}; empty when it can. */
+  /** Returns why the run cannot begin on {@code all}; empty if it can. */
   Optional<String> refusal(Collection<RunNode> all) {
     List<String> names = all.stream().map(RunNode::name).sorted().toList();
     return run.stageNodes().stream()
@@ -95,9 +98,9 @@ final class StageAffinity {
   }
 
   /**
-   * Finds a node for each stage that has none.
+   * Assigns a node to each stage that has none.
    *
-   * @return a line for each of them
+   * @return one message per new assignment
    */
   List<String> place() {
     int[] open =
@@ -117,7 +120,7 @@ final class StageAffinity {
     return Arrays.stream(open).mapToObj(this::line).toList();
   }
 
-  /** The node of a stage, when it has one that is ready for it. */
+  /** Returns the node of a stage, if it has one that is ready. */
   Optional<RunNode> home(int learner) {
     return Optional.ofNullable(homes[learner]).filter(strengths::containsKey);
   }

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** Tells who asks how the cluster and its run stand. Stateless. */
+/** Builds the {@link ClusterStatus} that answers a status request. */
 public final class StatusAnswer {
   private static final Comparator<ClusterStatus.NodeStatus> BY_NAME =
       Comparator.comparing(ClusterStatus.NodeStatus::name)
@@ -25,7 +25,7 @@ public final class StatusAnswer {
 
   private StatusAnswer() {}
 
-  /** As a node has it that cannot reach the coordinator of runs. */
+  /** Returns the view of a node that cannot reach the coordinator. */
   public static ClusterStatus ofNode(
       String node, ClusterEvent.CurrentClusterState state, Membership membership) {
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
@@ -54,10 +54,11 @@ public final class StatusAnswer {
   }
 
   /**
-   * @param run null when none is under way
-   * @param membership as the coordinator's node has it
-   * @param book of this run, or else of the last one
-   * @param nowNs by the coordinator's clock
+   * Returns the coordinator's view.
+   *
+   * @param run null if no run is in progress
+   * @param book the membership events of that run, or else of the last one
+   * @param nowNs a reading of the coordinator's clock
    */
   static ClusterStatus ofCoordinator(
       RunState run,
@@ -120,7 +121,7 @@ public final class StatusAnswer {
         "");
   }
 
-  /** One that has come back at another address is known by its name. */
+  /** Returns the lost nodes, except those that have rejoined under the same name or address. */
   private static List<ClusterStatus.NodeStatus> lost(
       Membership membership, List<ClusterStatus.NodeStatus> nodes) {
     return membership.lost().stream()

@@ -3,22 +3,22 @@ package dev.starling.cluster.coordinator;
 import akka.actor.NoSerializationVerificationNeeded;
 import dev.starling.cluster.messages.CoordinatorMessage;
 
-/** What the coordinator of a run sends itself by timer; it never leaves the JVM. */
+/** A timer message from the coordinator to itself; it never leaves the JVM. */
 sealed interface TimerMessage extends CoordinatorMessage, NoSerializationVerificationNeeded {
   String runId();
 
-  /** Learners that have not answered are asked again. */
+  /** Retries unconfirmed start messages. */
   record StartAgain(String runId) implements TimerMessage {}
 
-  /** Learners come, go or change their speed by plan. */
+  /** Applies the next event of the churn plan. */
   record Change(String runId) implements TimerMessage {}
 
-  /** The nodes are told of what has changed of late. */
+  /** Publishes recent placement changes to the nodes. */
   record Publish(String runId) implements TimerMessage {}
 
-  /** The run has taken the seconds that it was given. */
+  /** Ends a run at its time limit. */
   record TimeIsUp(String runId) implements TimerMessage {}
 
-  /** A phase has taken longer than any may. */
+  /** Fails a run whose phase has timed out. */
   record TooSlow(String runId, String what) implements TimerMessage {}
 }

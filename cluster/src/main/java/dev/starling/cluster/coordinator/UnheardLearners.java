@@ -4,23 +4,21 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 
 /**
- * Learners that have lost their slots in mid-run, until a node reports of them again: what they had
- * made still counts where a run tells the least that a learner has made. Used by one thread.
+ * The learners that have lost their slots and that no node reports yet. Their last known updates
+ * still count towards the run's minimum. Used by one thread.
  */
 final class UnheardLearners {
   private final BitSet learners = new BitSet();
 
-  /** A learner has lost its slot. */
   void add(int learner) {
     learners.set(learner);
   }
 
   /**
-   * A node has reported.
+   * Removes the learners that a node's report covers.
    *
-   * @param placed that have their slots there
-   * @param reported how many learners it reports of; fewer when it was before the last took its
-   *     slot
+   * @param placed the learners that have their slots on that node
+   * @param reported the number of learners in the report; smaller if it predates the last placement
    */
   void hear(BitSet placed, int reported) {
     if (reported >= placed.cardinality()) {
@@ -29,11 +27,10 @@ final class UnheardLearners {
   }
 
   /**
-   * The fewest updates that one of them had made when it was last heard.
+   * Returns the minimum of their last known updates; {@link Long#MAX_VALUE} without any.
    *
-   * @param updates of each learner of the run
-   * @param counts whether a learner is to come back
-   * @return {@link Long#MAX_VALUE} without any
+   * @param updates by learner id
+   * @param counts selects the learners that are expected back
    */
   long leastUpdates(long[] updates, IntPredicate counts) {
     return learners.stream()

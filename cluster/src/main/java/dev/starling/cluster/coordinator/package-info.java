@@ -1,9 +1,8 @@
 /**
- * Who keeps a run, from its submission to its result: one actor of the whole cluster.
+ * The coordinator: a cluster singleton that takes a run from its submission to its result.
  *
- * <p>{@link dev.starling.cluster.coordinator.RunCoordinator} lives on one node at a time and is
- * started on another when that one goes. {@code RunLifecycle} says what is done in each phase of a
- * run, {@code RunState} holds what is known of it, and {@code RunStatistics} adds up what the nodes
- * report.
+ * <p>{@link dev.starling.cluster.coordinator.RunCoordinator} is the actor, and restarts on another
+ * node when its node departs. {@code RunLifecycle} is the run's state machine, {@code RunState}
+ * holds its state, and {@link dev.starling.metrics.RunStatistics} aggregates the nodes' reports.
  */
 package dev.starling.cluster.coordinator;

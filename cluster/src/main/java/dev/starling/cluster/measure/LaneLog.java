@@ -11,7 +11,8 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * What a lane has counted since the run began. Used by the lane's thread; others ask for a copy.
+ * The counters and time accounting of one lane since the run began. Used by the lane's thread;
+ * other threads get copies.
  */
 public final class LaneLog {
   private static final double MILLIS = 1e3;
@@ -24,19 +25,17 @@ public final class LaneLog {
   private final Histogram updateLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
   private final Histogram tickLateness = new Histogram(1_000, HIGHEST_LATENESS_NS, 2);
 
-  /** Of a lane of which nobody keeps a timeline. */
+  /** Creates a log without a timeline. */
   public LaneLog() {
     this(new Track(Timeline.NONE, 0, SystemNanoClock.INSTANCE));
   }
 
-  /**
-   * @param track hears what each moment was spent on
-   */
+  /** Creates a log that also records each activity on {@code track}. */
   public LaneLog(Track track) {
     this.track = track;
   }
 
-  /** What the lane does, for those who look at it moment by moment. */
+  /** Returns the lane's track of the timeline. */
   public Track track() {
     return track;
   }
@@ -45,21 +44,24 @@ public final class LaneLog {
     totals.add(tally, amount);
   }
 
-  /** The clocks start: from here on each moment is spent on something. */
+  /** Starts time accounting: from now on, all time is attributed to some counter. */
   public void startTimes(long nowNs) {
     timing = true;
     spentUntilNs = nowNs;
     track.start(nowNs);
   }
 
-  /** The clocks stop; the time up to now was spent on {@code kind}. */
+  /** Attributes the remaining time to {@code kind}, and stops time accounting. */
   public void stopTimes(LaneCounter kind, long nowNs) {
     spend(kind, nowNs);
     timing = false;
     track.flush();
   }
 
-  /** The time since the last call was spent on {@code kind}; nothing while no clocks run. */
+  /**
+   * Attributes the time since the last call to {@code kind}; does nothing while accounting is
+   * stopped.
+   */
   public void spend(LaneCounter kind, long nowNs) {
     if (timing) {
       totals.add(kind, nowNs - spentUntilNs);
@@ -80,8 +82,8 @@ public final class LaneLog {
   }
 
   /**
-   * Of the time since the last call of {@link #spend}, which is not over, so much was spent on
-   * {@code kind}; it counts also while no clocks run.
+   * Attributes part of the current interval to {@code kind}, and excludes it from the next {@link
+   * #spend}. Counts even while accounting is stopped.
    */
   public void spendWithin(LaneCounter kind, long tookNs) {
     totals.add(kind, tookNs);
@@ -89,9 +91,9 @@ public final class LaneLog {
   }
 
   /**
-   * A learner has measured something.
+   * Records a learner's measurement.
    *
-   * @param stretchNs by which its pace has put off the update that it is in
+   * @param stretchNs deliberate delay of the current update by its pace, which is not lateness
    */
   public void record(LearnerEffects.Measure measure, double value, long stretchNs) {
     switch (measure) {
@@ -101,7 +103,7 @@ public final class LaneLog {
         add(LaneCounter.STALENESS_SAMPLE_MILLIS, (long) (value * MILLIS));
       }
       case BATCH_LOSS -> {
-        // Curves show the loss on the validation part; that of a batch is noise beside it.
+        // Metrics use the validation loss; the loss of a single batch is too noisy.
       }
     }
   }
@@ -127,12 +129,15 @@ public final class LaneLog {
     totals.addAll(leaving);
   }
 
-  /** Takes off what a learner has brought along, and was counted where it was before. */
+  /**
+   * Subtracts the counts that an arriving learner brings, because its previous host has reported
+   * them.
+   */
   public void forget(LearnerCounters brought) {
     totals = totals.since(CounterTotals.none().addAll(brought));
   }
 
-  /** Time in which the lane worked. */
+  /** Returns the time in which the lane worked. */
   public long busyNs() {
     return totals.busyNs();
   }

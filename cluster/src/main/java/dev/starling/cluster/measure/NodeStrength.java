@@ -12,29 +12,31 @@ import java.util.Locale;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What a node has for learners, or for stages of a model.
+ * The capacity of a node, used to place learners and stages.
  *
- * @param memoryBytes that its JVM may take
- * @param operationsPerSecond on floats, in products of matrices on one thread
- * @param linkBytesPerSecond as its network card says; 0 where none does
+ * @param memoryBytes the JVM's maximum heap
+ * @param operationsPerSecond single-threaded float matrix multiplication throughput
+ * @param linkBytesPerSecond speed reported by the network interface; 0 if unknown
  */
 public record NodeStrength(
     long memoryBytes, double operationsPerSecond, double linkBytesPerSecond) {
-  /** Of a node that was not asked. */
+  /** The capacity of a node that has not been measured. */
   public static final NodeStrength UNKNOWN = new NodeStrength(0, 0, 0);
 
-  /** Two periods of the usual quota, so that a node with one does not seem to have a whole core. */
+  /**
+   * Two default CFS periods, so that a node with a CPU quota does not appear to have a whole core.
+   */
   private static final long MEASURING_NS = 200_000_000;
 
   private static final int SIDE = 128;
   private static final double BYTES_PER_MEGABIT = 125_000;
 
-  /** Of this JVM, reached at {@code host}; computes for a fifth of a second. */
+  /** Measures this JVM and the interface of {@code host}; computes for 0.2 s. */
   public static NodeStrength measure(String host, NanoClock clock) {
     return new NodeStrength(Runtime.getRuntime().maxMemory(), speed(clock), link(host));
   }
 
-  /** Such as "512 MB, 21.3 GFLOP/s, 1,000 Mbit/s". */
+  /** Returns a text such as "512 MB, 21.3 GFLOP/s, 1,000 Mbit/s". */
   public String text() {
     String link =
         linkBytesPerSecond > 0
@@ -53,7 +55,7 @@ public record NodeStrength(
       all.fill(1);
       MatrixView factor = new MatrixView().wrap(all, 0, SIDE, SIDE);
       MatrixView square = new MatrixView().wrap(all, SIDE * SIDE, SIDE, SIDE);
-      // The first one loads BLAS.
+      // Warm up: the first call loads BLAS.
       Kernels.multiply(factor, factor, square);
       long startNs = clock.nanoTime();
       long products = 0;
@@ -72,7 +74,7 @@ public record NodeStrength(
           card == null ? "0" : Files.readString(Path.of("/sys/class/net", card.getName(), "speed"));
       return Math.max(0, Long.parseLong(megabits.strip())) * BYTES_PER_MEGABIT;
     } catch (IOException | NumberFormatException untold) {
-      // The loopback, wireless and most virtual cards.
+      // Loopback, wireless and most virtual interfaces report no speed.
       return 0;
     }
   }

@@ -1,2 +1,5 @@
-/** What lanes count and measure: totals, and how well their learners do. */
+/**
+ * Measurements taken on a node: the counters of lanes, the consensus sample and the node's
+ * capacity.
+ */
 package dev.starling.cluster.measure;

@@ -62,8 +62,8 @@ import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
 
 /**
- * The ids of all control messages. An id is never given to another type, in no version: nodes of
- * two builds must not take one message for another.
+ * The Kryo ids of all control messages. An id must never be reused for another type, so that nodes
+ * of different builds cannot mistake one message for another.
  */
 public final class ClusterRegistrations implements KryoRegistrations {
 

@@ -8,20 +8,17 @@ import dev.starling.summary.NodeDeparture;
 import java.util.List;
 
 /**
- * How a cluster and its run stand.
+ * The status of a cluster and of its run.
  *
- * @param nodes that can be reached, or that take part in the run
- * @param lost nodes that went without leaving in good order and have not come back, none of {@code
- *     nodes}; for an hour after the cluster has given them up
- * @param runId empty when no run is under way
- * @param phase of the run
- * @param learners of the run
- * @param stalenessTarget of the run
- * @param progress the last one; empty before the first
- * @param departures of nodes during this run
- * @param outages of nodes during this run
- * @param seenBy empty when the coordinator of runs tells; else it does not answer, and this is the
- *     name of the node that tells whom it takes for members, and nothing of a run
+ * @param nodes nodes that are reachable or take part in the run
+ * @param lost nodes that were downed within the last hour and have not rejoined; disjoint from
+ *     {@code nodes}
+ * @param runId empty if no run is in progress
+ * @param progress the latest progress; empty before the first
+ * @param departures departures of nodes during the run
+ * @param outages media driver outages during the run
+ * @param seenBy empty if the coordinator answered; otherwise the name of the node that answered
+ *     with its own view of the membership, and without a run
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -44,14 +41,12 @@ public record ClusterStatus(
   }
 
   /**
-   * How a node stands.
+   * The status of one node.
    *
-   * @param name of the node
-   * @param address of its control plane
-   * @param isReachable whether the others can reach it
-   * @param state of its part in the run, or else in the cluster; empty without one
-   * @param silentSeconds since its last word, where that is longer ago than it should be; else 0
-   * @param report the last one; empty before the first
+   * @param address the address of its actor system
+   * @param state its state in the run, or else in the cluster; empty if it has none
+   * @param silentSeconds time since its last message if reports are overdue; otherwise 0
+   * @param report its latest report; empty before the first
    */
   public record NodeStatus(
       String name,
@@ -65,28 +60,28 @@ public record ClusterStatus(
       report = List.copyOf(report);
     }
 
-    /** Whether its report still tells how it stands. */
+    /** Returns whether the node's report is current. */
     public boolean answers() {
       return isReachable && silentSeconds == 0;
     }
 
-    /** Learners that lived there by its last report. */
+    /** Returns the number of learners in the node's latest report. */
     public int learners() {
       return report.stream().mapToInt(NodeReport::learners).sum();
     }
   }
 
-  /** Whether the coordinator of runs has told this. */
+  /** Returns whether the coordinator answered. */
   public boolean isOfCoordinator() {
     return seenBy.isEmpty();
   }
 
-  /** Learners on nodes that answer. */
+  /** Returns the number of learners on responsive nodes. */
   public int learnersLive() {
     return nodes.stream().filter(NodeStatus::answers).mapToInt(NodeStatus::learners).sum();
   }
 
-  /** Learners on nodes that do not answer: nobody knows how they stand. */
+  /** Returns the number of learners on unresponsive nodes, whose state is unknown. */
   public int learnersUnheard() {
     return nodes.stream().filter(node -> !node.answers()).mapToInt(NodeStatus::learners).sum();
   }

@@ -12,56 +12,52 @@ import dev.starling.measure.NodeReport;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
-/** What the coordinator of a run is told. */
+/** The coordinator's protocol. */
 public interface CoordinatorMessage extends ControlMessage {
 
   /**
-   * Start a run; refused while another one is under way.
+   * Starts a run; refused while another is in progress.
    *
-   * @param isSealed whether its frames are sealed where they leave a machine
+   * @param isSealed whether frames that leave a machine are encrypted and authenticated
    */
   record Submit(RunDescription run, boolean isSealed, ActorRef<RunEvent> submitter)
       implements CoordinatorMessage {}
 
   /**
-   * Tell {@code follower} of a run from now on, and no more whoever heard of it before; of the run
-   * that ended last, only how it ended.
+   * Makes {@code follower} the only receiver of a run's events. For the last finished run, only the
+   * final event is sent.
    *
-   * @param part of the run, from 0
+   * @param part the part of the run, from 0
    */
   record Follow(String runId, int part, ActorRef<RunEvent> follower)
       implements CoordinatorMessage {}
 
-  /** End the run early, with a result; an empty id means the run that is under way. */
+  /** Ends a run early, with a result; an empty id means the current run. */
   record EndRun(String runId) implements CoordinatorMessage {}
 
-  /** Let a node leave the cluster and end its process; an empty name means all of them. */
+  /** Makes a node leave the cluster and exit; an empty name means all nodes. */
   record StopNodes(String node) implements CoordinatorMessage {}
 
   /**
-   * There is another part of this cluster, or a node that looks for it.
+   * Announces another partition of this cluster, or a node that is looking for the cluster.
    *
    * @param from one of its nodes, as {@code HOST:PORT}
    */
   record Greet(String from) implements CoordinatorMessage {}
 
-  /** How do the cluster and its run stand? */
+  /** Requests the status of the cluster and its run. */
   record GetStatus(ActorRef<ClusterStatus> replyTo) implements CoordinatorMessage {}
 
-  /**
-   * A node has data of its own that fit the run; it waits to be told who of the learners are its.
-   *
-   * @param node its name
-   */
+  /** Reports a node's count of suitable local samples; the node then waits for its learners. */
   record NodeHolds(String runId, ActorRef<ReporterMessage> reporter, String node, int samples)
       implements CoordinatorMessage {}
 
   /**
-   * A node has loaded the data and can slot learners.
+   * Reports that a node has loaded the data and can host learners.
    *
-   * @param elapsedNs run time of the node, or -1 while its clocks stand
-   * @param strength measured where stages are placed, or slow nodes spared
-   * @param loads of the stages of its model; else empty
+   * @param elapsedNs the node's run time, or -1 if its clocks are not running
+   * @param strength measured only to place stages or to exclude slow nodes
+   * @param loads by stage; empty without pipeline parallelism
    */
   record NodePrepared(
       String runId,
@@ -72,44 +68,39 @@ public interface CoordinatorMessage extends ControlMessage {
       List<StageLoad> loads)
       implements CoordinatorMessage {}
 
-  /** What a node was told last to keep. */
+  /** Returns a node's stored backup to a new coordinator. */
   record Recalled(ActorRef<ReporterMessage> reporter, ReporterMessage.Remember kept)
       implements CoordinatorMessage {}
 
   /**
-   * A node cannot do its part.
+   * Reports that a node has failed.
    *
    * @param cause one line for other machines; never the raw message of an exception, unless the
    *     node was started with full errors
-   * @param isOfData whether it cannot read the data, or they do not fit
+   * @param isOfData whether the data are unreadable or unsuitable
    */
   record NodeFailed(
       String runId, ActorRef<ReporterMessage> reporter, String node, String cause, boolean isOfData)
       implements CoordinatorMessage {}
 
   /**
-   * A node stops its clocks, and then scores its learners.
+   * Reports the progress of a node's final evaluation.
    *
-   * @param scores taken so far, of two for each learner
+   * @param scores evaluations completed so far, out of two per learner
    */
   record Scoring(String runId, String node, int scores) implements CoordinatorMessage {}
 
-  /** A node's streams are open. */
+  /** Reports that a node's streams are open. */
   record NodeConnected(String runId, String node) implements CoordinatorMessage {}
 
   /**
-   * All learners of a node have made their updates, as far as it knows who lives there.
+   * Reports that all learners that a node knows it hosts have made their updates.
    *
-   * @param learners these and perhaps more, as {@link java.util.BitSet#toLongArray}
+   * @param learners a superset of those learners, as {@link java.util.BitSet#toLongArray}
    */
   record NodeFinished(String runId, String node, long[] learners) implements CoordinatorMessage {}
 
-  /**
-   * Learners that were lost or have moved go on at a node. Told again to a coordinator that
-   * follows.
-   *
-   * @param node its name
-   */
+  /** Reports that lost or migrated learners have resumed on a node. Repeated after a failover. */
   record Resumed(String runId, String node, List<ResumedLearner> learners)
       implements CoordinatorMessage {
     public Resumed {
@@ -117,13 +108,13 @@ public interface CoordinatorMessage extends ControlMessage {
     }
   }
 
-  /** A node's report. */
+  /** Carries a node's periodic report. */
   record Reported(NodeReport report) implements CoordinatorMessage {}
 
   /**
-   * A node's learners on the validation part.
+   * Carries the validation scores of a node's learners.
    *
-   * @param samples by which they were judged; 0 when not known
+   * @param samples number of samples evaluated; 0 if unknown
    * @param consensus moments of the node's models, which the coordinator merges over nodes
    */
   record Scored(
@@ -134,7 +125,7 @@ public interface CoordinatorMessage extends ControlMessage {
     }
   }
 
-  /** A node's learners at the end, when nothing of them changes any more. */
+  /** Carries a node's final report and scores. */
   record NodeEnded(
       NodeReport report,
       List<LearnerScore> validation,

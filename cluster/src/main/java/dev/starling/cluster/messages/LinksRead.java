@@ -4,8 +4,8 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.measure.LinkPart;
 
 /**
- * What a node knows of some links, read when the clocks of the run stand.
+ * One page of a node's link statistics, read after the clocks have stopped.
  *
- * @param part without any link where the node knows nothing of the run
+ * @param part empty if the node does not know the run
  */
 public record LinksRead(LinkPart part) implements ControlMessage {}

@@ -4,23 +4,24 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.kryo.StarlingKryoSerializer;
 
 /**
- * A part of a message that is too large to be sent whole. All parts of one come in order, or those
- * that are left make no message. Immutable by agreement: the bytes are not copied.
+ * A fragment of a message that is too large to send whole. Fragments must arrive in order, or the
+ * message is dropped. Immutable by convention: the bytes are not copied.
  *
- * @param message the same in all parts of one message, and in those of no other
- * @param index of the part, from 0
- * @param count of the parts
+ * @param message the id of the fragmented message
+ * @param index position of this fragment, from 0
+ * @param count number of fragments
  * @param bytes at most {@value #MAX_BYTES}
  */
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record MessagePart(long message, int index, int count, byte[] bytes)
     implements ControlMessage {
-  /** Well below {@code maximum-frame-size}, so that others find room between two parts. */
+  /**
+   * Well below {@code maximum-frame-size}, so that other messages can pass between two fragments.
+   */
   static final int MAX_BYTES = 1 << 20;
 
   private static final int MAX_COUNT = StarlingKryoSerializer.MAX_MESSAGE_BYTES / MAX_BYTES;
 
-  /** Refuses a part that belongs to no message. */
   public MessagePart {
     if (count < 1 || count > MAX_COUNT || index < 0 || index >= count) {
       throw new IllegalArgumentException(

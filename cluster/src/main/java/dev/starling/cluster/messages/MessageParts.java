@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends messages that grow with the learners of a run. Akka drops what exceeds its {@code
- * maximum-frame-size}, so what may do so goes in parts, which {@link WholeMessages} joins where
- * they arrive. Any thread may use it.
+ * Sends messages whose size grows with the number of learners. Akka drops a message above its
+ * {@code maximum-frame-size}, so large messages are fragmented, and {@link WholeMessages}
+ * reassembles them. Thread-safe.
  */
 public final class MessageParts {
-  /** Where no receiver is in another process. */
+  /** The sender for a run in which all receivers are in this process. */
   public static final MessageParts NONE = new MessageParts(message -> new byte[0]);
 
   /**
-   * In a run of so many learners no message is too large: each takes some 100 bytes. Messages of
-   * larger runs are written an extra time, to see how large they are.
+   * Up to this many learners, at about 100 bytes each, no message is too large. Messages of larger
+   * runs are serialized an extra time to find their size.
    */
   public static final int FEW_LEARNERS = 10_000;
 
@@ -38,26 +38,18 @@ public final class MessageParts {
     this.writer = writer;
   }
 
-  /** Of that system's messages. */
+  /** Returns a sender that uses the serializer of {@code system}. */
   public static MessageParts of(ActorSystem<?> system) {
     Serialization serialization = SerializationExtension.get(Adapter.toClassic(system));
     return new MessageParts(message -> serialization.serialize(message).get());
   }
 
-  /**
-   * Tells {@code receiver} something.
-   *
-   * @param learners of the run
-   */
+  /** Sends a message that belongs to a run of {@code learners} learners. */
   public <M extends ControlMessage> void tell(ActorRef<M> receiver, M message, int learners) {
     tell(List.of(receiver), message, learners);
   }
 
-  /**
-   * Tells all of {@code receivers} the same.
-   *
-   * @param learners of the run
-   */
+  /** Sends one message to several receivers, serializing it at most once to find its size. */
   public <M extends ControlMessage> void tell(
       Collection<ActorRef<M>> receivers, M message, int learners) {
     boolean mayBeLarge =
@@ -77,13 +69,13 @@ public final class MessageParts {
     return receiver.path().address().hasGlobalScope();
   }
 
-  /** The parts of a message; none of one that can go whole, or not at all. */
+  /** Returns the fragments of a message; none if it fits whole or cannot be serialized. */
   private List<MessagePart> cut(ControlMessage message) {
     byte[] bytes;
     try {
       bytes = writer.apply(message);
     } catch (IllegalArgumentException tooLarge) {
-      // Akka will find the same, and drop it.
+      // Akka will fail in the same way, and drop the message.
       LOG.error("Nobody elsewhere will hear this: {}", tooLarge.getMessage());
       return List.of();
     }

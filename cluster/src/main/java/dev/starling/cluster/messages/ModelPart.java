@@ -3,11 +3,11 @@ package dev.starling.cluster.messages;
 import dev.starling.actor.ControlMessage;
 
 /**
- * A part of a learner's θ, read when the clocks of its run stand: this is how models come to who
- * submitted the run, after it and beside the data plane. One with less than {@link #MAX_PARAMETERS}
- * is the last; one with none at all, from the start on, says that the learner is not there.
+ * A chunk of a learner's parameters θ. The submitter fetches models this way after the clocks have
+ * stopped, outside the data plane. A chunk shorter than {@link #MAX_PARAMETERS} is the last; an
+ * empty first chunk means that the learner is absent.
  *
- * @param from the first parameter in {@code values}
+ * @param from the index in θ of the first of {@code values}
  */
 public record ModelPart(int learner, int from, float[] values) implements ControlMessage {
   /** At 4 bytes each this leaves half of Akka's largest message free. */

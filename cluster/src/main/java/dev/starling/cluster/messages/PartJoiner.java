@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Joins the parts of messages, from any number of senders at once. What is incomplete is dropped
- * when a part is missing, when nothing more comes, and when there is too much of it. Used by one
- * thread.
+ * Reassembles fragmented messages from any number of senders. An incomplete message is dropped if a
+ * fragment is missing, if its sender falls silent, or if the buffer is full. Used by one thread.
  */
 final class PartJoiner {
   private final Map<Long, Begun> begun = new LinkedHashMap<>();
@@ -17,21 +16,19 @@ final class PartJoiner {
   private long heldBytes;
   private int dropped;
 
-  /**
-   * @param maxBytes of all messages that are incomplete
-   */
+  /** Creates a joiner that buffers at most {@code maxBytes} of incomplete messages. */
   PartJoiner(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
-  /** Takes a part; returns the bytes of its message when that is complete. */
+  /** Adds a fragment, and returns the message's bytes if it is now complete. */
   Optional<byte[]> add(MessagePart part) {
     if (part.index() == 0) {
       begun.putIfAbsent(part.message(), new Begun());
     }
     Begun message = begun.get(part.message());
     if (message == null) {
-      // It was dropped before.
+      // The message has already been dropped.
       return Optional.empty();
     }
     if (message.parts != part.index()) {
@@ -50,7 +47,7 @@ final class PartJoiner {
     return Optional.empty();
   }
 
-  /** Drops messages of which nothing has come since the last call. */
+  /** Drops the messages that have received no fragment since the last call. */
   void dropSilent() {
     for (Iterator<Begun> each = begun.values().iterator(); each.hasNext(); ) {
       Begun message = each.next();
@@ -63,12 +60,12 @@ final class PartJoiner {
     }
   }
 
-  /** Whether no message is incomplete. */
+  /** Returns whether no message is incomplete. */
   boolean isIdle() {
     return begun.isEmpty();
   }
 
-  /** Messages that were dropped so far. */
+  /** Returns the number of messages dropped so far. */
   int dropped() {
     return dropped;
   }
@@ -82,7 +79,7 @@ final class PartJoiner {
     heldBytes -= begun.remove(message).bytes.size();
   }
 
-  /** What has come of a message. */
+  /** An incomplete message. */
   private static final class Begun {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private int parts;

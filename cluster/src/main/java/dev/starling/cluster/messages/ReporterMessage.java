@@ -11,24 +11,22 @@ import dev.starling.measure.OwnVersions;
 import dev.starling.run.RunDescription;
 import java.util.List;
 
-/** What the coordinator of a run asks of each node, and what the nodes tell each other. */
+/** The reporter's protocol: commands from the coordinator, and messages between reporters. */
 public interface ReporterMessage extends ControlMessage {
 
   /**
-   * Load the run's data and be ready to slot learners; a node that has done so says so again, to
-   * this coordinator from now on.
+   * Loads the run's data and prepares to host learners. An already prepared node confirms again,
+   * and reports to this coordinator from then on.
    *
-   * @param secret that seals the run's frames, or none
+   * @param secret the key that encrypts the run's frames, or none
    */
   record Prepare(RunDescription run, RunSecret secret, ActorRef<CoordinatorMessage> coordinator)
       implements ReporterMessage {}
 
   /**
-   * Open the streams to all nodes, and know where the learners are. Sent again whenever that
-   * changes.
+   * Opens the streams to all nodes and sets the placement. Sent again after each change.
    *
-   * @param routes of the nodes
-   * @param homes for each learner the index of its node in {@code routes}, or -1
+   * @param homes per learner, the index of its node in {@code routes}, or -1
    */
   record Connect(String runId, List<Route> routes, int[] homes) implements ReporterMessage {
     public Connect {
@@ -37,10 +35,10 @@ public interface ReporterMessage extends ControlMessage {
   }
 
   /**
-   * Keep this for a coordinator that may have to follow.
+   * Stores a backup for coordinator failover.
    *
-   * @param record of the run; none when it is over
-   * @param isLast whether all nodes are to end after it
+   * @param record the backup; empty once the run is over
+   * @param isLast whether the cluster is to shut down after the run
    */
   record Remember(List<RunBackup> record, boolean isLast) implements ReporterMessage {
     public static final Remember NOTHING = new Remember(List.of(), false);
@@ -50,22 +48,22 @@ public interface ReporterMessage extends ControlMessage {
     }
   }
 
-  /** Give what was kept to a new coordinator. */
+  /** Requests the stored backup for a new coordinator. */
   record Recall(ActorRef<CoordinatorMessage> coordinator) implements ReporterMessage {}
 
   /**
-   * Start the clocks; a node whose clocks run already leaves them alone.
+   * Starts the clocks, unless they are already running.
    *
-   * @param elapsedNs for which those of the other nodes have run
+   * @param elapsedNs the current run time of the other nodes
    */
   record Begin(String runId, long elapsedNs) implements ReporterMessage {}
 
   /**
-   * Learners come, go and change their speed.
+   * Applies churn events.
    *
-   * @param changes in the order in which they happen
-   * @param live who is there then, as {@link java.util.BitSet#toLongArray}
-   * @param known who can be reached then, in the same form
+   * @param changes in time order
+   * @param live the live learners afterwards, as {@link java.util.BitSet#toLongArray}
+   * @param known the learners that peers believe to be live afterwards, in the same form
    */
   record Change(String runId, List<LearnerChange> changes, long[] live, long[] known)
       implements ReporterMessage {
@@ -74,30 +72,29 @@ public interface ReporterMessage extends ControlMessage {
     }
   }
 
-  /** Stop the clocks, let frames in flight drain, and send the scores. */
+  /** Stops the clocks, drains frames in flight, and requests the final scores. */
   record Stop(String runId) implements ReporterMessage {}
 
-  /** Tell {@code replyTo} θ of a learner of this node, from parameter {@code from} on. */
+  /** Requests a chunk of a local learner's parameters, starting at index {@code from}. */
   record ReadModel(String runId, int learner, int from, ActorRef<ModelPart> replyTo)
       implements ReporterMessage {}
 
-  /** Tell {@code replyTo} what the node knows of the links from {@code from} on. */
+  /** Requests a page of link statistics, starting at link {@code from}. */
   record ReadLinks(String runId, long from, ActorRef<LinksRead> replyTo)
       implements ReporterMessage {}
 
   /**
-   * Leave the cluster; the process ends.
+   * Makes the node leave the cluster and exit.
    *
-   * @param withAll whether all nodes do, so that nobody is left to take anything over
+   * @param withAll whether all nodes are leaving, so that nothing can be handed over
    */
   record Leave(boolean withAll) implements ReporterMessage {}
 
   /**
-   * From one reporter to another: how far the tracked learners of a node had come.
+   * Carries the own versions of a node's tracked learners to another reporter.
    *
-   * @param measuredFrom the row with which that node begins to measure, or would; -1 before the end
-   *     of its burn-in
-   * @param isOver whether it measures no more, since a learner has finished
+   * @param measuredFrom the sender's proposed or agreed first measured row; -1 during its burn-in
+   * @param isOver whether the sender has stopped measuring, because a learner has finished
    */
   record Recorded(
       String runId,
@@ -107,12 +104,10 @@ public interface ReporterMessage extends ControlMessage {
       OwnVersions own)
       implements ReporterMessage {}
 
-  /** From one reporter to another: how far the learners of a lane have come. */
+  /** Carries the progress of a lane's learners to another reporter. */
   record Advanced(String runId, OwnProgress progress) implements ReporterMessage {}
 
-  /**
-   * From one reporter to another: what the links from a node to learners elsewhere have carried.
-   */
+  /** Carries the traffic from a node to remote learners to another reporter. */
   record LinksCarried(String runId, ActorRef<ReporterMessage> from, LinkTotals totals)
       implements ReporterMessage {}
 }

@@ -14,26 +14,24 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a new coordinator needs to go on with a run whose clocks have started. Every node has a copy
- * and gives it to the new coordinator.
+ * The state from which a new coordinator takes over a running run. Every node stores a copy.
  *
- * @param sequence higher in each record of a run
- * @param secret that seals the run's frames, or none
- * @param submitter of the run, or who follows it instead
+ * @param sequence increases with each backup of a run
+ * @param secret the key that encrypts the run's frames, or none
+ * @param submitter the current receiver of the run's events
  * @param ending whether the clocks have been stopped
- * @param end why; of no meaning before
- * @param incarnations as which the learners are to be started next, where they are not there
- * @param lives as which they took their last slots
- * @param updates that they had made when they were last heard
- * @param accuracies of the learners when they were last scored; NaN of those who never were
- * @param scoredSeconds run time when that was
- * @param nodes that took part, by their addresses
- * @param homes for each learner the index of its node, or -1
- * @param names of these nodes
- * @param counted by each of these nodes, as it reported last
- * @param countedByGone by the nodes that have gone
- * @param membershipEvents who came and went
- * @param spared addresses of the nodes that get no learners
+ * @param end why they were stopped; meaningless unless {@code ending}
+ * @param incarnations per learner, the incarnation with which it is started next
+ * @param lives per learner, the incarnation with which it last took a slot
+ * @param updates per learner, the updates in its last report
+ * @param accuracies per learner, the accuracy at its last evaluation; NaN without one
+ * @param scoredSeconds per learner, the run time of that evaluation
+ * @param nodes addresses of the run's nodes
+ * @param homes per learner, the index of its node, or -1
+ * @param names node names, parallel to {@code nodes}
+ * @param counted last reported totals, parallel to {@code nodes}
+ * @param countedByGone totals of the departed nodes
+ * @param spared addresses of the slow nodes that get no learners
  */
 public record RunBackup(
     long sequence,
@@ -55,7 +53,6 @@ public record RunBackup(
     MembershipEvents membershipEvents,
     List<String> spared)
     implements ControlMessage {
-  /** Copies the lists. */
   public RunBackup {
     nodes = List.copyOf(nodes);
     names = List.copyOf(names);
@@ -63,7 +60,7 @@ public record RunBackup(
     counted = List.copyOf(counted);
   }
 
-  /** Indices of the nodes whose addresses are not among {@code there}. */
+  /** Returns the indexes of the nodes whose addresses are not in {@code there}. */
   public BitSet nodesBeside(Set<String> there) {
     BitSet absent = new BitSet();
     IntStream.range(0, nodes.size())
@@ -72,7 +69,7 @@ public record RunBackup(
     return absent;
   }
 
-  /** Learners that lived on one of these nodes, or nowhere. */
+  /** Returns the learners that were on one of {@code someNodes}, or on no node. */
   public IntStream learnersOnNoneBut(BitSet someNodes) {
     return IntStream.range(0, homes.length)
         .filter(learner -> homes[learner] < 0 || someNodes.get(homes[learner]));
@@ -91,11 +88,10 @@ public record RunBackup(
   }
 
   /**
-   * What is known of the learners that lived on the node of that index, without those that were to
-   * come by the plan of the run.
+   * Returns the last known state of a node's learners, except those that join by the churn plan.
    *
-   * @param isHandedOver whether they left it in good order
-   * @param atSeconds run time when they were given up; NaN when nobody here saw it
+   * @param isHandedOver whether they left the node gracefully
+   * @param atSeconds run time of the loss; NaN if this coordinator did not observe it
    */
   public List<LearnerLoss> losses(int node, boolean isHandedOver, double atSeconds) {
     BitSet liveAtFirst = run.churn().liveAtFirst(homes.length);
@@ -105,7 +101,7 @@ public record RunBackup(
         .toList();
   }
 
-  /** Learners that lived on the node of that index. */
+  /** Returns the learners that were on the node with this index. */
   public BitSet learnersOn(int node) {
     BitSet there = new BitSet();
     IntStream.range(0, homes.length).filter(learner -> homes[learner] == node).forEach(there::set);

@@ -6,12 +6,12 @@ import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
 
 /**
- * What the submitter of a run hears, or who follows it instead: at most one refusal, or progress
- * with who comes and goes, and an end.
+ * An event for the client of a run. The client receives either one refusal, or progress and
+ * membership events followed by a final event.
  */
 public sealed interface RunEvent extends ControlMessage {
 
-  /** Whether this is all that its listener is told. */
+  /** Returns whether no further event follows. */
   default boolean isLast() {
     return this instanceof Refused
         || this instanceof Unknown
@@ -24,7 +24,7 @@ public sealed interface RunEvent extends ControlMessage {
    * The run cannot start.
    *
    * @param cause one line
-   * @param isOfData whether a node cannot read the data, or they do not fit
+   * @param isOfData whether a node's data are unreadable or unsuitable
    */
   record Refused(String cause, boolean isOfData) implements RunEvent {
     public Refused(String cause) {
@@ -32,41 +32,41 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** First word to one who comes to follow a run that is under way. */
+  /** The first event for a client that attaches to a run in progress. */
   record Following(String runId) implements RunEvent {}
 
-  /** The run that somebody came to follow is neither under way nor the one that ended last. */
+  /** The requested run is neither in progress nor the last finished one. */
   record Unknown(String runId) implements RunEvent {}
 
-  /** The run goes on, and somebody else follows it from now on. */
+  /** The run continues, and another client receives its events. */
   record Superseded(String runId) implements RunEvent {}
 
   /** All learners have their slots and the clocks have started. */
   record Begun(int nodes, int learners) implements RunEvent {}
 
-  /** How the run stands. */
+  /** The current state of the run. */
   record Progressed(RunProgress progress) implements RunEvent {}
 
   /**
-   * The clocks stand, and the learners are scored.
+   * The clocks have stopped, and the final evaluation is in progress.
    *
-   * @param share of the scores that are taken, in [0, 1]
+   * @param share the completed fraction, in [0, 1]
    */
   record Scoring(double share) implements RunEvent {}
 
-  /** Somebody has come or gone in mid-run. */
+  /** A change of membership or placement. */
   sealed interface Attended extends RunEvent {
-    /** What happened, in one line. */
+    /** Describes the change in one line. */
     String text();
 
-    /** Run time when it did; NaN where the coordinator cannot know. */
+    /** Returns the run time of the change; NaN if unknown. */
     double atSeconds();
   }
 
-  /** A stage of the model has been given its node, or a slow node no learners. */
+  /** A stage has been assigned to a node, or a slow node has been excluded. */
   record Placed(String text, double atSeconds) implements Attended {}
 
-  /** A node has left, or was given up. */
+  /** A node has left or was downed. */
   record Departed(NodeDeparture node) implements Attended {
     @Override
     public String text() {
@@ -79,7 +79,7 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** The last learner of a node that has gone is live again. */
+  /** All learners of a departed node have recovered. */
   record Recovered(NodeDeparture node) implements Attended {
     @Override
     public String text() {
@@ -92,7 +92,7 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** The clocks of a node run that was not there at first. */
+  /** A node that joined during the run has started training. */
   record Arrived(NodeArrival node) implements Attended {
     @Override
     public String text() {
@@ -105,9 +105,9 @@ public sealed interface RunEvent extends ControlMessage {
     }
   }
 
-  /** The run has ended and here is what came of it. */
+  /** The run has ended with a result. */
   record Finished(RunResult result) implements RunEvent {}
 
-  /** The run broke off; {@code cause} is one line. */
+  /** The run has failed; {@code cause} is one line. */
   record Failed(String cause) implements RunEvent {}
 }

@@ -18,15 +18,14 @@ import java.util.Set;
 /**
  * The coordinator's result of a run. Scores are of each learner's own final model.
  *
- * @param end why it ended
- * @param seconds for which the clocks ran
- * @param progress the last one
- * @param window rates and staleness after the burn-in and before the first learner had finished
- * @param consensusRms of the models at the end
- * @param validation by ascending learner
- * @param test by ascending learner
- * @param nodes that took part to the end
- * @param homes for each learner the index of its node, or -1
+ * @param seconds run time
+ * @param progress the final progress
+ * @param window the steady-state part of the run
+ * @param consensusRms consensus distance of the final models
+ * @param validation validation scores by ascending learner id
+ * @param test test scores by ascending learner id
+ * @param nodes the nodes that remained at the end
+ * @param homes per learner, the index of its node, or -1
  * @param membershipEvents joins and departures before the end
  */
 public record RunResult(

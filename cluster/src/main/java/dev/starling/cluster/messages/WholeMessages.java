@@ -15,16 +15,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Lets an actor hear messages whole that {@link MessageParts} has sent in parts.
+ * Intercepts the fragments that {@link MessageParts} sends, and delivers reassembled messages to an
+ * actor.
  *
- * @param <M> what the actor is told
+ * @param <M> the actor's message type
  */
 public final class WholeMessages<M extends ControlMessage>
     extends BehaviorInterceptor<ControlMessage, M> {
-  /** Of the parts that one actor keeps: the largest results of two nodes. */
+  /** The reassembly buffer of one actor: enough for the largest results of two nodes. */
   private static final long MAX_HELD_BYTES = 2L * StarlingKryoSerializer.MAX_MESSAGE_BYTES;
 
-  /** A sender has gone of whose message nothing has come for so long, or for up to twice that. */
+  /** An incomplete message is dropped after one to two of these periods without a fragment. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final PartJoiner joiner = new PartJoiner(MAX_HELD_BYTES);
@@ -35,13 +36,13 @@ public final class WholeMessages<M extends ControlMessage>
     super(ControlMessage.class);
   }
 
-  /** The same actor, which also takes parts. */
+  /** Returns {@code actor} with reassembly. */
   public static <M extends ControlMessage> Behavior<M> joined(Behavior<M> actor) {
     return Behaviors.<ControlMessage, M>intercept(WholeMessages::new, actor).narrow();
   }
 
   @Override
-  @SuppressWarnings("unchecked") // Only parts come beside what the actor is told.
+  @SuppressWarnings("unchecked") // Any message other than a fragment or a tick is the actor's.
   public Behavior<M> aroundReceive(
       TypedActorContext<ControlMessage> context, ControlMessage message, ReceiveTarget<M> actor) {
     ActorContext<ControlMessage> here = context.asJava();
@@ -87,6 +88,6 @@ public final class WholeMessages<M extends ControlMessage>
     }
   }
 
-  /** Time to look for messages of senders that have gone. */
+  /** The tick at which messages of silent senders are dropped. */
   private record Tend() implements ControlMessage, NoSerializationVerificationNeeded {}
 }

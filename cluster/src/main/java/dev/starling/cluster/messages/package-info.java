@@ -1,9 +1,9 @@
 /**
- * What nodes, the coordinator of a run and its submitter tell each other: small records that Kryo
- * serializes, registered in {@link dev.starling.cluster.messages.ClusterRegistrations}.
+ * The control messages between nodes, coordinator and client: small records that Kryo serializes,
+ * registered in {@link dev.starling.cluster.messages.ClusterRegistrations}.
  *
- * <p>To the coordinator goes {@link dev.starling.cluster.messages.CoordinatorMessage}, to each
- * node's reporter {@link dev.starling.cluster.messages.ReporterMessage}, to the submitter {@link
- * dev.starling.cluster.messages.RunEvent}. Parameters never travel so.
+ * <p>The coordinator receives {@link dev.starling.cluster.messages.CoordinatorMessage}s, each
+ * node's reporter {@link dev.starling.cluster.messages.ReporterMessage}s, and the client {@link
+ * dev.starling.cluster.messages.RunEvent}s. Gossip never travels this way.
  */
 package dev.starling.cluster.messages;

@@ -8,11 +8,11 @@ import dev.starling.data.ShareableText;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
-/** Says what went wrong in one line, for people. */
+/** Formats an exception as one line for users. */
 final class ErrorLine {
   private ErrorLine() {}
 
-  /** Whether the data are to blame, which cannot be read or do not fit. */
+  /** Returns whether the failure is caused by unreadable or unsuitable data. */
   static boolean isOfData(Throwable fault) {
     return unwrapped(fault) instanceof DataException;
   }

@@ -18,7 +18,9 @@ final class ErrorReports {
   private final AtomicInteger count = new AtomicInteger();
 
   /**
-   * @param redacts false if whoever submits runs may read everything that the node can read
+   * Creates the reports of one node.
+   *
+   * @param redacts false if submitters may read everything that the node can read
    */
   ErrorReports(String node, boolean redacts, Logger log) {
     this.node = node;

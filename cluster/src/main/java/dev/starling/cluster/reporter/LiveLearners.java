@@ -5,26 +5,23 @@ import dev.starling.cluster.messages.ReporterMessage;
 import java.util.BitSet;
 
 /**
- * Which learners of a run are there, on whichever node, and which have made their updates on this
- * one. Used by the node's reporter.
+ * Tracks the live learners of the whole run, and the finished learners of this node. Used by the
+ * node's reporter.
  */
 final class LiveLearners {
   private final BitSet finished = new BitSet();
   private BitSet live;
 
-  /**
-   * @param liveAtFirst who is there at first
-   */
   LiveLearners(BitSet liveAtFirst) {
     live = liveAtFirst;
   }
 
-  /** Who is there now; not to be changed. */
+  /** Returns the live learners; the caller must not modify the set. */
   BitSet live() {
     return live;
   }
 
-  /** Learners come and go, and have to be through anew. */
+  /** Applies churn events; a learner that joins or leaves is no longer finished. */
   void apply(ReporterMessage.Change change) {
     live = BitSet.valueOf(change.live());
     finished.and(live);
@@ -35,7 +32,7 @@ final class LiveLearners {
     }
   }
 
-  /** A learner goes on here; it may have been through before, and have come with fewer updates. */
+  /** Marks a recovered learner as unfinished, since it may have returned with fewer updates. */
   void onResumed(int learner) {
     finished.clear(learner);
   }
@@ -44,7 +41,7 @@ final class LiveLearners {
     finished.set(learner);
   }
 
-  /** Whether some learners live here and all of these are through. */
+  /** Returns whether this node hosts learners and all of them have finished. */
   boolean areFinished(NodeContext node) {
     BitSet unfinished = node.hosted(live);
     boolean isEmpty = unfinished.isEmpty();
@@ -52,12 +49,12 @@ final class LiveLearners {
     return !isEmpty && unfinished.isEmpty();
   }
 
-  /** Whether as many are through as live here. */
+  /** Returns whether at least as many learners have finished as this node hosts. */
   boolean hasAsManyAsLiveHere(NodeContext node) {
     return finished.cardinality() >= node.hosted(live).cardinality();
   }
 
-  /** Those that are through, as {@link BitSet#toLongArray}. */
+  /** Returns the finished learners as {@link BitSet#toLongArray}. */
   long[] finished() {
     return finished.toLongArray();
   }

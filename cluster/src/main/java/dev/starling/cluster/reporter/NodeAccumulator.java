@@ -18,8 +18,8 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Adds up a node's lanes, and decides when the burn-in of the staleness is over, by the λ achieved
- * so far.
+ * Sums the snapshots of a node's lanes into a {@link NodeReport}, and decides from the achieved
+ * gossip rate when the staleness burn-in is over.
  */
 final class NodeAccumulator {
   private static final double NANOS = 1e9;
@@ -33,9 +33,6 @@ final class NodeAccumulator {
   private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
   private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
 
-  /**
-   * @param start on which the nodes of the run agree
-   */
   NodeAccumulator(String node, PreparedRun run, MeasuringStart<?> start) {
     this.node = node;
     this.run = run;
@@ -43,10 +40,9 @@ final class NodeAccumulator {
   }
 
   /**
-   * The clocks of this node start.
+   * Starts the run time of the reports at {@code atNs}.
    *
-   * @param atNs when they do, as reports shall have it
-   * @param from counts from there
+   * @param from counts the outages since then
    */
   void begin(long atNs, RunOutages from) {
     startNs = atNs;
@@ -54,10 +50,10 @@ final class NodeAccumulator {
   }
 
   /**
-   * To be called once the clocks have started.
+   * Returns a report; call only after {@link #begin}.
    *
-   * @param clocksRun whether the clocks still run, so that the burn-in may end
-   * @param memory that the run has taken, if measured
+   * @param clocksRun whether the clocks are still running, so that the burn-in may end
+   * @param memory memory taken by the run, if measured
    */
   NodeReport report(List<LaneSnapshot> lanes, long atNs, boolean clocksRun, NodeMemory memory) {
     CounterTotals totals = CounterTotals.none();
@@ -107,7 +103,7 @@ final class NodeAccumulator {
         lanes.stream().mapToDouble(LaneSnapshot::busyShare).toArray());
   }
 
-  /** Once every node that has something to measure is through with its burn-in. */
+  /** Starts measuring once all nodes have agreed on the first row. */
   void beginMeasuringWhenAgreed() {
     if (!burnInOver && start.agreed() != MeasuringStart.OPEN) {
       run.grid().measureFrom(start.agreed());

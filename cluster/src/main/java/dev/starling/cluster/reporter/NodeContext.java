@@ -20,15 +20,15 @@ import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The parts of a node that its reporter works with.
+ * The parts of a node that its reporter uses.
  *
- * @param name of the node, unique in the cluster
- * @param data where it finds data
- * @param redactsErrors whether the messages of exceptions stay in the node's own log
- * @param inputLogs whose inputs the lanes log
- * @param membership who came and went, as this node has it
- * @param leave takes the node out of the cluster, which goes on; it returns at once
- * @param end ends the node with its cluster; it returns at once
+ * @param name the node's name, unique in the cluster
+ * @param data locates the node's data
+ * @param redactsErrors whether exception messages stay in the node's own log
+ * @param inputLogs selects the learners whose inputs are recorded
+ * @param membership cluster membership as this node observes it
+ * @param leave makes this node leave a cluster that continues; does not block
+ * @param end shuts this node down together with its cluster; does not block
  */
 public record NodeContext(
     String name,
@@ -46,14 +46,14 @@ public record NodeContext(
   /** A node's own index in its data plane. */
   static final int LOCAL = 0;
 
-  /** Those of {@code learners} that live on this node. */
+  /** Returns those of {@code learners} that this node hosts. */
   BitSet hosted(BitSet learners) {
     BitSet hosted = new BitSet();
     learners.stream().filter(id -> directory.nodeOf(id) == LOCAL).forEach(hosted::set);
     return hosted;
   }
 
-  /** Opens the streams to all nodes of a run and publishes where its learners live; blocks. */
+  /** Opens the streams to all nodes of a run and publishes its placement; blocks. */
   boolean openRoutes(ReporterMessage.Connect connect) {
     plane.setRoutes(connect.routes());
     int[] indices = connect.routes().stream().mapToInt(plane::addRoute).toArray();
@@ -66,7 +66,7 @@ public record NodeContext(
   }
 
   /**
-   * The learners of this node as they stand, on {@code part} of the data.
+   * Evaluates the current models of this node's learners on {@code part}.
    *
    * @param onScored called on a lane after each learner
    */
@@ -74,7 +74,7 @@ public record NodeContext(
     return onEachLane(lane -> lane.score(part, onScored)).thenApply(ScoredModels::merge);
   }
 
-  /** Asks every lane the same; the answers are in the order of the lanes. */
+  /** Applies {@code question} to every lane, and collects the answers in lane order. */
   <T> CompletionStage<List<T>> onEachLane(Function<Lane, CompletionStage<T>> question) {
     CompletionStage<List<T>> answers = CompletableFuture.completedFuture(new ArrayList<>());
     for (Lane lane : lanes.all()) {

@@ -34,10 +34,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Does on the lanes of one node what the coordinator of the run asks, and tells it how they stand.
- * It asks the lanes and waits for no answer; what takes long (loading data, opening streams) runs
- * on the blocking dispatcher. Each answer carries the run that it was asked for, and is dropped
- * when that run is over: a lane that answers late must not speak of the next one.
+ * The actor that executes the coordinator's commands on one node's lanes, and reports their state.
+ * It never blocks: lanes answer asynchronously, and slow work (loading data, opening streams) runs
+ * on the blocking dispatcher. Each answer carries its run id and is dropped once that run is over,
+ * so that a late answer is not applied to the next run.
  */
 public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   public static final ServiceKey<ReporterMessage> KEY =
@@ -72,7 +72,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private boolean running;
   private int connections;
 
-  /** What was said at the end of the run, for a coordinator that asks again; null before. */
+  /** The final message of the run, kept for a coordinator that asks again; null before the end. */
   private CoordinatorMessage.NodeEnded end;
 
   private NodeReporter(
@@ -164,7 +164,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     return this;
   }
 
-  /** Of a run that asks what each node has of its own. */
+  /** Counts the node's local samples, from which the coordinator assigns learners. */
   private void countOwn() {
     RunDescription counted = asked;
     tasks.whenDone(
@@ -183,7 +183,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     resumed = new ReturnNotices(tasks.runId(), node.name());
     node.directory().reset(run.description().learners());
     boolean hasOtherHosts = hasOtherHosts();
-    // What the learners of a former run took is free by then.
+    // Measure after the lanes have freed the learners of the previous run.
     tasks.whenDone(
         node.onEachLane(lane -> lane.prepare(opened))
             .thenApplyAsync(
@@ -207,7 +207,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void tellPrepared() {
     if (readiness == null) {
-      // It is told when that is measured.
+      // The message is sent when the measurement completes.
       return;
     }
     long elapsedNs = running ? node.clock().nanoTime() - startNs : NOT_RUNNING;
@@ -235,7 +235,9 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         });
   }
 
-  /** Streams to a node that has gone meanwhile are not waited for: a later word replaces this. */
+  /**
+   * Polls until the streams are open. A later Connect supersedes the wait, as after a departure.
+   */
   private void awaitConnection(int connection, List<Route> routes) {
     if (connection != connections) {
       return;
@@ -255,7 +257,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     startNs = node.clock().nanoTime() - elapsedNs;
     running = true;
     tally.begin(startNs, new RunOutages(node.name(), node.plane()));
-    // A run that was resumed is measured from there.
+    // A resumed run is measured from the point of resumption.
     run.beginMeasuring(startNs + (long) (run.description().checkpoints().fromSeconds() * NANOS));
     expect(learners.live());
     node.lanes().all().forEach(Lane::begin);
@@ -276,7 +278,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         lanes -> lanes.forEach(each -> exchange.tellProgress(each, node.clock().nanoTime())));
   }
 
-  /** Rows wait for all learners that are there, and join the pairs whose holders live here. */
+  /** Makes grid rows wait for all live learners, and cover the holders on this node. */
   private void expect(BitSet expected) {
     if (running) {
       run.grid().expect(expected, node.hosted(expected));
@@ -293,7 +295,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     tasks.whenDone(
         node.onEachLane(lane -> lane.change(change.changes(), known)),
         done -> {
-          // Not earlier: a row that was recorded without those that come would stay open.
+          // Not earlier: a row recorded without the joining learners would never complete.
           expect(expected);
           tellIfFinished();
         });
@@ -341,7 +343,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         .begin(!isFinished);
   }
 
-  /** What may be large: it grows with the learners. */
+  /** Sends a message whose size grows with the number of learners. */
   private void tellCoordinator(CoordinatorMessage message) {
     parts.tell(coordinator, message, asked.learners());
   }
@@ -407,7 +409,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     return this;
   }
 
-  /** The reporters of all nodes; this one among them. */
+  /** The reporters of all nodes, including this one. */
   private record Reporters(Set<ActorRef<ReporterMessage>> all)
       implements ReporterMessage, NoSerializationVerificationNeeded {}
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sends the scores of a node's learners and the state of its lanes to the coordinator, once per
- * interval, while a run goes on. Used by the node's reporter.
+ * Sends a node's scores and report to the coordinator once per interval while a run is in progress.
+ * Used by the node's reporter.
  */
 final class PeriodicReports {
   private final NodeContext node;
@@ -22,9 +22,6 @@ final class PeriodicReports {
   private boolean scoring;
   private boolean isOver;
 
-  /**
-   * @param coordinator is told
-   */
   PeriodicReports(
       NodeContext node,
       RunTasks tasks,
@@ -38,10 +35,10 @@ final class PeriodicReports {
     this.coordinator = coordinator;
   }
 
-  /** Scores and reports, once per interval. */
+  /** Evaluates and reports; call once per interval. */
   void next() {
     if (scoring) {
-      // A round that takes longer than the interval must not leave the coordinator without a word.
+      // Keep reporting while an evaluation takes longer than the interval.
       report();
       return;
     }
@@ -49,7 +46,7 @@ final class PeriodicReports {
     tasks.whenDone(node.score(run.assembly().curvePart(), () -> {}), this::onScores);
   }
 
-  /** The clocks have stopped: what was asked for before is not told any more. */
+  /** Discards the answers that are still outstanding when the clocks stop. */
   void end() {
     isOver = true;
   }

@@ -8,15 +8,16 @@ import dev.starling.run.RunDescription;
 import java.util.List;
 
 /**
- * What a node finds out about itself before it has learners.
+ * The measurements that a node takes before it hosts learners.
  *
- * @param loads by stage; empty where the model is not cut
+ * @param loads by stage; empty without pipeline parallelism
  */
 record Readiness(NodeMemory memory, NodeStrength strength, List<StageLoad> loads) {
   /**
-   * Blocks.
+   * Measures the node; blocks.
    *
-   * @param hasOtherHosts whether some node is on another machine; those of one are equally fast
+   * @param hasOtherHosts whether any node is on another machine; nodes on one machine are equally
+   *     fast
    */
   static Readiness measure(RunAssembly assembly, NodeContext node, boolean hasOtherHosts) {
     RunDescription run = assembly.description();

@@ -9,8 +9,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Tells the coordinator which learners that were lost or moved go on at this node. A new
- * coordinator is told again, as it may not have heard it. Used by the node's reporter.
+ * Notifies the coordinator of learners that have recovered on this node, and repeats the notices
+ * after a failover. Used by the node's reporter.
  */
 final class ReturnNotices {
   private final String runId;
@@ -30,7 +30,7 @@ final class ReturnNotices {
     coordinator.tell(new CoordinatorMessage.Resumed(runId, node, List.of(back)));
   }
 
-  /** The latest of them, as many as a coordinator keeps. */
+  /** Sends the latest notices again, as many as a coordinator logs. */
   void tell(ActorRef<CoordinatorMessage> coordinator) {
     if (!latest.isEmpty()) {
       coordinator.tell(new CoordinatorMessage.Resumed(runId, node, List.copyOf(latest)));

@@ -15,16 +15,16 @@ final class RunOutages {
   private final int countBefore;
   private final long nsBefore;
 
-  /** From now on. */
+  /** Starts counting now. */
   RunOutages(String node, DataPlane plane) {
     this.node = node;
     this.plane = plane;
-    // One that goes on is counted with this run.
+    // An outage in progress counts for this run.
     countBefore = plane.outages() - (plane.isDown() ? 1 : 0);
     nsBefore = plane.outageNs();
   }
 
-  /** Up to now, with one that goes on. */
+  /** Returns the outages so far, including one in progress. */
   NodeOutages soFar() {
     double seconds = (plane.outageNs() - nsBefore) / NANOS;
     return new NodeOutages(node, plane.outages() - countBefore, seconds);

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The end of a run on one node: the clocks stop, frames in flight drain, learners that are not
- * through are saved, and all are scored as they stand. Used by the node's reporter.
+ * Ends a run on one node: stops the clocks, drains frames in flight, checkpoints unfinished
+ * learners, and evaluates all models. Used by the node's reporter.
  */
 final class RunShutdown {
   private static final Duration TELL_SCORED = Duration.ofSeconds(1);
@@ -37,9 +37,11 @@ final class RunShutdown {
   private final Consumer<CoordinatorMessage.NodeEnded> next;
 
   /**
-   * @param memoryBefore what the node took when no learner was there
-   * @param coordinator is told how far the scores are
-   * @param next what is done with the end, as the reporter
+   * Creates the shutdown.
+   *
+   * @param memoryBefore the node's memory use before it had learners
+   * @param coordinator receives the progress of the evaluation
+   * @param next receives the result, on the reporter's thread
    */
   RunShutdown(
       NodeContext node,
@@ -62,12 +64,12 @@ final class RunShutdown {
   }
 
   /**
-   * Stops the clocks and goes on from there.
+   * Starts the sequence.
    *
-   * @param isToBeSaved whether the run may be resumed from here
+   * @param isToBeSaved whether to write checkpoints, so that the run can be resumed
    */
   void begin(boolean isToBeSaved) {
-    // From here on: a lane with many learners does not even stop at once.
+    // Report progress from the start: a lane with many learners takes time even to stop.
     tasks.every(
         TELL_SCORED,
         () ->
@@ -75,8 +77,8 @@ final class RunShutdown {
                 new CoordinatorMessage.Scoring(tasks.runId(), node.name(), scores.get())));
     tasks.whenDone(
         node.onEachLane(Lane::stopClocks),
-        // Who answers now looks at its stream once more before it answers again, when no lane of
-        // this node sends.
+        // Discard the first answer, so that each lane polls its stream once more after all lanes
+        // have stopped sending.
         stopped ->
             tasks.whenDone(node.onEachLane(Lane::quietNs), asked -> awaitQuiet(isToBeSaved)));
   }
@@ -125,6 +127,6 @@ final class RunShutdown {
         });
   }
 
-  /** The lanes as their clocks stood still, and what the node took. */
+  /** The lanes' final snapshots, and the node's memory use. */
   private record Stopped(List<LaneSnapshot> lanes, NodeMemory memory) {}
 }

@@ -9,9 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Follow-up work of a node's reporter: what it does after its lanes have answered, or after some
- * time. Each task runs as the reporter, and is dropped when another run has been prepared by then,
- * so that a late answer is not taken for one about the next run.
+ * Schedules the reporter's continuations: work to do after lanes have answered, or after a delay.
+ * Each task runs on the reporter's thread, and is dropped if another run has been prepared by then.
  */
 final class RunTasks {
   private final ActorContext<ReporterMessage> context;
@@ -20,7 +19,9 @@ final class RunTasks {
   private String runId = "";
 
   /**
-   * @param onFault what is done, as the reporter, when something waited for has failed
+   * Creates the scheduler.
+   *
+   * @param onFault called on the reporter's thread when an awaited stage fails
    */
   RunTasks(
       ActorContext<ReporterMessage> context,
@@ -31,23 +32,23 @@ final class RunTasks {
     this.onFault = onFault;
   }
 
-  /** Empty before the first run. */
+  /** Returns the current run id; empty before the first run. */
   String runId() {
     return runId;
   }
 
-  /** From now on that run is meant; tasks of the one before are dropped. */
+  /** Switches to another run, and drops the tasks of the previous one. */
   void reset(String nextRunId) {
     cancelTimed();
     runId = nextRunId;
   }
 
-  /** Nothing that waits for its time is done any more. */
+  /** Cancels all delayed and periodic tasks. */
   void cancelTimed() {
     timers.cancelAll();
   }
 
-  /** Does it when the stage is through. */
+  /** Runs {@code next} when {@code stage} completes. */
   <T> void whenDone(CompletionStage<T> stage, Consumer<T> next) {
     String asked = runId;
     context.pipeToSelf(
@@ -58,23 +59,23 @@ final class RunTasks {
                 : new OfRun(asked, () -> onFault.accept(fault)));
   }
 
-  /** Does it once. */
+  /** Runs {@code next} once, after a delay. */
   void later(Runnable next, Duration delay) {
     timers.startSingleTimer(new OfRun(runId, next), delay);
   }
 
-  /** Does it again and again until {@link #cancelTimed}. */
+  /** Runs {@code task} periodically until {@link #cancelTimed}. */
   void every(Duration interval, Runnable task) {
     timers.startTimerWithFixedDelay(new OfRun(runId, task), interval);
   }
 
-  /** Does it in the reporter's turn; for other threads. */
+  /** Returns an executor with which other threads run tasks on the reporter's thread. */
   Consumer<Runnable> asReporter() {
     String asked = runId;
     return task -> context.getSelf().tell(new OfRun(asked, task));
   }
 
-  /** Does it now if that run is meant. */
+  /** Runs {@code task} now if {@code ofRun} is the current run. */
   void ifOf(String ofRun, Runnable task) {
     if (ofRun.equals(runId)) {
       task.run();

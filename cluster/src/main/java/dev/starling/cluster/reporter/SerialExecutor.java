@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Runs tasks on another executor, one at a time and in the order in which they were given, also
- * after one has failed. A task may block for as long as a media driver does not answer, and the
- * latest news of where learners live must take effect last. For one thread.
+ * Runs tasks on another executor one at a time and in submission order, even after a failure. A
+ * task may block while a media driver is unresponsive, and the latest placement must take effect
+ * last. Tasks are submitted by one thread.
  */
 final class SerialExecutor {
   private final Executor executor;

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the reporters of all nodes tell each other during a run, to measure the exact staleness and
- * the share of lost pushes. A node alone tells nothing. Used by the reporter.
+ * The messages between reporters with which a run measures exact staleness and the loss on each
+ * link. A single node sends none. Used by the reporter.
  */
 final class StalenessExchange {
   private static final Duration MOST_INTERVAL = Duration.ofMillis(250);
   private static final Duration LEAST_INTERVAL = Duration.ofMillis(20);
 
-  /** A row waits for so many messages of another node before it is dropped. */
+  /** Number of messages from another node for which a row waits before it is dropped. */
   private static final int TIMES_HEARD = 4;
 
   private final ActorRef<ReporterMessage> self;
@@ -40,7 +40,7 @@ final class StalenessExchange {
     this.parts = parts;
   }
 
-  /** The next run is this one; returns what adds its lanes up. */
+  /** Resets the exchange for a new run, and returns the run's accumulator. */
   NodeAccumulator prepare(PreparedRun next, String node) {
     run = next;
     heard.clear();
@@ -49,21 +49,21 @@ final class StalenessExchange {
     return tally;
   }
 
-  /** These are the reporters of all nodes. */
+  /** Sets the reporters of all nodes. */
   void meet(Set<ActorRef<ReporterMessage>> reporters) {
     others = new HashSet<>(reporters);
     others.remove(self);
     start.retain(others);
   }
 
-  /** Time between two messages with rows, once the grid is there. */
+  /** Returns the interval between two messages with rows; requires the grid. */
   Duration interval() {
     Duration wanted = Duration.ofNanos(run.grid().timeoutNs() / TIMES_HEARD);
     Duration most = wanted.compareTo(MOST_INTERVAL) < 0 ? wanted : MOST_INTERVAL;
     return most.compareTo(LEAST_INTERVAL) < 0 ? LEAST_INTERVAL : most;
   }
 
-  /** Tells the other nodes what has been recorded here since the last time. */
+  /** Sends the versions recorded since the last call to the other nodes. */
   void tellVersions() {
     if (others.isEmpty()) {
       return;
@@ -79,20 +79,20 @@ final class StalenessExchange {
     }
   }
 
-  /** Tells the other nodes how far the learners of a lane are. */
+  /** Sends the progress of a lane's learners to the other nodes. */
   void tellProgress(OwnProgress progress, long nowNs) {
     run.limits().hear(progress, nowNs);
     tell(new ReporterMessage.Advanced(run.description().id(), progress));
   }
 
-  /** Learners of another node are so far. */
+  /** Records the progress of another node's learners. */
   void hear(ReporterMessage.Advanced advanced, long nowNs) {
     if (run != null) {
       run.limits().hear(advanced.progress(), nowNs);
     }
   }
 
-  /** Tells the other nodes what has been sent to learners that are not {@code hosted} here. */
+  /** Sends the other nodes the traffic to learners that are not {@code hosted} here. */
   void tellLinks(BitSet hosted) {
     if (!others.isEmpty()) {
       LinkTotals totals = run.links().totals(hosted);
@@ -100,7 +100,10 @@ final class StalenessExchange {
     }
   }
 
-  /** Another node has recorded rows: first of all it may be the last to say when to begin. */
+  /**
+   * Records another node's rows, after its proposal, which may complete the agreement on the first
+   * row.
+   */
   void hear(ReporterMessage.Recorded recorded) {
     if (run == null || run.grid() == null) {
       return;
@@ -113,7 +116,7 @@ final class StalenessExchange {
     }
   }
 
-  /** Another node's links have carried more. */
+  /** Records the traffic on another node's links. */
   void hear(ReporterMessage.LinksCarried carried) {
     if (run != null) {
       LinkTotals before = heard.put(carried.from(), carried.totals());
@@ -121,7 +124,7 @@ final class StalenessExchange {
     }
   }
 
-  /** Answers from what is there; to be asked when the clocks stand. */
+  /** Answers a request for links; meant for after the clocks have stopped. */
   void answer(ReporterMessage.ReadLinks read) {
     boolean isKnown =
         run != null && run.grid() != null && run.description().id().equals(read.runId());

@@ -1,7 +1,7 @@
 /**
- * What each node does in a run: it has its lanes do what the coordinator asks, and reports to it.
+ * A node's side of a run: executes the coordinator's commands on the lanes, and reports back.
  *
- * <p>{@link dev.starling.cluster.reporter.NodeReporter} is the actor; the other classes each do a
- * part of its work.
+ * <p>{@link dev.starling.cluster.reporter.NodeReporter} is the actor; the other classes are its
+ * parts.
  */
 package dev.starling.cluster.reporter;

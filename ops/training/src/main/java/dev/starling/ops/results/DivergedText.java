@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Says which learners have diverged, and where: "3 of 16 (4, 7 on node a:1; 9 on node b:1)". */
+/** Lists diverged learners by node: "3 of 16 (4, 7 on node a:1; 9 on node b:1)". */
 final class DivergedText {
   private static final int NAMED_MAX = 12;
 

@@ -4,27 +4,25 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 
 /**
- * What the seed has decided in a run in real time, as hashes over all learners. Two runs of one
- * seed have the same, however many nodes they ran on and however fast. They stand at the end of
- * {@code versions.txt}.
+ * Hashes of the seeded random draws of a real-time run, written at the end of {@code versions.txt}.
+ * Runs with the same seed have equal hashes, whatever their speed and number of nodes.
  *
- * @param partitions of the samples of each learner
- * @param batches of the samples in each learner's first batches
- * @param peers of those whom each learner turned to first
- * @param partitionsGap why there is no hash of partitions; empty when there is
- * @param drawsGap why there are none of batches and peers; empty when there are
+ * @param partitions hash of each learner's partition
+ * @param batches hash of each learner's first batches
+ * @param peers hash of each learner's first peers
+ * @param partitionsGap why the partition hash is invalid; empty if it is valid
+ * @param drawsGap why the batch and peer hashes are invalid; empty if they are valid
  */
 public record DrawHashes(
     long partitions, long batches, long peers, String partitionsGap, String drawsGap) {
 
   /**
-   * Of a run that has ended.
+   * Returns the hashes of a finished run.
    *
-   * @param totals of the learners that were there at the end
-   * @param present how many these were
-   * @param learners of the run
-   * @param haveMoved whether a learner lives as another than it began, which changes its draws but
-   *     not its partition
+   * @param present learners present at the end
+   * @param learners learners configured
+   * @param haveMoved whether any learner has a new incarnation, which changes its draws but not its
+   *     partition
    */
   static DrawHashes of(CounterTotals totals, int present, int learners, boolean haveMoved) {
     String absent = present == learners ? "" : "not all learners were there at the end";
@@ -38,7 +36,7 @@ public record DrawHashes(
         isComplete ? "" : gap.isEmpty() ? "not every learner drew as many as are compared" : gap);
   }
 
-  /** For {@code versions.txt}: two or three lines, each with its end. */
+  /** Returns two or three terminated lines for {@code versions.txt}. */
   String lines() {
     String first =
         partitionsGap.isEmpty()

@@ -17,16 +17,15 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * Writes what says what the numbers of {@code model.npy} mean: {@code model.json}, and {@code
- * model.onnx} or the file of the library whose model it is.
+ * Writes the files that accompany {@code model.npy}: its metadata in {@code model.json}, and an
+ * export as {@code model.onnx} or in the format of the model's library.
  */
 public record ModelFiles(RunDirectory directory, ModelDescription model) {
-  /** Writes what the numbers mean. */
   void writeJson() {
     directory.write(directory.modelDescription(), ModelJson.write(model));
   }
 
-  /** Writes the model for other programs, or says why there is none. */
+  /** Exports the model for other programs, or prints why it cannot be exported. */
   public void writeForOthers(PrintStream people) {
     if (!Files.isRegularFile(directory.model())) {
       return;
@@ -42,7 +41,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
     }
   }
 
-  /** Whether the model is a library's, which reads a file of its own. */
+  /** Exports the model in its library's format; returns false if it has no library. */
   private boolean writeForLibrary() {
     try (Model made =
         specToExport().create(model.data().features(), model.data().target().classes().size(), 1)) {

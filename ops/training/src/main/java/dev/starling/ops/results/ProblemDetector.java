@@ -14,22 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds out whether the models of a run are of any use, and where they are not, what is likely
- * behind it. Used by one thread.
+ * Detects unusable models in a finished run, and diagnoses the likely cause. Used by one thread.
  *
  * @see Problem
  */
 public final class ProblemDetector {
-  /** A loss that lost less of itself in the second half of a run falls no longer. */
+  /** The smallest relative fall of the loss in the second half of a run that counts as progress. */
   private static final double STILL_FALLING = 0.02;
 
-  /** After fewer updates nothing can be said but that there were few. */
+  /** With fewer updates, the only safe diagnosis is that there were too few. */
   private static final int FEW_UPDATES = 50;
 
-  /** So much above the loss of a model that has learnt nothing, and steps led away from it. */
+  /** A loss above this multiple of an uninformed model's loss means that training made it worse. */
   private static final double LED_AWAY = 1.05;
 
-  /** By so much, as a share of the samples or of their variance, SGD on all data is better. */
+  /** The margin, in accuracy or R², by which a baseline must beat the trivial predictor. */
   private static final double CLEARLY = 0.02;
 
   private static final String SMALLER_STEPS =
@@ -52,12 +51,10 @@ public final class ProblemDetector {
   }
 
   /**
-   * Judges a run by its figures.
+   * Returns the problems of a run; null if there are none.
    *
-   * @param summary with all that was measured
-   * @param rows of its curves
-   * @param evaluationSet its test part
-   * @return null when there is nothing wrong
+   * @param summary complete except for its problems
+   * @param evaluationSet the test set
    */
   public static List<Problem> judge(
       RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
@@ -141,9 +138,10 @@ public final class ProblemDetector {
   }
 
   /**
-   * The causes in the order in which one excludes the next.
+   * Diagnoses a model that is no better than the trivial predictor. Each cause, in order, excludes
+   * the later ones.
    *
-   * @param worstAlone whether the median learner is of use
+   * @param worstAlone whether the median learner does beat the trivial predictor
    */
   private Problem useless(String what, boolean worstAlone) {
     if (summary.run().isInterrupted()) {
@@ -195,13 +193,13 @@ public final class ProblemDetector {
         "another --step-size, another --model, and a look at which column is the target");
   }
 
-  /** Whether SGD on all data has learnt something; false where that was not tried. */
+  /** Returns whether the centralised baseline was computed and beats the trivial predictor. */
   private boolean isPooledBetter() {
     BaselineSummary bounds = summary.bounds();
     return bounds != null && bounds.centralised() != null && hasLearnt(bounds.centralised());
   }
 
-  /** Whether neither SGD on all data nor learners alone have learnt anything. */
+  /** Returns whether both baselines were computed and neither beats the trivial predictor. */
   private boolean isGuessedByAll() {
     BaselineSummary bounds = summary.bounds();
     return bounds != null
@@ -211,9 +209,7 @@ public final class ProblemDetector {
         && !hasLearnt(bounds.isolated().median());
   }
 
-  /**
-   * @param bound its score on the test part
-   */
+  /** Returns whether a baseline's test score clearly beats the trivial predictor. */
   private boolean hasLearnt(double bound) {
     return summary.bounds().areAccuracies(summary.accuracy())
         ? summary.classes() != null && bound > summary.classes().largestShare() + CLEARLY
@@ -225,7 +221,7 @@ public final class ProblemDetector {
         && summary.loss().median() > LED_AWAY * evaluationSet.lossOfNothing();
   }
 
-  /** By the median loss on the validation part, half way and at the end. */
+  /** Compares the median validation loss halfway through the run with that at its end. */
   private boolean isStillLearning() {
     List<MetricsRow> scored = rows.stream().filter(row -> row.loss() != null).toList();
     if (scored.size() < 2) {

@@ -9,18 +9,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * All that a report is made of. Immutable.
+ * The data from which a report is rendered. Immutable.
  *
- * @param summary the result
- * @param metrics the rows of the run, under the name that its curves carry
- * @param others further runs to compare with, such as one with a constant step; may be empty
- * @param split the partition of the training data; null when there is none to show
- * @param learners one row per learner, in the order of ids; may be empty
+ * @param metrics the run's rows, with their legend label
+ * @param others further runs to compare with; may be empty
+ * @param split the partition of the training data; null if unknown
+ * @param learners one row per learner, by ascending id; may be empty
  * @param config the resolved configuration, as text
  * @param versions versions of Starling, Java and the libraries, as text
- * @param command the command line that repeats the run; null when there is none
- * @param staleness what its pictures are drawn from; null when there is nothing to show
- * @param dataNotes what was guessed of the data and done to them, a line each; may be empty
+ * @param command the command line that repeats the run; null if there is none
+ * @param staleness data for the staleness plots; null if there are none
+ * @param dataNotes one line per inference or preprocessing step applied to the data; may be empty
  */
 public record ReportInput(
     RunSummary summary,
@@ -33,7 +32,7 @@ public record ReportInput(
     String command,
     StalenessDetail staleness,
     List<String> dataNotes) {
-  /** Without pictures of staleness beside its curves, of data that were taken as they are. */
+  /** Creates an input without staleness plots and data notes. */
   public ReportInput(
       RunSummary summary,
       MetricsSeries metrics,
@@ -46,7 +45,6 @@ public record ReportInput(
     this(summary, metrics, others, split, learners, config, versions, command, null, List.of());
   }
 
-  /** Copies the lists. */
   public ReportInput {
     Objects.requireNonNull(summary, "summary");
     Objects.requireNonNull(metrics, "metrics");

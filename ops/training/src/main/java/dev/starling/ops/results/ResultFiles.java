@@ -19,8 +19,8 @@ import java.nio.file.Files;
 import java.util.ServiceLoader;
 
 /**
- * Writes the files of a run and prints its summary. Numbers come first, as soon as they are known,
- * and pictures last. Used by one thread.
+ * Writes the result files of a run and prints its summary. Numbers are written as soon as they are
+ * known, and plots last. Used by one thread.
  */
 public final class ResultFiles {
 
@@ -32,7 +32,7 @@ public final class ResultFiles {
   private final ModelFiles model;
   private final RunEvaluator judge;
 
-  /** Null for a learner alone. */
+  /** Null for a single learner. */
   private final StalenessDetail detail;
 
   private RunSummary summary;
@@ -55,7 +55,7 @@ public final class ResultFiles {
     detail = StalenessDetail.of(outcome.measured());
   }
 
-  /** Writes all that is known as soon as the clocks stand. */
+  /** Writes the results that are known once the clocks have stopped. */
   public void writeNumbers() {
     directory.write(directory.config(), request.config().render());
     directory.write(directory.split(), split.text() + "\n");
@@ -68,15 +68,18 @@ public final class ResultFiles {
   }
 
   /**
-   * Writes the summary, in place of one that knew less.
+   * Writes or replaces {@code summary.json}.
    *
-   * @param bounds null as long as they are not known
+   * @param bounds the baselines; null until they have been computed
    */
   public void writeSummary(Baselines bounds) {
     summary = new SummaryJsonWriter(request, directory, outcome, metrics, judge).write(bounds);
   }
 
-  /** Prints the summary; what is wrong with the run comes first, and wherever people look. */
+  /**
+   * Prints the summary. Problems come first, and are repeated on standard error if they could be
+   * missed.
+   */
   public void print(Console console, PrintStream text) {
     if (request.json()) {
       console.result().print(SummaryJson.write(summary));
@@ -137,9 +140,9 @@ public final class ResultFiles {
   }
 
   /**
-   * Takes back the directory of a run that ended before there was anything to tell.
+   * Deletes the directory of a run that failed before it had results.
    *
-   * @param reason why; it also takes up why the directory had to stay
+   * @param reason the failure; an error while deleting is added to it as suppressed
    */
   public static void discard(RunDirectory directory, Throwable reason) {
     try {

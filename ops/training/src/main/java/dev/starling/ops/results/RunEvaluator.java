@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * Says what the models of a run are worth: holds their scores against the test part, which this
- * process has whatever node they were trained on. Used by one thread.
+ * Adds the summary sections that need the test set, which this process has wherever the models were
+ * trained. Used by one thread.
  */
 public final class RunEvaluator {
   private static final int MAX_SEEN = 2_000;
@@ -40,26 +40,24 @@ public final class RunEvaluator {
   private ClassesSummary classes;
   private FitSummary fit;
 
-  /**
-   * @param data is kept
-   */
+  /** Creates the evaluator, which keeps a reference to {@code data}. */
   public RunEvaluator(RunDescription run, DataSplit data) {
     this.run = run;
-    // Now, for a file that the name speaks of may change while learners train.
+    // Parse now, because a model file may change during training.
     kind = Models.parse(run.model());
     this.data = DataFingerprint.of(data, !run.data().placement().isLocal());
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
   }
 
-  /** By which the data of the run are known again. */
+  /** Returns the fingerprint of the run's data. */
   String data() {
     return data;
   }
 
-  /** Looks at the model that stands for all, once that is written: at its classes, and its fit. */
+  /** Evaluates the saved model for the sections {@code classes} and {@code fit}. */
   public void look(RunDirectory directory, Outcome outcome) {
-    // Without a sound learner it is one that an earlier part of the run has left, if any.
+    // If all learners diverged, any saved model is from an earlier part of the run.
     boolean isOfThisRun =
         outcome.measured().validation().stream().anyMatch(each -> !each.quarantined());
     if (isOfThisRun && Files.isRegularFile(directory.model())) {
@@ -71,7 +69,7 @@ public final class RunEvaluator {
     }
   }
 
-  /** Some samples of the training part, from all over it. */
+  /** Returns an evenly spaced sample of the training set. */
   private EvaluationSet seen(DataSet part) {
     int most = Math.min(part.size(), MAX_SEEN);
     int[] rows = new int[most];
@@ -79,16 +77,12 @@ public final class RunEvaluator {
     return new EvaluationSet(part.subset(rows), evaluationSet.target());
   }
 
-  /** The model that stands for all; empty as long as it is not known, and where there is none. */
+  /** Returns the path of the saved model; empty before {@link #look}, or if there is none. */
   Optional<Path> model() {
     return model;
   }
 
-  /**
-   * Adds what follows from the scores of all learners.
-   *
-   * @param rows of the run's curves
-   */
+  /** Returns the summary with the sections that need the test set, and with its problems. */
   RunSummary judge(RunSummary measured, Outcome outcome, List<MetricsRow> rows) {
     String target = evaluationSet.target().name();
     RunSummaryBuilder judged =

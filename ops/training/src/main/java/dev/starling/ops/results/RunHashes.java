@@ -10,11 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tells whether two runs in virtual time are the same. They stand at the end of {@code
- * versions.txt}.
+ * The hashes that identify a simulation, written at the end of {@code versions.txt}.
  *
- * @param trace of times, peers and versions; equal on every machine
- * @param parameters of all models at the end; equal for one BLAS kernel
+ * @param trace hash of times, peers and versions; equal on every machine
+ * @param parameters hash of all final models; equal for one BLAS kernel
  */
 public record RunHashes(long trace, long parameters) {
   private static final Pattern LINES =
@@ -24,7 +23,7 @@ public record RunHashes(long trace, long parameters) {
     return new RunHashes(outcome.traceHash(), outcome.parameterHash());
   }
 
-  /** Those of a run that is over; empty when it has none, as a run in real time. */
+  /** Reads the hashes of a finished run; empty for a real-time run. */
   public static Optional<RunHashes> read(RunDirectory directory) {
     try {
       Matcher lines = LINES.matcher(Files.readString(directory.versions()));
@@ -37,12 +36,12 @@ public record RunHashes(long trace, long parameters) {
     }
   }
 
-  /** For {@code versions.txt}: two lines, each with its end. */
+  /** Returns two terminated lines for {@code versions.txt}. */
   String lines() {
     return "trace-hash " + hex(trace) + "\nparameter-hash " + hex(parameters) + "\n";
   }
 
-  /** For people, in one line without its end. */
+  /** Returns one line for display, without a newline. */
   String text() {
     return "trace " + hex(trace) + "  parameters " + hex(parameters);
   }

@@ -9,21 +9,19 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * How the training data are divided among learners, kept without the data themselves.
+ * A description of how the training data are partitioned among learners; holds no samples.
  *
- * @param text a table for people, without a line end
- * @param shown the same in lines of a terminal
- * @param table samples per learner and class; in one column when the targets are numbers; null when
- *     nodes train on data of their own, of which nothing is known here
- * @param notes what was guessed of the data and done to them, a line each
+ * @param text a table for display, without a final newline
+ * @param shown the same table, fitted to the terminal's width
+ * @param table samples per learner and class, or one column for regression; null if nodes train on
+ *     their own data
+ * @param notes one line per inference or preprocessing step applied to the data
  */
 public record Split(String text, String shown, SplitTable table, List<String> notes) {
   private static final String UNKNOWN =
       "known to the nodes alone, each of which divides its own data";
 
-  /**
-   * @param columns of a terminal
-   */
+  /** Describes the partitions for a terminal of {@code columns} characters. */
   public static Split of(RunAssembly assembly, int columns) {
     if (assembly.description().data().placement().isLocal()) {
       return new Split(UNKNOWN, UNKNOWN, null, assembly.data().notes());

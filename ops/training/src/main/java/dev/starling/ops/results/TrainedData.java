@@ -10,29 +10,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Knows the data of a run again, by a line of its {@code versions.txt}. The seed draws other rows
- * to be held out once a file has more or fewer of them. Stateless.
+ * Detects that a run's data have changed, by a fingerprint in its {@code versions.txt}. This
+ * matters because the same seed holds out different rows once the number of rows changes.
  */
 public final class TrainedData {
   private static final String KEY = "data ";
 
   private TrainedData() {}
 
-  /** The line, with its end. */
+  /** Returns the terminated line for {@code versions.txt}. */
   static String line(String print) {
     return KEY + inOneLine(print) + "\n";
   }
 
-  /** Names of classes may have line ends. */
+  /** Replaces line breaks, which class names may contain. */
   private static String inOneLine(String print) {
     return print.replaceAll("\\R", " ");
   }
 
   /**
-   * Compares the data that are there now with those that were.
+   * Returns a warning if the data differ from those of the run.
    *
-   * @param versions the file of the run; without it, or without the line, nothing is known
-   * @return what has changed, for people; empty when nothing has
+   * @param versions the run's {@code versions.txt}; without the file or the line there is no
+   *     warning
    */
   public static Optional<String> change(Path versions, DataSplit now) {
     if (!Files.isRegularFile(versions)) {

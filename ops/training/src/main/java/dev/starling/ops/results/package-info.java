@@ -1,2 +1,4 @@
-/** What a run leaves: its summary, its curves, its hashes, and the files in its directory. */
+/**
+ * Writes the results of a finished run: {@code summary.json}, hashes, model metadata and exports.
+ */
 package dev.starling.ops.results;
