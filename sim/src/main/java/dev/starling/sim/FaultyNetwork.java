@@ -38,7 +38,7 @@ final class FaultyNetwork implements AutoCloseable {
   private final boolean lends;
 
   private final LentPush lent = new LentPush();
-  private final NetworkAccumulator tally = new NetworkAccumulator();
+  private final NetworkAccumulator counts = new NetworkAccumulator();
 
   /**
    * Creates the network.
@@ -117,13 +117,13 @@ final class FaultyNetwork implements AutoCloseable {
     linkTurns.clear(source);
     Link.Sending cutOff = links[source].abandonNext();
     while (cutOff != null) {
-      tally.framesAbsent += abandon(cutOff);
+      counts.framesAbsent += abandon(cutOff);
       cutOff = links[source].abandonNext();
     }
   }
 
   NetworkCounters counters() {
-    return tally.counters(flights.inTheAir());
+    return counts.counters(flights.inTheAir());
   }
 
   @Override
@@ -135,8 +135,8 @@ final class FaultyNetwork implements AutoCloseable {
   private void lend(VirtualSlot source, VirtualSlot target, long nowNs) {
     Learner learner = source.learner();
     lent.aim(learner, target.id());
-    tally.sent++;
-    tally.bytes += cut.uncutPushBytes(learner.parameters().length());
+    counts.sent++;
+    counts.bytes += cut.uncutPushBytes(learner.parameters().length());
     noteFrame(lent, 0, nowNs);
     if (target.onFrame(lent, nowNs)) {
       noteFrame(lent, 1, nowNs);
@@ -144,7 +144,7 @@ final class FaultyNetwork implements AutoCloseable {
       frame.live(peerMessage.push(learner, target.id()), learner.versions(), learner.parameters());
       hand(target, 1, nowNs);
     }
-    tally.settle(true);
+    counts.settle(true);
     source.onSent(Offer.SENT, nowNs);
   }
 
@@ -154,11 +154,11 @@ final class FaultyNetwork implements AutoCloseable {
     int frames = cut.frames(peerMessage);
     boolean loses = fate.losesPush();
     boolean doubles = !loses && fate.duplicatesPush();
-    tally.sent++;
-    tally.duplicated += doubles ? 1 : 0;
+    counts.sent++;
+    counts.duplicated += doubles ? 1 : 0;
     if (loses) {
-      tally.lost++;
-      tally.framesFaulty += frames;
+      counts.lost++;
+      counts.framesFaulty += frames;
     }
     if (links.length > 0) {
       MessageInFlight first = loses ? null : take(frames, live, captured);
@@ -169,7 +169,7 @@ final class FaultyNetwork implements AutoCloseable {
           nowNs);
       return;
     }
-    tally.bytes += cut.bytes(peerMessage);
+    counts.bytes += cut.bytes(peerMessage);
     for (int copies = loses ? 0 : doubles ? 2 : 1; copies > 0; copies--) {
       if (instant) {
         deliverLive(frames, live, captured, from, fate, nowNs);
@@ -196,12 +196,12 @@ final class FaultyNetwork implements AutoCloseable {
     }
     for (int i = 0; i < frames; i++) {
       if (fate.losesFrame(peerMessage.source, peerMessage.target, nowNs)) {
-        tally.framesFaulty++;
+        counts.framesFaulty++;
       } else {
         reached |= hand(target, i, nowNs);
       }
     }
-    tally.settle(reached);
+    counts.settle(reached);
   }
 
   private MessageInFlight take(int frames, VersionVector live, long[] captured) {
@@ -214,7 +214,7 @@ final class FaultyNetwork implements AutoCloseable {
     int parameters = flight.message.endParameter - flight.message.firstParameter;
     if (parameters > 0) {
       flight.capture(from, flight.message.firstParameter, parameters);
-      tally.copiedBytes += (long) parameters * Float.BYTES;
+      counts.copiedBytes += (long) parameters * Float.BYTES;
     }
     if (faults[flight.message.source].keepsFramesTogether()) {
       arrivals.add(nowNs + flight.latencyNs, flight, 0, frames);
@@ -228,7 +228,7 @@ final class FaultyNetwork implements AutoCloseable {
   private void emit(MessageInFlight flight, int index, long nowNs) {
     PushFaults fate = faults[flight.message.source];
     if (fate.losesFrame(flight.message.source, flight.message.target, nowNs)) {
-      tally.framesFaulty++;
+      counts.framesFaulty++;
       account(flight, 1);
     } else {
       arrivals.add(nowNs + flight.latencyNs + fate.delayNs(), flight, index, index + 1);
@@ -246,7 +246,7 @@ final class FaultyNetwork implements AutoCloseable {
 
   private boolean hand(VirtualSlot target, int index, long nowNs) {
     if (target.isAway()) {
-      tally.framesAbsent++;
+      counts.framesAbsent++;
       return false;
     }
     noteFrame(frame.at(index), index, nowNs);
@@ -255,7 +255,7 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   private void noteFrame(FrameView delivered, int index, long nowNs) {
-    tally.framesDelivered++;
+    counts.framesDelivered++;
     trace.add(nowNs ^ (long) delivered.target() << Integer.SIZE);
     trace.add(delivered.pushSequence() ^ (long) delivered.source() << Integer.SIZE ^ index);
   }
@@ -263,7 +263,7 @@ final class FaultyNetwork implements AutoCloseable {
   private void account(MessageInFlight flight, int frames) {
     flight.framesPending -= frames;
     if (flight.framesPending == 0) {
-      tally.settle(flight.delivered);
+      counts.settle(flight.delivered);
       flights.giveBack(flight);
     }
   }
@@ -282,7 +282,7 @@ final class FaultyNetwork implements AutoCloseable {
     Link.Sending sending = link.current();
     int index = sending.nextFrame;
     if (!isFitToLeave(source.learner(), sending, index)) {
-      tally.framesWithheld += abandon(link.abandonNext());
+      counts.framesWithheld += abandon(link.abandonNext());
       if (!link.isIdle()) {
         beginFrame(source, nowNs);
       }
@@ -315,7 +315,7 @@ final class FaultyNetwork implements AutoCloseable {
     if (flight != null && carriesParameters(flight.message, index)) {
       int length = cut.length(flight.message, index);
       flight.capture(sending.parameters, cut.offset(flight.message, index), length);
-      tally.copiedBytes += (long) length * Float.BYTES;
+      counts.copiedBytes += (long) length * Float.BYTES;
     }
   }
 
@@ -323,7 +323,7 @@ final class FaultyNetwork implements AutoCloseable {
     Link link = links[id];
     Link.Sending sending = link.current();
     int index = sending.nextFrame;
-    tally.bytes += cut.bytes(sending.message, index);
+    counts.bytes += cut.bytes(sending.message, index);
     if (sending.first != null) {
       emit(sending.first, index, nowNs);
     }

@@ -19,7 +19,7 @@ final class LentPush implements FrameView {
   private int target;
   private long sequence;
   private long sourceVersion;
-  private double trim;
+  private double capacityIntegral;
 
   /** Wraps the push that {@code learner} has just requested. */
   void aim(Learner learner, int to) {
@@ -28,7 +28,7 @@ final class LentPush implements FrameView {
     target = to;
     sequence = learner.pushSequence();
     sourceVersion = versions.own();
-    trim = learner.capacityIntegral();
+    capacityIntegral = learner.capacityIntegral();
     parameters.wrap(learner.parameters(), 0, learner.parameters().length());
   }
 
@@ -64,7 +64,7 @@ final class LentPush implements FrameView {
 
   @Override
   public double capacityIntegral() {
-    return trim;
+    return capacityIntegral;
   }
 
   @Override

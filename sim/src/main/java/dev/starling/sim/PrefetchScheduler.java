@@ -51,11 +51,11 @@ final class PrefetchScheduler {
       seenUntilNs = nowNs + spanNs;
       int found = wakes.dueUntil(seenUntilNs, slots);
       spanNs += found < WANTED ? spanNs / PARTS + 1 : -spanNs / PARTS;
-      readAhead(found);
+      prefetch(found);
     }
   }
 
-  private void readAhead(int found) {
+  private void prefetch(int found) {
     int steps = 0;
     int ticks = 0;
     for (int i = 0; i < found; i++) {
@@ -76,14 +76,14 @@ final class PrefetchScheduler {
   /** Puts the live learners among {@code ids} into {@link #learners}, and returns their number. */
   private int gather(int[] ids, int count) {
     int there = 0;
-    long peeked = 0;
+    long touched = 0;
     for (int i = 0; i < count; i++) {
       if (ids[i] >= 0 && !learnerSlots[ids[i]].isAway()) {
-        peeked += learnerSlots[ids[i]].prefetch();
+        touched += learnerSlots[ids[i]].prefetch();
         learners[there++] = learnerSlots[ids[i]].learner();
       }
     }
-    sum += peeked;
+    sum += touched;
     return there;
   }
 }

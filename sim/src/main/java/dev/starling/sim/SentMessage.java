@@ -13,7 +13,7 @@ final class SentMessage {
   int target;
   long sequence;
   long sourceVersion;
-  double trim;
+  double capacityIntegral;
 
   /** Null for no head. */
   FrameKind headKind;
@@ -33,7 +33,7 @@ final class SentMessage {
     target = to;
     sequence = learner.pushSequence();
     sourceVersion = learner.versions().own();
-    trim = learner.capacityIntegral();
+    capacityIntegral = learner.capacityIntegral();
     headKind = null;
     versionsKind = FrameKind.PUSH_VERSIONS;
     parametersKind = FrameKind.PUSH_PARAMETERS;
@@ -48,7 +48,7 @@ final class SentMessage {
     target = message.target();
     sequence = message.sequence();
     sourceVersion = message.sourceVersion();
-    trim = message.capacityIntegral();
+    capacityIntegral = message.capacityIntegral();
     headKind = message.headKind();
     value = message.value();
     versionsKind = message.versions() == null ? null : message.versionsKind();
@@ -63,7 +63,7 @@ final class SentMessage {
     target = other.target;
     sequence = other.sequence;
     sourceVersion = other.sourceVersion;
-    trim = other.trim;
+    capacityIntegral = other.capacityIntegral;
     headKind = other.headKind;
     value = other.value;
     versionsKind = other.versionsKind;

@@ -49,7 +49,7 @@ public final class VirtualCluster implements AutoCloseable {
   private final FaultyNetwork network;
   private final LinkLog links;
   private final ArrayDeque<VirtualSlot> senders = new ArrayDeque<>();
-  private final LearnerPresence roster = new LearnerPresence();
+  private final LearnerPresence presence = new LearnerPresence();
 
   /** Null if no machine ever pauses. */
   private final Bursts bursts;
@@ -82,7 +82,7 @@ public final class VirtualCluster implements AutoCloseable {
     wakes = new DeadlineQueue(CLOCKS * learners);
     bursts = options.bursts().hasPauses() ? options.bursts() : null;
     slots = new VirtualSlot[learners];
-    all = new VirtualSlots(slots, roster);
+    all = new VirtualSlots(slots, presence);
     for (int id = 0; id < learners; id++) {
       slots[id] =
           new VirtualSlot(
@@ -96,10 +96,10 @@ public final class VirtualCluster implements AutoCloseable {
     prefetcher = new PrefetchScheduler(slots, wakes, options.network().isInstant());
     Churn churn = new Churn(options.churn(), learners, seed);
     checkpoints = new Checkpoints(options.churn().checkpointSeconds(), learners, seed);
-    membership = new VirtualMembership(this, slots, source, churn, checkpoints, roster);
+    membership = new VirtualMembership(this, slots, source, churn, checkpoints, presence);
     try {
       membership.placeFirst();
-      Learner any = slots[roster.live().nextSetBit(0)].learner();
+      Learner any = slots[presence.live().nextSetBit(0)].learner();
       FrameCut cut =
           new FrameCut(
               any.versions().count(), longestMessage(), options.network().frameParameters());
@@ -212,22 +212,22 @@ public final class VirtualCluster implements AutoCloseable {
 
   /** Returns the live learners; the caller must not modify the set. */
   public BitSet live() {
-    return roster.live();
+    return presence.live();
   }
 
   /** Returns the number of joins and departures so far. */
   public long churned() {
-    return roster.changes();
+    return presence.changes();
   }
 
   /** Returns the number of live learners in a state. */
   public int count(LearnerState state) {
-    return roster.count(state);
+    return presence.count(state);
   }
 
   /** Returns the time for which learners have been live, summed over learners. */
   public double learnerSeconds() {
-    return roster.learnerSeconds(nowNs);
+    return presence.learnerSeconds(nowNs);
   }
 
   /** Returns the sum of all learners' counters, including departed learners. */
@@ -367,12 +367,12 @@ public final class VirtualCluster implements AutoCloseable {
   }
 
   void noteState(LearnerState before, LearnerState now) {
-    roster.leave(before);
-    roster.enter(now);
+    presence.leave(before);
+    presence.enter(now);
   }
 
   private boolean isHalted() {
-    return haltWhenFinished && roster.allFinished();
+    return haltWhenFinished && presence.allFinished();
   }
 
   private void saveCheckpoints() {

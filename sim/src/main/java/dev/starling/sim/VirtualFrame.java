@@ -93,7 +93,7 @@ final class VirtualFrame implements FrameView {
 
   @Override
   public double capacityIntegral() {
-    return peerMessage.trim;
+    return peerMessage.capacityIntegral;
   }
 
   @Override

@@ -16,7 +16,7 @@ final class VirtualMembership {
   private final LearnerSource source;
   private final Churn churn;
   private final Checkpoints checkpoints;
-  private final LearnerPresence roster;
+  private final LearnerPresence presence;
   private LearnerCounters departed;
   private ChurnSummary counters = ChurnSummary.NONE;
 
@@ -26,13 +26,13 @@ final class VirtualMembership {
       LearnerSource source,
       Churn churn,
       Checkpoints checkpoints,
-      LearnerPresence roster) {
+      LearnerPresence presence) {
     this.cluster = cluster;
     this.slots = slots;
     this.source = source;
     this.churn = churn;
     this.checkpoints = checkpoints;
-    this.roster = roster;
+    this.presence = presence;
   }
 
   /** Returns the time of the next churn event or notice. */
@@ -61,14 +61,14 @@ final class VirtualMembership {
     if (first.isEmpty()) {
       throw new IllegalArgumentException("churn must leave at least one learner at the start");
     }
-    roster.begin(first);
+    presence.begin(first);
     first.stream().forEach(this::learnerSlot);
   }
 
   /** Tells a learner which peers are live, unless all are. */
   void tellWhoIsThere(VirtualSlot slot) {
-    if (roster.known().cardinality() < slots.length) {
-      slot.onPeersChanged(roster.known(), cluster.nowNs());
+    if (presence.known().cardinality() < slots.length) {
+      slot.onPeersChanged(presence.known(), cluster.nowNs());
     }
   }
 
@@ -99,16 +99,16 @@ final class VirtualMembership {
 
   private void learnerSlot(int id) {
     Learner fresh = source.newLearner(id, slots[id].incarnation());
-    slots[id].sitDown(fresh);
-    roster.enter(fresh.state());
+    slots[id].occupy(fresh);
+    presence.enter(fresh.state());
   }
 
   private void join(int id, long nowNs) {
-    if (roster.live().get(id)) {
+    if (presence.live().get(id)) {
       return;
     }
     boolean comesBack = slots[id].incarnation() > 0;
-    boolean findsAModel = roster.anyPushes();
+    boolean findsAModel = presence.anyPushes();
     change(id, true, nowNs);
     learnerSlot(id);
     tellWhoIsThere(slots[id]);
@@ -138,28 +138,28 @@ final class VirtualMembership {
   }
 
   private boolean depart(int id, long nowNs) {
-    if (!roster.live().get(id)) {
+    if (!presence.live().get(id)) {
       return false;
     }
     change(id, false, nowNs);
     cluster.silence(id);
-    LearnerCounters counted = slots[id].getUp(nowNs);
+    LearnerCounters counted = slots[id].vacate(nowNs);
     departed = departed == null ? counted : departed.plus(counted);
     counters = counters.withDeparture();
-    roster.leave(LearnerState.STOPPED);
+    presence.leave(LearnerState.STOPPED);
     return true;
   }
 
   private void change(int id, boolean isThere, long nowNs) {
-    roster.change(id, isThere, nowNs);
+    presence.change(id, isThere, nowNs);
     cluster.trace().add(nowNs ^ (long) id << Integer.SIZE);
   }
 
   private void tell(int changed, boolean isThere) {
-    roster.tell(changed, isThere);
-    BitSet live = roster.live();
+    presence.tell(changed, isThere);
+    BitSet live = presence.live();
     for (int id = live.nextSetBit(0); id >= 0; id = live.nextSetBit(id + 1)) {
-      slots[id].onPeersChanged(roster.known(), cluster.nowNs());
+      slots[id].onPeersChanged(presence.known(), cluster.nowNs());
     }
   }
 }

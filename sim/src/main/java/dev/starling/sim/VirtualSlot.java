@@ -121,7 +121,7 @@ final class VirtualSlot implements LearnerEffects {
     return log != null;
   }
 
-  void sitDown(Learner fresh) {
+  void occupy(Learner fresh) {
     learner = fresh;
     placedNs = cluster.nowNs();
     countedBefore = null;
@@ -169,7 +169,7 @@ final class VirtualSlot implements LearnerEffects {
   }
 
   /** Stops and closes the learner, and returns its counts. */
-  LearnerCounters getUp(long nowNs) {
+  LearnerCounters vacate(long nowNs) {
     stop(nowNs);
     newestVersion = learner.versions().own();
     updatesMadeBefore = learner.updatesMade();

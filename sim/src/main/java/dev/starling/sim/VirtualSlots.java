@@ -12,16 +12,16 @@ import java.util.function.IntToDoubleFunction;
 /** Operations over all slots of a {@link VirtualCluster}. Used by one thread. */
 final class VirtualSlots {
   private final VirtualSlot[] slots;
-  private final LearnerPresence roster;
+  private final LearnerPresence presence;
 
   /** Wraps {@code slots}, which is indexed by learner id and not copied. */
-  VirtualSlots(VirtualSlot[] slots, LearnerPresence roster) {
+  VirtualSlots(VirtualSlot[] slots, LearnerPresence presence) {
     this.slots = slots;
-    this.roster = roster;
+    this.presence = presence;
   }
 
   void forEachLive(Consumer<VirtualSlot> action) {
-    BitSet live = roster.live();
+    BitSet live = presence.live();
     for (int id = live.nextSetBit(0); id >= 0; id = live.nextSetBit(id + 1)) {
       action.accept(slots[id]);
     }
@@ -34,7 +34,7 @@ final class VirtualSlots {
    */
   LearnerCounters counters(LearnerCounters departed) {
     LearnerCounters sum = departed;
-    BitSet live = roster.live();
+    BitSet live = presence.live();
     for (int id = live.nextSetBit(0); id >= 0; id = live.nextSetBit(id + 1)) {
       LearnerCounters own = slots[id].learner().counters();
       sum = sum == null ? own.snapshot() : sum.plus(own);

@@ -26,7 +26,7 @@ public final class SettlingAnalysis {
   private SettlingAnalysis() {}
 
   /** Returns null if the run has no scheduled change, or no target for the mean over all pairs. */
-  public static Settling judge(List<MetricsRow> rows, RunDescription run) {
+  public static Settling analyse(List<MetricsRow> rows, RunDescription run) {
     boolean hasTarget = run.gossip().hasTarget() && run.topology().equals("complete");
     Map<Double, String> events = events(run.churn());
     if (!hasTarget || events.isEmpty()) {

@@ -16,7 +16,7 @@ public record ClassScore(String name, int samples, Double recall, Double precisi
     precision = Finite.orNull(precision);
   }
 
-  static ClassScore of(String name, ConfusionCounts tally) {
-    return new ClassScore(name, tally.samples(), tally.recall(), tally.precision());
+  static ClassScore of(String name, ConfusionCounts counts) {
+    return new ClassScore(name, counts.samples(), counts.recall(), counts.precision());
   }
 }

@@ -32,10 +32,10 @@ public record ClassesSummary(
   }
 
   /** Returns a copy with the scores from a model's confusion counts. */
-  ClassesSummary with(List<String> names, List<ConfusionCounts> tallies) {
+  ClassesSummary with(List<String> names, List<ConfusionCounts> counts) {
     List<ClassScore> scores = new ArrayList<>();
     for (int each = 0; each < names.size(); each++) {
-      scores.add(ClassScore.of(names.get(each), tallies.get(each)));
+      scores.add(ClassScore.of(names.get(each), counts.get(each)));
     }
     double balanced =
         scores.stream()

@@ -90,12 +90,12 @@ public final class EvaluationSet {
   }
 
   /** Builds a model from its parameters and evaluates it. */
-  public ModelScore judge(ModelSpec kind, float[] theta) {
+  public ModelScore evaluate(ModelSpec kind, float[] theta) {
     try (Model model = kind.create(samples.features(), samples.classes(), BATCH_ROWS);
         ParameterVector values = ParameterVector.allocate(theta.length);
         Batch batch = Batch.allocate(BATCH_ROWS, samples.features())) {
       values.copyFrom(theta);
-      return judge(model, values, batch);
+      return evaluate(model, values, batch);
     }
   }
 
@@ -104,7 +104,7 @@ public final class EvaluationSet {
    *
    * @param batch scratch space; a larger one is faster
    */
-  public ModelScore judge(Model model, ParameterVector theta, Batch batch) {
+  public ModelScore evaluate(Model model, ParameterVector theta, Batch batch) {
     Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
     if (model.classifies()) {
       return ModelScore.ofClasses(score, classesBy(model, theta, batch));

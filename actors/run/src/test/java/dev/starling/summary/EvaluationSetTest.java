@@ -19,7 +19,7 @@ class EvaluationSetTest {
   @Test
   void shouldTellErrorsInTheUnitOfTheTarget() {
     // Prices of 80, 100 and 120; the model says 90, 100 and 120.
-    ModelScore score = judge(PRICE, new float[] {-1, 0, 1}, new float[] {-0.5f, 0, 1});
+    ModelScore score = evaluate(PRICE, new float[] {-1, 0, 1}, new float[] {-0.5f, 0, 1});
 
     assertThat(score.rmse()).as("√(10²/3)").isCloseTo(5.7735, within(1e-4));
     assertThat(score.r2()).as("1 − 100/800").isCloseTo(0.875, within(1e-9));
@@ -29,21 +29,21 @@ class EvaluationSetTest {
 
   @Test
   void shouldGiveNothingForAlwaysAnsweringTheMean() {
-    assertThat(judge(PRICE, new float[] {-1, 1}, new float[] {0, 0}).r2()).isZero();
-    assertThat(judge(PRICE, new float[] {-1, 1}, new float[] {1, -1}).r2()).isEqualTo(-3);
+    assertThat(evaluate(PRICE, new float[] {-1, 1}, new float[] {0, 0}).r2()).isZero();
+    assertThat(evaluate(PRICE, new float[] {-1, 1}, new float[] {1, -1}).r2()).isEqualTo(-3);
   }
 
   @Test
   void shouldHaveNoShareOfAVarianceThatIsNotThere() {
     float tenth = 0.1f;
     ModelScore constant =
-        judge(PRICE, new float[] {tenth, tenth, tenth}, new float[] {tenth, tenth, 1});
+        evaluate(PRICE, new float[] {tenth, tenth, tenth}, new float[] {tenth, tenth, 1});
     assertThat(constant.r2()).isNull();
     assertThat(constant.rmse()).isPositive();
-    assertThat(judge(PRICE, new float[] {1}, new float[] {0}).rmse()).isEqualTo(20);
+    assertThat(evaluate(PRICE, new float[] {1}, new float[] {0}).rmse()).isEqualTo(20);
 
     Target untold = Target.ofNumber("price", new Scale(100, 0));
-    assertThat(judge(untold, new float[] {0, 0}, new float[] {1, 1}).rmse())
+    assertThat(evaluate(untold, new float[] {0, 0}, new float[] {1, 1}).rmse())
         .as("training saw one price")
         .isNull();
   }
@@ -51,7 +51,7 @@ class EvaluationSetTest {
   @Test
   void shouldTellHowEachClassWasTold() {
     ModelScore score =
-        judge(PETS, new float[] {0, 0, 0, 1}, new float[] {1, 0, 0, 1, 0, 0, 0, 1, 0, 0, 1, 0});
+        evaluate(PETS, new float[] {0, 0, 0, 1}, new float[] {1, 0, 0, 1, 0, 0, 0, 1, 0, 0, 1, 0});
 
     assertThat(score.accuracy()).isEqualTo(0.75);
     ClassesSummary classes = score.classes();
@@ -76,25 +76,25 @@ class EvaluationSetTest {
     Target flag = Target.ofNumber("flag", Scale.NONE);
     float[] probabilities = {0.9f, 0.2f, 0.8f};
 
-    ModelScore score = judge(flag, new float[] {1, 0, 0}, probabilities, true);
+    ModelScore score = evaluate(flag, new float[] {1, 0, 0}, probabilities, true);
     assertThat(score.rmse()).isNull();
     assertThat(score.classes().rows())
         .containsExactly(new ClassScore("0", 2, 0.5, 1.0), new ClassScore("1", 1, 1.0, 0.5));
-    assertThat(judge(flag, new float[] {1, 0, 7}, probabilities, true).classes()).isNull();
+    assertThat(evaluate(flag, new float[] {1, 0, 7}, probabilities, true).classes()).isNull();
   }
 
-  private static ModelScore judge(Target target, float[] targets, float[] answers) {
-    return judge(target, targets, answers, !target.isNumber());
+  private static ModelScore evaluate(Target target, float[] targets, float[] answers) {
+    return evaluate(target, targets, answers, !target.isNumber());
   }
 
-  private static ModelScore judge(
+  private static ModelScore evaluate(
       Target target, float[] targets, float[] answers, boolean classifies) {
     int width = answers.length / targets.length;
     DataSet data = new DataSet("d", width, target.classes().size(), answers, targets);
     try (Model model = new Echo(width, classifies);
         ParameterVector theta = ParameterVector.allocate(1);
         Batch batch = Batch.allocate(2, width)) {
-      return new EvaluationSet(data, target).judge(model, theta, batch);
+      return new EvaluationSet(data, target).evaluate(model, theta, batch);
     }
   }
 

@@ -44,7 +44,7 @@ public final class DepartureLog {
    * @param absence the departure as the coordinator's node observed it
    * @param runSeconds converts that node's clock to run time; NaN for {@link Membership#NEVER}
    * @param decidedSeconds when the node was removed; NaN if this coordinator did not observe it
-   * @param homeless the learners that it hosted
+   * @param displaced the learners that it hosted
    * @return the entry; empty if the log is full
    */
   Optional<NodeDeparture> add(
@@ -52,7 +52,7 @@ public final class DepartureLog {
       Membership.Absence absence,
       LongToDoubleFunction runSeconds,
       double decidedSeconds,
-      BitSet homeless) {
+      BitSet displaced) {
     if (all.size() == MAX_KEPT) {
       notKept++;
       return Optional.empty();
@@ -67,11 +67,11 @@ public final class DepartureLog {
             Math.max(0, unreachableSeconds - lastWordSeconds),
             decidedSeconds - unreachableSeconds,
             Double.NaN,
-            homeless.cardinality(),
+            displaced.cardinality(),
             0,
             0,
             0);
-    all.add(new Gone(gone, (BitSet) homeless.clone()));
+    all.add(new Gone(gone, (BitSet) displaced.clone()));
     return Optional.of(gone);
   }
 
@@ -82,7 +82,7 @@ public final class DepartureLog {
    */
   List<NodeDeparture> onLive(int learner, ModelOrigin origin, double nowSeconds) {
     return all.stream()
-        .filter(gone -> gone.takeBack(learner, origin, nowSeconds))
+        .filter(gone -> gone.clear(learner, origin, nowSeconds))
         .map(gone -> gone.departure)
         .toList();
   }
@@ -107,7 +107,7 @@ public final class DepartureLog {
     }
 
     /** Returns whether this learner was the last that was missing. */
-    boolean takeBack(int learner, ModelOrigin origin, double nowSeconds) {
+    boolean clear(int learner, ModelOrigin origin, double nowSeconds) {
       if (!missing.get(learner)) {
         return false;
       }

@@ -42,10 +42,10 @@ public final class MembershipLog {
       Membership.Absence absence,
       LongToDoubleFunction runSeconds,
       double decidedSeconds,
-      BitSet homeless) {
+      BitSet displaced) {
     arrivals.onDeparture();
     outages.onDeparture(node);
-    return departures.add(node, absence, runSeconds, decidedSeconds, homeless);
+    return departures.add(node, absence, runSeconds, decidedSeconds, displaced);
   }
 
   public ReturnLog returns() {
@@ -62,10 +62,12 @@ public final class MembershipLog {
    * @return the departures whose recovery this completes
    */
   public List<NodeDeparture> onResumed(String node, ResumedLearner back, double nowSeconds) {
-    Optional<LearnerReturn> news = returns.onResumed(node, back, nowSeconds);
-    news.filter(each -> each.lost().isHandedOver())
+    Optional<LearnerReturn> recovery = returns.onResumed(node, back, nowSeconds);
+    recovery
+        .filter(each -> each.lost().isHandedOver())
         .ifPresent(moved -> arrivals.onMoved(node, nowSeconds));
-    return news.map(each -> departures.onLive(back.learner(), each.back().origin(), nowSeconds))
+    return recovery
+        .map(each -> departures.onLive(back.learner(), each.back().origin(), nowSeconds))
         .orElse(List.of());
   }
 

@@ -19,7 +19,7 @@ final class BackupSender {
 
   private final RunState run;
   private final NanoClock clock;
-  private long handedOutNs;
+  private long sentNs;
 
   BackupSender(RunState run, NanoClock clock) {
     this.run = run;
@@ -27,20 +27,20 @@ final class BackupSender {
   }
 
   /** Sends the current backup to every node. */
-  void handOut() {
-    handedOutNs = clock.nanoTime();
+  void send() {
+    sentNs = clock.nanoTime();
     run.tellNodes(new ReporterMessage.Remember(List.of(run.record()), run.isLast()));
   }
 
   /** Sends a backup at most once per interval; a successor recounts what the last one lacks. */
-  void handOutNowAndThen() {
-    if (clock.nanoTime() - handedOutNs > INTERVAL_NS) {
-      handOut();
+  void sendIfDue() {
+    if (clock.nanoTime() - sentNs > INTERVAL_NS) {
+      send();
     }
   }
 
   /** Clears the backup of a finished run, but keeps any request to shut down. */
-  void takeBack() {
+  void clear() {
     run.tellNodes(new ReporterMessage.Remember(List.of(), run.isLast()));
   }
 

@@ -37,7 +37,7 @@ record CoordinatorContext(
   }
 
   /** Logs the departure of a node that hosted {@code learners} learners. */
-  void logFarewell(String runId, RunNode node, Membership.Absence absence, int learners) {
+  void logDeparture(String runId, RunNode node, Membership.Absence absence, int learners) {
     log.atLevel(absence.cause().equals("lost") ? Level.WARN : Level.INFO)
         .log(
             "run {}: node {} {}, {} learners lived there",

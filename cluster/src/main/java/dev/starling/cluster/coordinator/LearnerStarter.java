@@ -22,19 +22,19 @@ import java.util.stream.Collectors;
 final class LearnerStarter {
   private final CoordinatorContext coordinator;
   private final RunState run;
-  private final MembershipLog book;
+  private final MembershipLog membershipLog;
   private final RunClock clock;
   private final RunTimers timers;
 
   LearnerStarter(
       CoordinatorContext coordinator,
       RunState run,
-      MembershipLog book,
+      MembershipLog membershipLog,
       RunClock clock,
       RunTimers timers) {
     this.coordinator = coordinator;
     this.run = run;
-    this.book = book;
+    this.membershipLog = membershipLog;
     this.clock = clock;
     this.timers = timers;
   }
@@ -104,27 +104,27 @@ final class LearnerStarter {
     run.learnerSlots().noteUpdates(learner, started.updates());
     Optional<RunNode> home = run.node(started.node());
     home.ifPresent(node -> run.learnerSlots().noteLife(learner, started.incarnation()));
-    boolean isNews = home.filter(node -> run.learnerSlot(learner, node, nowSeconds)).isPresent();
-    if (isNews && run.isRunning()) {
+    boolean isNew = home.filter(node -> run.learnerSlot(learner, node, nowSeconds)).isPresent();
+    if (isNew && run.isRunning()) {
       if (!run.beginsAtOnce(learner)) {
-        tell(book.onPlaced(learner, nowSeconds));
+        tell(membershipLog.onPlaced(learner, nowSeconds));
       }
       timers.publishSoon();
     }
-    return isNews;
+    return isNew;
   }
 
   /** Records the recovery of lost or migrated learners. */
   void onResumed(CoordinatorMessage.Resumed resumed) {
     double nowSeconds = clock.nowSeconds();
     for (ResumedLearner back : resumed.learners()) {
-      tell(book.onResumed(resumed.node(), back, nowSeconds));
+      tell(membershipLog.onResumed(resumed.node(), back, nowSeconds));
       run.learnerSlots().noteScore(back.learner(), back.updates(), back.accuracy(), nowSeconds);
     }
   }
 
-  private void tell(List<NodeDeparture> madeUpFor) {
-    for (NodeDeparture each : madeUpFor) {
+  private void tell(List<NodeDeparture> recovered) {
+    for (NodeDeparture each : recovered) {
       coordinator.log().warn("run {}: {}", run.id(), each.text());
       run.tell(new RunEvent.Recovered(each));
     }

@@ -87,7 +87,7 @@ final class PlacementTable {
     lives[learner] = incarnation;
   }
 
-  void unseat(int learner) {
+  void release(int learner) {
     homes[learner] = null;
   }
 

@@ -76,7 +76,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   private LastRun last;
 
   /** The membership events of the current run, or else of the last one. */
-  private MembershipLog book = new MembershipLog(MembershipEvents.NONE);
+  private MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
 
   private RunCoordinator(ActorContext<CoordinatorMessage> context, CoordinatorContext coordinator) {
     super(context);
@@ -185,17 +185,17 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   }
 
   private Behavior<CoordinatorMessage> concludeBackupQuery() {
-    boolean isNews = !backupQuery.isOver();
+    boolean isNew = !backupQuery.isOver();
     backupQuery
         .conclude()
         .ifPresent(
             record -> {
-              book = new MembershipLog(record.membershipEvents());
-              lifecycle = RunLifecycle.goOn(coordinator, record, book, reachable, all);
+              membershipLog = new MembershipLog(record.membershipEvents());
+              lifecycle = RunLifecycle.goOn(coordinator, record, membershipLog, reachable, all);
               used.add(partOf(record.run()));
             });
     stopping |= backupQuery.isLast();
-    if (isNews && stopping) {
+    if (isNew && stopping) {
       during("", RunLifecycle::stopForGood);
       // The previous coordinator's run may just have ended.
       stopAllWhenIdle(backupQuery.isLast() ? FETCHING : Duration.ZERO);
@@ -217,11 +217,12 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       // Retry silently: the receptionist is about to list this node.
       coordinator.timers().startSingleTimer(submit, ASK_AGAIN);
     } else {
-      book = new MembershipLog(MembershipEvents.NONE);
+      membershipLog = new MembershipLog(MembershipEvents.NONE);
       RunSecret secret = submit.isSealed() ? RunSecret.draw() : RunSecret.NONE;
       RunState run =
-          new RunState(submit.run(), secret, submit.submitter(), book, coordinator.parts());
-      lifecycle = RunLifecycle.begin(coordinator, run, book);
+          new RunState(
+              submit.run(), secret, submit.submitter(), membershipLog, coordinator.parts());
+      lifecycle = RunLifecycle.begin(coordinator, run, membershipLog);
       last = null;
       coordinator.learners().allocation().rest(0);
       used.add(partOf(submit.run()));
@@ -285,7 +286,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
                 reachable,
                 coordinator.addresses(),
                 coordinator.membership(),
-                book,
+                membershipLog,
                 coordinator.clock().nanoTime()));
     return this;
   }
@@ -341,7 +342,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       }
       if (lifecycle.isOver()) {
         RunState run = lifecycle.run();
-        last = new LastRun(partOf(run.description()), run.size(), run.audience().told());
+        last = new LastRun(partOf(run.description()), run.size(), run.listener().told());
         lifecycle = null;
         stopAllWhenIdle(FETCHING);
       }

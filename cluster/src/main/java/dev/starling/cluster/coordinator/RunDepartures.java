@@ -15,18 +15,18 @@ import java.util.function.Function;
  */
 final class RunDepartures {
   private final RunState run;
-  private final MembershipLog book;
+  private final MembershipLog membershipLog;
   private final RunClock clock;
 
   /** The previous coordinator's backup, until the run time is known; otherwise null. */
   private RunBackup former;
 
   /** Indexes of the backup's nodes whose departure has been logged. */
-  private final BitSet booked = new BitSet();
+  private final BitSet logged = new BitSet();
 
-  RunDepartures(RunState run, MembershipLog book, RunClock clock) {
+  RunDepartures(RunState run, MembershipLog membershipLog, RunClock clock) {
     this.run = run;
-    this.book = book;
+    this.membershipLog = membershipLog;
     this.clock = clock;
   }
 
@@ -40,10 +40,10 @@ final class RunDepartures {
   }
 
   /** Logs the removal of a node that this coordinator had invited to the run. */
-  void onGone(RunNode node, Membership.Absence absence, double nowSeconds, BitSet homeless) {
+  void onGone(RunNode node, Membership.Absence absence, double nowSeconds, BitSet displaced) {
     int index = awaitsTime() ? former.nodes().indexOf(NodeAddress.text(node.address())) : -1;
-    if (index < 0 || booked.get(index)) {
-      add(node.name(), absence, nowSeconds, homeless);
+    if (index < 0 || logged.get(index)) {
+      add(node.name(), absence, nowSeconds, displaced);
     } else {
       // Log it now without a time: the next backup omits the node, and this coordinator may fail
       // too.
@@ -59,7 +59,7 @@ final class RunDepartures {
   void onTimeKnown(Function<String, Membership.Absence> absences) {
     if (awaitsTime()) {
       BitSet absent = run.absentOf(former);
-      absent.andNot(booked);
+      absent.andNot(logged);
       for (int node : absent.stream().toArray()) {
         Membership.Absence absence = absences.apply(former.nodes().get(node));
         addFormer(node, absence, secondsOf(absence));
@@ -82,17 +82,18 @@ final class RunDepartures {
   }
 
   private void addFormer(int node, Membership.Absence absence, double atSeconds) {
-    booked.set(node);
+    logged.set(node);
     // A coordinator leaves together with its node's learners, so its last backup still places them
     // there.
     boolean isHandedOver = absence.isInGoodOrder() && !run.isPinned();
-    former.losses(node, isHandedOver, atSeconds).forEach(book.returns()::onLost);
-    BitSet homeless = isHandedOver ? new BitSet() : former.learnersOn(node);
-    add(former.names().get(node), absence, atSeconds, homeless);
+    former.losses(node, isHandedOver, atSeconds).forEach(membershipLog.returns()::onLost);
+    BitSet displaced = isHandedOver ? new BitSet() : former.learnersOn(node);
+    add(former.names().get(node), absence, atSeconds, displaced);
   }
 
-  private void add(String node, Membership.Absence absence, double atSeconds, BitSet homeless) {
-    book.addDeparture(node, absence, clock::secondsAt, atSeconds, homeless)
+  private void add(String node, Membership.Absence absence, double atSeconds, BitSet displaced) {
+    membershipLog
+        .addDeparture(node, absence, clock::secondsAt, atSeconds, displaced)
         .map(RunEvent.Departed::new)
         .ifPresent(run::tell);
   }

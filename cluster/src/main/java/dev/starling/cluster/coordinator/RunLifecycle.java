@@ -36,7 +36,7 @@ final class RunLifecycle {
 
   private final CoordinatorContext coordinator;
   private final RunState run;
-  private final MembershipLog book;
+  private final MembershipLog membershipLog;
   private final RunClock clock;
   private final BackupSender records;
   private final RunTimers timers;
@@ -48,20 +48,21 @@ final class RunLifecycle {
 
   private boolean isOver;
 
-  private RunLifecycle(CoordinatorContext coordinator, RunState run, MembershipLog book) {
+  private RunLifecycle(CoordinatorContext coordinator, RunState run, MembershipLog membershipLog) {
     this.coordinator = coordinator;
     this.run = run;
-    this.book = book;
+    this.membershipLog = membershipLog;
     clock = new RunClock(coordinator.clock());
     records = new BackupSender(run, coordinator.clock());
     timers = new RunTimers(coordinator.timers(), run, clock);
-    departures = new RunDepartures(run, book, clock);
-    learnerStarter = new LearnerStarter(coordinator, run, book, clock, timers);
+    departures = new RunDepartures(run, membershipLog, clock);
+    learnerStarter = new LearnerStarter(coordinator, run, membershipLog, clock, timers);
   }
 
   /** Begins a newly submitted run; add its nodes with {@link #welcome}. */
-  static RunLifecycle begin(CoordinatorContext coordinator, RunState run, MembershipLog book) {
-    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
+  static RunLifecycle begin(
+      CoordinatorContext coordinator, RunState run, MembershipLog membershipLog) {
+    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
     lifecycle.timers.limit(RunPhase.PREPARING);
     return lifecycle;
   }
@@ -70,15 +71,16 @@ final class RunLifecycle {
   static RunLifecycle goOn(
       CoordinatorContext coordinator,
       RunBackup record,
-      MembershipLog book,
+      MembershipLog membershipLog,
       Set<ActorRef<ReporterMessage>> reachable,
       Set<ActorRef<ReporterMessage>> all) {
     RunState run =
-        new RunState(record.run(), record.secret(), record.submitter(), book, coordinator.parts());
+        new RunState(
+            record.run(), record.secret(), record.submitter(), membershipLog, coordinator.parts());
     run.resume(record);
     coordinator.learners().sparing().goOnSparing(record.spared());
     coordinator.log().warn("run {}: its coordinator has gone, going on here", run.id());
-    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, book);
+    RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
     lifecycle.departures.takeOver(record);
     lifecycle.learnerStarter.retain(all);
     reachable.forEach(lifecycle::welcome);
@@ -126,19 +128,19 @@ final class RunLifecycle {
   /** Removes the nodes that are not among {@code all}, the remaining members. */
   void retain(Set<ActorRef<ReporterMessage>> all) {
     learnerStarter.retain(all);
-    run.nodesBeside(all).forEach(this::bidFarewell);
+    run.nodesBeside(all).forEach(this::removeNode);
     goOn();
   }
 
-  private void bidFarewell(RunNode node) {
+  private void removeNode(RunNode node) {
     double nowSeconds = clock.nowSeconds();
-    BitSet homeless = run.remove(node, nowSeconds);
+    BitSet displaced = run.remove(node, nowSeconds);
     Membership.Absence absence =
         node.dated(coordinator.membership().absenceOf(NodeAddress.text(node.address())));
-    coordinator.logFarewell(run.id(), node, absence, homeless.cardinality());
+    coordinator.logDeparture(run.id(), node, absence, displaced.cardinality());
     if (!run.hasNotBegun()) {
-      departures.onGone(node, absence, nowSeconds, homeless);
-      records.handOut();
+      departures.onGone(node, absence, nowSeconds, displaced);
+      records.send();
     }
     if (run.isRunning()) {
       publish();
@@ -236,7 +238,7 @@ final class RunLifecycle {
         case CONNECTING -> {
           coordinator.log().info("run {}: connecting", run.id());
           timers.limit(RunPhase.CONNECTING);
-          run.tellNodes(run.whereabouts());
+          run.tellNodes(run.placementMessage());
         }
         case RUNNING -> beginRunning();
         case PREPARING, ENDING -> throw new IllegalStateException("nothing leads there");
@@ -254,7 +256,7 @@ final class RunLifecycle {
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
     tellBegun();
-    records.handOut();
+    records.send();
     timers.awaitEnd();
     timers.awaitChange();
   }
@@ -265,11 +267,11 @@ final class RunLifecycle {
 
   /** Sends the run's events to {@code follower} from now on. */
   void follow(ActorRef<RunEvent> follower) {
-    run.audience().pass(run.id(), follower);
+    run.listener().pass(run.id(), follower);
     if (!run.hasNotBegun()) {
       tellBegun();
       // A successor notifies the client named in the backup.
-      records.handOut();
+      records.send();
     }
   }
 
@@ -311,9 +313,9 @@ final class RunLifecycle {
 
   /** Sends the current placement and the live learners to every node. */
   private void publish() {
-    run.tellNodes(run.whereabouts());
+    run.tellNodes(run.placementMessage());
     run.tellNodes(run.change(clock.nowSeconds()));
-    records.handOut();
+    records.send();
   }
 
   void onNodeConnected(CoordinatorMessage.NodeConnected connected) {
@@ -329,7 +331,8 @@ final class RunLifecycle {
                   adoptClock(node, clock.elapsedNs());
                 }
                 beginOn(node);
-                book.arrivals()
+                membershipLog
+                    .arrivals()
                     .add(node.name(), node.arrivedSeconds(), clock.nowSeconds())
                     .map(RunEvent.Arrived::new)
                     .ifPresent(run::tell);
@@ -358,16 +361,16 @@ final class RunLifecycle {
                   return;
                 }
                 run.tell(new RunEvent.Progressed(progress));
-                records.handOutNowAndThen();
+                records.sendIfDue();
                 run.statistics().endReached(progress).ifPresent(this::end);
               }
             });
   }
 
   void onNodeFinished(CoordinatorMessage.NodeFinished finished) {
-    BitSet through = BitSet.valueOf(finished.learners());
+    BitSet finishedThere = BitSet.valueOf(finished.learners());
     run.node(finished.node())
-        .filter(node -> run.finish(node, through))
+        .filter(node -> run.finish(node, finishedThere))
         .ifPresent(node -> end(RunEnd.UPDATES));
   }
 
@@ -384,7 +387,7 @@ final class RunLifecycle {
   void stopForGood() {
     run.becomesLast();
     if (run.phase() == RunPhase.ENDING) {
-      records.handOut();
+      records.send();
     } else {
       stop();
     }
@@ -395,7 +398,7 @@ final class RunLifecycle {
       coordinator.log().info("run {}: clocks stop ({})", run.id(), reason);
       run.end(reason);
       departures.onEnding();
-      records.handOut();
+      records.send();
       timers.limit(RunPhase.ENDING);
       run.tellNodes(new ReporterMessage.Stop(run.id()));
     }
@@ -466,7 +469,7 @@ final class RunLifecycle {
 
   private void forget() {
     timers.cancel();
-    records.takeBack();
+    records.clear();
     isOver = true;
   }
 }

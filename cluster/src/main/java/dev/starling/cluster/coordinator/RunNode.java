@@ -127,9 +127,9 @@ final class RunNode {
 
   /** Marks the node as failed, and returns whether it was not marked before. */
   boolean becomesUnfit() {
-    boolean isNews = !isUnfit;
+    boolean isNew = !isUnfit;
     isUnfit = true;
-    return isNews;
+    return isNew;
   }
 
   /** Adds the time of the last message, and any failure, to a departure. */

@@ -38,8 +38,8 @@ import java.util.stream.IntStream;
 final class RunState {
   private RunDescription description;
   private final RunSecret secret;
-  private final RunListener audience;
-  private final MembershipLog book;
+  private final RunListener listener;
+  private final MembershipLog membershipLog;
   private final MessageParts parts;
   private final BitSet liveAtFirst;
   private final Map<ActorRef<ReporterMessage>, RunNode> nodes = new LinkedHashMap<>();
@@ -70,12 +70,12 @@ final class RunState {
       RunDescription description,
       RunSecret secret,
       ActorRef<RunEvent> submitter,
-      MembershipLog book,
+      MembershipLog membershipLog,
       MessageParts parts) {
     this.description = description;
     this.secret = secret;
-    audience = new RunListener(submitter, parts, description.learners());
-    this.book = book;
+    listener = new RunListener(submitter, parts, description.learners());
+    this.membershipLog = membershipLog;
     this.parts = parts;
     liveAtFirst = description.churn().liveAtFirst(description.learners());
     slots = new PlacementTable(description.learners());
@@ -164,7 +164,7 @@ final class RunState {
     absent.stream().forEach(node -> statistics.giveUp(record.nodes().get(node)));
     record.learnersOnNoneBut(absent).forEach(unheard::add);
     if (isPinned()) {
-      record.learnersOnNoneBut(absent).forEach(learner -> unseat(learner, nowSeconds));
+      record.learnersOnNoneBut(absent).forEach(learner -> release(learner, nowSeconds));
     }
   }
 
@@ -192,7 +192,7 @@ final class RunState {
 
   /** Returns a new backup for a successor. */
   RunBackup record() {
-    return BackupSender.of(this, ++records, audience.follower(), book.list());
+    return BackupSender.of(this, ++records, listener.follower(), membershipLog.list());
   }
 
   /** Adds a node; empty if it already takes part or the run is ending. */
@@ -261,13 +261,13 @@ final class RunState {
   BitSet remove(RunNode gone, double nowSeconds) {
     nodes.remove(gone.reporter());
     stageAffinity.remove(gone);
-    BitSet homeless = slots.on(gone);
-    noteLoss(homeless.stream(), false, nowSeconds);
-    homeless.or(dataAffinity.of(gone));
-    homeless.stream().forEach(learner -> unseat(learner, nowSeconds));
+    BitSet displaced = slots.on(gone);
+    noteLoss(displaced.stream(), false, nowSeconds);
+    displaced.or(dataAffinity.of(gone));
+    displaced.stream().forEach(learner -> release(learner, nowSeconds));
     statistics.giveUp(NodeAddress.text(gone.address()));
     statistics.forget(gone.name());
-    return homeless;
+    return displaced;
   }
 
   /** Moves to the next phase if this one's condition is met, and returns whether it did. */
@@ -307,7 +307,7 @@ final class RunState {
     dataAffinity.leaves(slots.home(learner));
     stageAffinity.leaves(learner);
     noteLoss(IntStream.of(learner), true, nowSeconds);
-    unseat(learner, nowSeconds);
+    release(learner, nowSeconds);
   }
 
   /** Logs the loss of learners; call before their slots are released. */
@@ -315,7 +315,8 @@ final class RunState {
     if (isRunning()) {
       learners
           .filter(this::beginsAtOnce)
-          .forEach(each -> book.returns().onLost(slots.loss(each, isHandedOver, nowSeconds)));
+          .forEach(
+              each -> membershipLog.returns().onLost(slots.loss(each, isHandedOver, nowSeconds)));
     }
   }
 
@@ -325,8 +326,8 @@ final class RunState {
   }
 
   /** Releases a learner's slot; in a running run, the learner restarts as its next incarnation. */
-  void unseat(int learner, double nowSeconds) {
-    slots.unseat(learner);
+  void release(int learner, double nowSeconds) {
+    slots.release(learner);
     if (isRunning()) {
       unheard.add(learner);
       slots.comesBack(learner, churn.lose(learner, nowSeconds));
@@ -340,7 +341,7 @@ final class RunState {
   }
 
   /** Returns the current routes and placement. */
-  ReporterMessage.Connect whereabouts() {
+  ReporterMessage.Connect placementMessage() {
     List<RunNode> known = nodesThatAre(RunNode.State.PREPARED);
     return new ReporterMessage.Connect(
         id(), known.stream().map(RunNode::route).toList(), slots.indicesIn(known));
@@ -366,9 +367,9 @@ final class RunState {
    *
    * @return whether all learners of the run have finished
    */
-  boolean finish(RunNode node, BitSet through) {
-    through.and(slots.on(node));
-    finished.or(through);
+  boolean finish(RunNode node, BitSet finishedThere) {
+    finishedThere.and(slots.on(node));
+    finished.or(finishedThere);
     return missing().findAny().isEmpty() && churn.live().stream().allMatch(finished::get);
   }
 
@@ -418,7 +419,7 @@ final class RunState {
   private void hear(RunNode node, NodeReport report) {
     statistics.hearFrom(NodeAddress.text(node.address()));
     statistics.add(report);
-    book.outages().hear(report.outages());
+    membershipLog.outages().hear(report.outages());
     unheard.hear(slots.on(node), report.learners());
   }
 
@@ -447,19 +448,19 @@ final class RunState {
         ends.validation(),
         ends.test(),
         nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::reporter).toList(),
-        whereabouts().homes(),
-        book.list());
+        placementMessage().homes(),
+        membershipLog.list());
   }
 
   void tellNodes(ReporterMessage message) {
     parts.tell(nodes.keySet(), message, size());
   }
 
-  RunListener audience() {
-    return audience;
+  RunListener listener() {
+    return listener;
   }
 
   void tell(RunEvent event) {
-    audience.tell(event);
+    listener.tell(event);
   }
 }

@@ -12,7 +12,7 @@ final class RunTimers {
   private static final Duration START_AGAIN = Duration.ofSeconds(2);
   private static final Duration PUBLISH = Duration.ofMillis(50);
   private static final Duration MAX_PREPARE = Duration.ofMinutes(2);
-  private static final Duration MAX_SEATING = Duration.ofMinutes(1);
+  private static final Duration MAX_PLACING = Duration.ofMinutes(1);
   private static final Duration MAX_CONNECTING = Duration.ofMinutes(1);
   private static final Duration MAX_ENDING = Duration.ofMinutes(2);
 
@@ -30,7 +30,7 @@ final class RunTimers {
   void limit(RunPhase phase) {
     switch (phase) {
       case PREPARING -> limit(MAX_PREPARE, "to load the data on every node");
-      case SEATING -> limit(MAX_SEATING, "to start every learner");
+      case SEATING -> limit(MAX_PLACING, "to start every learner");
       case CONNECTING -> limit(MAX_CONNECTING, "to open the streams between the nodes");
       case ENDING -> limit(MAX_ENDING, "to send the scores of every node");
       case RUNNING -> lift();

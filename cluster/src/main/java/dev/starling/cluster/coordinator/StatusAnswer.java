@@ -57,7 +57,7 @@ public final class StatusAnswer {
    * Returns the coordinator's view.
    *
    * @param run null if no run is in progress
-   * @param book the membership events of that run, or else of the last one
+   * @param membershipLog the membership events of that run, or else of the last one
    * @param nowNs a reading of the coordinator's clock
    */
   static ClusterStatus ofCoordinator(
@@ -65,10 +65,10 @@ public final class StatusAnswer {
       Set<ActorRef<ReporterMessage>> reachable,
       NodeAddress addresses,
       Membership membership,
-      MembershipLog book,
+      MembershipLog membershipLog,
       long nowNs) {
-    List<NodeDeparture> departures = book.departures().list();
-    List<NodeOutages> outages = book.outages().list();
+    List<NodeDeparture> departures = membershipLog.departures().list();
+    List<NodeOutages> outages = membershipLog.outages().list();
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
     for (ActorRef<ReporterMessage> reporter : reachable) {
       if (run == null || run.node(reporter).isEmpty()) {

@@ -40,8 +40,8 @@ public final class LaneLog {
     return track;
   }
 
-  public void add(LaneCounter tally, long amount) {
-    totals.add(tally, amount);
+  public void add(LaneCounter counter, long amount) {
+    totals.add(counter, amount);
   }
 
   /** Starts time accounting: from now on, all time is attributed to some counter. */

@@ -55,7 +55,7 @@ public sealed interface RunEvent extends ControlMessage {
   record Scoring(double share) implements RunEvent {}
 
   /** A change of membership or placement. */
-  sealed interface Attended extends RunEvent {
+  sealed interface MembershipChange extends RunEvent {
     /** Describes the change in one line. */
     String text();
 
@@ -64,10 +64,10 @@ public sealed interface RunEvent extends ControlMessage {
   }
 
   /** A stage has been assigned to a node, or a slow node has been excluded. */
-  record Placed(String text, double atSeconds) implements Attended {}
+  record Placed(String text, double atSeconds) implements MembershipChange {}
 
   /** A node has left or was downed. */
-  record Departed(NodeDeparture node) implements Attended {
+  record Departed(NodeDeparture node) implements MembershipChange {
     @Override
     public String text() {
       return node.goneText();
@@ -80,7 +80,7 @@ public sealed interface RunEvent extends ControlMessage {
   }
 
   /** All learners of a departed node have recovered. */
-  record Recovered(NodeDeparture node) implements Attended {
+  record Recovered(NodeDeparture node) implements MembershipChange {
     @Override
     public String text() {
       return node.recoveryText();
@@ -93,7 +93,7 @@ public sealed interface RunEvent extends ControlMessage {
   }
 
   /** A node that joined during the run has started training. */
-  record Arrived(NodeArrival node) implements Attended {
+  record Arrived(NodeArrival node) implements MembershipChange {
     @Override
     public String text() {
       return node.text();

@@ -64,7 +64,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private PreparedRun run;
   private Readiness readiness;
 
-  private NodeAccumulator tally;
+  private NodeAccumulator accumulator;
   private ReturnNotices resumed;
   private long startNs;
   private LiveLearners learners = new LiveLearners(new BitSet());
@@ -178,7 +178,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private void onOpened(PreparedRun opened) {
     run = opened;
     readiness = null;
-    tally = exchange.prepare(run, node.name());
+    accumulator = exchange.prepare(run, node.name());
     learners = new LiveLearners(run.liveAtFirst());
     resumed = new ReturnNotices(tasks.runId(), node.name());
     node.directory().reset(run.description().learners());
@@ -256,14 +256,14 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     }
     startNs = node.clock().nanoTime() - elapsedNs;
     running = true;
-    tally.begin(startNs, new RunOutages(node.name(), node.plane()));
+    accumulator.begin(startNs, new RunOutages(node.name(), node.plane()));
     // A resumed run is measured from the point of resumption.
     run.beginMeasuring(startNs + (long) (run.description().checkpoints().fromSeconds() * NANOS));
     expect(learners.live());
     node.lanes().all().forEach(Lane::begin);
     Duration interval =
         Duration.ofNanos((long) (run.description().measuring().evaluationSeconds() * NANOS));
-    reports = new PeriodicReports(node, tasks, run, tally, this::tellCoordinator);
+    reports = new PeriodicReports(node, tasks, run, accumulator, this::tellCoordinator);
     tasks.every(interval, reports::next);
     tasks.every(exchange.interval(), exchange::tellVersions);
     tasks.every(TELL_LINKS, () -> exchange.tellLinks(node.hosted(learners.live())));
@@ -333,7 +333,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             tasks,
             blocking,
             run,
-            tally,
+            accumulator,
             readiness == null ? NodeMemory.NONE : readiness.memory(),
             this::tellCoordinator,
             ended -> {

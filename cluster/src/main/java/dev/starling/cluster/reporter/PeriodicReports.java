@@ -17,7 +17,7 @@ final class PeriodicReports {
   private final NodeContext node;
   private final RunTasks tasks;
   private final PreparedRun run;
-  private final NodeAccumulator tally;
+  private final NodeAccumulator accumulator;
   private final Consumer<CoordinatorMessage> coordinator;
   private boolean scoring;
   private boolean isOver;
@@ -26,12 +26,12 @@ final class PeriodicReports {
       NodeContext node,
       RunTasks tasks,
       PreparedRun run,
-      NodeAccumulator tally,
+      NodeAccumulator accumulator,
       Consumer<CoordinatorMessage> coordinator) {
     this.node = node;
     this.tasks = tasks;
     this.run = run;
-    this.tally = tally;
+    this.accumulator = accumulator;
     this.coordinator = coordinator;
   }
 
@@ -73,7 +73,7 @@ final class PeriodicReports {
     if (!isOver) {
       coordinator.accept(
           new CoordinatorMessage.Reported(
-              tally.report(lanes, node.clock().nanoTime(), true, NodeMemory.NONE)));
+              accumulator.report(lanes, node.clock().nanoTime(), true, NodeMemory.NONE)));
     }
   }
 }

@@ -29,7 +29,7 @@ final class RunShutdown {
   private final RunTasks tasks;
   private final Executor blocking;
   private final PreparedRun run;
-  private final NodeAccumulator tally;
+  private final NodeAccumulator accumulator;
   private final NodeMemory memoryBefore;
   private final AtomicInteger scores = new AtomicInteger();
   private final long stopNs;
@@ -48,7 +48,7 @@ final class RunShutdown {
       RunTasks tasks,
       Executor blocking,
       PreparedRun run,
-      NodeAccumulator tally,
+      NodeAccumulator accumulator,
       NodeMemory memoryBefore,
       Consumer<CoordinatorMessage> coordinator,
       Consumer<CoordinatorMessage.NodeEnded> next) {
@@ -56,7 +56,7 @@ final class RunShutdown {
     this.tasks = tasks;
     this.blocking = blocking;
     this.run = run;
-    this.tally = tally;
+    this.accumulator = accumulator;
     this.memoryBefore = memoryBefore;
     this.coordinator = coordinator;
     this.next = next;
@@ -111,7 +111,7 @@ final class RunShutdown {
 
   private void score(Stopped stopped) {
     NodeMemory taken = stopped.memory().since(memoryBefore);
-    NodeReport report = tally.report(stopped.lanes(), stopNs, false, taken);
+    NodeReport report = accumulator.report(stopped.lanes(), stopNs, false, taken);
     CompletionStage<ScoredModels> validation =
         node.score(run.assembly().data().validation(), scores::incrementAndGet);
     CompletionStage<ScoredModels> test =

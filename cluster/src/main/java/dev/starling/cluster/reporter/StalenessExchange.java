@@ -32,7 +32,7 @@ final class StalenessExchange {
   private final Map<ActorRef<ReporterMessage>, LinkTotals> heard = new HashMap<>();
   private Set<ActorRef<ReporterMessage>> others = Set.of();
   private PreparedRun run;
-  private NodeAccumulator tally;
+  private NodeAccumulator accumulator;
   private MeasuringStart<ActorRef<ReporterMessage>> start = new MeasuringStart<>();
 
   StalenessExchange(ActorRef<ReporterMessage> self, MessageParts parts) {
@@ -45,8 +45,8 @@ final class StalenessExchange {
     run = next;
     heard.clear();
     start = new MeasuringStart<>();
-    tally = new NodeAccumulator(node, next, start);
-    return tally;
+    accumulator = new NodeAccumulator(node, next, start);
+    return accumulator;
   }
 
   /** Sets the reporters of all nodes. */
@@ -109,7 +109,7 @@ final class StalenessExchange {
       return;
     }
     start.hear(recorded.from(), recorded.measuredFrom());
-    tally.beginMeasuringWhenAgreed();
+    accumulator.beginMeasuringWhenAgreed();
     run.grid().recordOwn(recorded.own());
     if (recorded.isOver()) {
       run.endMeasuring();

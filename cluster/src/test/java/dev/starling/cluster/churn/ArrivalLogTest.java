@@ -10,45 +10,48 @@ import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 
 class ArrivalLogTest {
-  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
+  private final MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
 
   @Test
   void shouldTellWhatANodeTookOverAndHowLongThatTook() {
-    book.arrivals().add("d", 20, 21.5);
+    membershipLog.arrivals().add("d", 20, 21.5);
     move(3, "d", 26);
     move(4, "d", 36);
     move(5, "e", 40);
-    assertThat(book.list().arrivals()).containsExactly(new NodeArrival("d", 20, 1.5, 2, 14.5));
+    assertThat(membershipLog.list().arrivals())
+        .containsExactly(new NodeArrival("d", 20, 1.5, 2, 14.5));
   }
 
   @Test
   void shouldNotTakeForATakeoverWhatALossBroughtThere() {
-    book.arrivals().add("d", 20, 21.5);
-    book.returns().onLost(loss(3, false));
-    book.onResumed("d", back(3), 30);
-    book.addDeparture("a", Membership.Absence.UNSEEN, ns -> ns, 31, new BitSet());
+    membershipLog.arrivals().add("d", 20, 21.5);
+    membershipLog.returns().onLost(loss(3, false));
+    membershipLog.onResumed("d", back(3), 30);
+    membershipLog.addDeparture("a", Membership.Absence.UNSEEN, ns -> ns, 31, new BitSet());
     move(4, "d", 36);
-    assertThat(book.list().arrivals()).extracting(NodeArrival::learners).containsExactly(0);
+    assertThat(membershipLog.list().arrivals())
+        .extracting(NodeArrival::learners)
+        .containsExactly(0);
   }
 
   @Test
   void shouldCountWhatItDoesNotKeep() {
     for (int i = 0; i <= ArrivalLog.MAX_KEPT; i++) {
-      book.arrivals().add("d" + i, i, i);
+      membershipLog.arrivals().add("d" + i, i, i);
     }
-    book.arrivals().onMoved("d" + ArrivalLog.MAX_KEPT, 300);
-    assertThat(book.list().arrivals())
+    membershipLog.arrivals().onMoved("d" + ArrivalLog.MAX_KEPT, 300);
+    assertThat(membershipLog.list().arrivals())
         .hasSize(ArrivalLog.MAX_KEPT)
         .allMatch(each -> each.learners() == 0);
-    assertThat(book.list().arrivalsNotKept()).isEqualTo(1);
-    MembershipLog next = new MembershipLog(book.list());
+    assertThat(membershipLog.list().arrivalsNotKept()).isEqualTo(1);
+    MembershipLog next = new MembershipLog(membershipLog.list());
     next.arrivals().add("e", 400, 401);
     assertThat(next.list().arrivalsNotKept()).as("of the coordinator after that").isEqualTo(2);
   }
 
   private void move(int learner, String to, double nowSeconds) {
-    book.returns().onLost(loss(learner, true));
-    book.onResumed(to, back(learner), nowSeconds);
+    membershipLog.returns().onLost(loss(learner, true));
+    membershipLog.onResumed(to, back(learner), nowSeconds);
   }
 
   private static LearnerLoss loss(int learner, boolean isHandedOver) {

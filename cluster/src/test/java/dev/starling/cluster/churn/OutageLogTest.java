@@ -8,40 +8,42 @@ import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 
 class OutageLogTest {
-  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
+  private final MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
 
   @Test
   void shouldKeepTheLatestOfEachNodeThatHadAny() {
-    book.outages().hear(new NodeOutages("a", 0, 0));
-    book.outages().hear(new NodeOutages("b", 1, 0.4));
-    book.outages().hear(new NodeOutages("b", 2, 1.2));
-    assertThat(book.list().outages()).containsExactly(new NodeOutages("b", 2, 1.2));
-    assertThat(book.list().outages().get(0).text())
+    membershipLog.outages().hear(new NodeOutages("a", 0, 0));
+    membershipLog.outages().hear(new NodeOutages("b", 1, 0.4));
+    membershipLog.outages().hear(new NodeOutages("b", 2, 1.2));
+    assertThat(membershipLog.list().outages()).containsExactly(new NodeOutages("b", 2, 1.2));
+    assertThat(membershipLog.list().outages().get(0).text())
         .isEqualTo("node b: 2 of its media driver, 1.2 s in all");
   }
 
   @Test
   void shouldCountANodeAnewThatComesBackUnderItsName() {
-    book.outages().hear(new NodeOutages("a", 2, 3));
-    book.addDeparture("a", Membership.Absence.UNSEEN, OutageLogTest::runSeconds, 5, new BitSet());
-    book.outages().hear(new NodeOutages("a", 1, 0.5));
-    assertThat(book.list().outages())
+    membershipLog.outages().hear(new NodeOutages("a", 2, 3));
+    membershipLog.addDeparture(
+        "a", Membership.Absence.UNSEEN, OutageLogTest::runSeconds, 5, new BitSet());
+    membershipLog.outages().hear(new NodeOutages("a", 1, 0.5));
+    assertThat(membershipLog.list().outages())
         .containsExactly(new NodeOutages("a", 2, 3), new NodeOutages("a", 1, 0.5));
   }
 
   @Test
   void shouldGoOnWithWhatTheCoordinatorBeforeHadHeard() {
-    book.outages().hear(new NodeOutages("a", 1, 0.4));
-    MembershipLog next = new MembershipLog(book.list());
+    membershipLog.outages().hear(new NodeOutages("a", 1, 0.4));
+    MembershipLog next = new MembershipLog(membershipLog.list());
     next.outages().hear(new NodeOutages("a", 1, 0.9));
     assertThat(next.list().outages()).containsExactly(new NodeOutages("a", 1, 0.9));
   }
 
   @Test
   void shouldCountANodeAnewThatComesBackToTheNextCoordinator() {
-    book.outages().hear(new NodeOutages("a", 2, 3));
-    book.addDeparture("a", Membership.Absence.UNSEEN, OutageLogTest::runSeconds, 5, new BitSet());
-    MembershipLog next = new MembershipLog(book.list());
+    membershipLog.outages().hear(new NodeOutages("a", 2, 3));
+    membershipLog.addDeparture(
+        "a", Membership.Absence.UNSEEN, OutageLogTest::runSeconds, 5, new BitSet());
+    MembershipLog next = new MembershipLog(membershipLog.list());
     next.outages().hear(new NodeOutages("a", 1, 0.5));
     assertThat(next.list().outages())
         .containsExactly(new NodeOutages("a", 2, 3), new NodeOutages("a", 1, 0.5));
@@ -50,10 +52,10 @@ class OutageLogTest {
   @Test
   void shouldCountTheNodesThatAMessageDoesNotHold() {
     for (int i = 0; i <= OutageLog.MAX_KEPT; i++) {
-      book.outages().hear(new NodeOutages("a" + i, 1, 0.1));
+      membershipLog.outages().hear(new NodeOutages("a" + i, 1, 0.1));
     }
-    book.outages().hear(new NodeOutages("a" + OutageLog.MAX_KEPT, 2, 0.3));
-    MembershipLog next = new MembershipLog(book.list());
+    membershipLog.outages().hear(new NodeOutages("a" + OutageLog.MAX_KEPT, 2, 0.3));
+    MembershipLog next = new MembershipLog(membershipLog.list());
     assertThat(next.list().outages()).hasSize(OutageLog.MAX_KEPT);
     assertThat(next.list().outagesNotKept()).as("one node, told of twice").isEqualTo(1);
   }

@@ -28,10 +28,10 @@ class RunDeparturesTest {
   private static final Membership.Absence LEFT = Membership.Absence.UNSEEN.of("left");
 
   private final TestInbox<RunEvent> submitter = TestInbox.create();
-  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
+  private final MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
   private final RunState run = emptyRun();
   private final RunClock clock = new RunClock(() -> 0);
-  private final RunDepartures departures = new RunDepartures(run, book, clock);
+  private final RunDepartures departures = new RunDepartures(run, membershipLog, clock);
 
   @BeforeEach
   void takeOverThreeLearnersOnOneNode() {
@@ -54,10 +54,10 @@ class RunDeparturesTest {
     tellTime(LEFT);
 
     assertThat(told()).containsExactly("node first left in good order");
-    assertThat(book.list().departures())
+    assertThat(membershipLog.list().departures())
         .extracting(NodeDeparture::atSeconds)
         .containsExactly(wasStillListed ? Double.NaN : 5);
-    assertThat(book.list().missing()).hasSize(3).allMatch(LearnerLoss::isHandedOver);
+    assertThat(membershipLog.list().missing()).hasSize(3).allMatch(LearnerLoss::isHandedOver);
   }
 
   @Test
@@ -76,7 +76,7 @@ class RunDeparturesTest {
     tellTime(Membership.Absence.UNSEEN);
 
     assertThat(told()).containsExactly("node first was lost; 3 learners lived there");
-    assertThat(book.list().missing()).hasSize(3).noneMatch(LearnerLoss::isHandedOver);
+    assertThat(membershipLog.list().missing()).hasSize(3).noneMatch(LearnerLoss::isHandedOver);
   }
 
   @Test
@@ -100,7 +100,7 @@ class RunDeparturesTest {
         TestRun.describe("kept", 3, 100),
         RunSecret.NONE,
         submitter.getRef(),
-        book,
+        membershipLog,
         MessageParts.NONE);
   }
 
@@ -122,7 +122,7 @@ class RunDeparturesTest {
 
   private List<String> told() {
     return submitter.getAllReceived().stream()
-        .map(event -> ((RunEvent.Attended) event).text())
+        .map(event -> ((RunEvent.MembershipChange) event).text())
         .toList();
   }
 }

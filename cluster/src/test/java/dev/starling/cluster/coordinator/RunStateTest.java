@@ -29,13 +29,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RunStateTest {
-  private final MembershipLog book = new MembershipLog(MembershipEvents.NONE);
+  private final MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
   private final RunState run =
       new RunState(
           TestRun.describe("kept", 3, 100),
           RunSecret.NONE,
           TestInbox.<RunEvent>create().getRef(),
-          book,
+          membershipLog,
           MessageParts.NONE);
   private final TestInbox<ReporterMessage> inbox = TestInbox.create("first");
   private final RunNode first = node(run, inbox, 1);
@@ -68,7 +68,7 @@ class RunStateTest {
     run.learnerSlots().noteScore(2, 40, 0.75, 6);
     run.learnerSlots().noteScore(2, 41, Double.NaN, 7);
     run.remove(second, 8);
-    assertThat(book.list().missing())
+    assertThat(membershipLog.list().missing())
         .containsExactly(new LearnerLoss(2, "second", false, 0, 41, 0.75, 6, 8));
     RunBackup record = run.record();
     assertThat(record.membershipEvents().missing()).hasSize(1);
@@ -85,7 +85,7 @@ class RunStateTest {
     RunNode home = node(next, "third", 3);
     next.learnerSlot(2, home, 7);
     next.remove(home, 8);
-    assertThat(book.list().missing())
+    assertThat(membershipLog.list().missing())
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
         .containsExactly(tuple(2, 4));
     RunBackup record = run.record();
@@ -128,14 +128,14 @@ class RunStateTest {
   @Test
   void shouldLetAFollowerKnowThatAllNodesAreToEndAlsoWhenTheRunIsOver() {
     BackupSender records = new BackupSender(run, () -> 0);
-    records.handOut();
+    records.send();
     assertThat(recalled().isLast()).isFalse();
     run.becomesLast();
-    records.handOut();
+    records.send();
     BackupQuery underWay = recalled();
     assertThat(underWay.isLast()).isTrue();
     assertThat(underWay.conclude()).isPresent();
-    records.takeBack();
+    records.clear();
     BackupQuery over = recalled();
     assertThat(over.isLast()).isTrue();
     assertThat(over.conclude()).as("a run to go on with").isEmpty();
@@ -162,7 +162,7 @@ class RunStateTest {
             before.description(),
             before.secret(),
             TestInbox.<RunEvent>create().getRef(),
-            book,
+            membershipLog,
             MessageParts.NONE);
     next.resume(before.record());
     return next;

@@ -57,7 +57,7 @@ class RunFollowedByAnotherTest {
         assertThat(result.test()).hasSize(LEARNERS);
         assertThat(result.test()).allMatch(score -> score.updates() >= before);
         assertThat(followed.attended)
-            .extracting(RunEvent.Attended::text)
+            .extracting(RunEvent.MembershipChange::text)
             .contains("node first left in good order");
         assertThat(modelsOf(result, comes)).hasSize(LEARNERS);
       }

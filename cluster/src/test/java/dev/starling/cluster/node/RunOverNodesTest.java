@@ -97,7 +97,7 @@ class RunOverNodesTest {
       assertThat(result.test()).hasSize(LEARNERS);
       assertThat(result.test()).allMatch(score -> score.updates() >= 600);
       assertThat(run.attended)
-          .extracting(RunEvent.Attended::text)
+          .extracting(RunEvent.MembershipChange::text)
           .containsExactly("node first left in good order");
     }
   }
@@ -142,7 +142,7 @@ class RunOverNodesTest {
         assertThat(result.homes()).contains(0, 1);
         assertThat(run.attended)
             .singleElement()
-            .extracting(RunEvent.Attended::text)
+            .extracting(RunEvent.MembershipChange::text)
             .asString()
             .startsWith("node second has joined: ");
         assertThat(result.test()).hasSize(LEARNERS);

@@ -41,7 +41,7 @@ public final class TestRun {
   private static final int MAX_ASKED = 600;
 
   final BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
-  final List<RunEvent.Attended> attended = new ArrayList<>();
+  final List<RunEvent.MembershipChange> attended = new ArrayList<>();
 
   static ClusterNode startNode(int lanes) {
     return startNode(lanes, ConfigFactory.empty());
@@ -222,7 +222,7 @@ public final class TestRun {
   RunEvent next() {
     try {
       RunEvent event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      while (event instanceof RunEvent.Attended change) {
+      while (event instanceof RunEvent.MembershipChange change) {
         attended.add(change);
         event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }

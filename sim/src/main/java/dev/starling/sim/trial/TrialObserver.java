@@ -141,7 +141,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   }
 
   private Settling.Change firstChange() {
-    return SettlingAnalysis.judge(rows, run).changes().get(0);
+    return SettlingAnalysis.analyse(rows, run).changes().get(0);
   }
 
   /**

@@ -45,7 +45,7 @@ public final class VirtualTrials implements TrialHost {
         throw new IllegalArgumentException(
             "run.model must be linear on data.source " + TWO_MEANS + " to measure " + figure.key());
       }
-      if (figure.needsChange() && SettlingAnalysis.judge(List.of(), run) == null) {
+      if (figure.needsChange() && SettlingAnalysis.analyse(List.of(), run) == null) {
         throw new IllegalArgumentException(
             "churn.events must change something, and gossip.capacity be law on the complete graph,"
                 + " to measure "

@@ -142,7 +142,7 @@ public final class EvaluateCommand implements Callable<Integer> {
     Target told = saved.description().data().target();
     String kind = saved.description().model();
     ModelScore score =
-        new EvaluationSet(samples, told).judge(saved.description().spec(), saved.theta());
+        new EvaluationSet(samples, told).evaluate(saved.description().spec(), saved.theta());
     if (format == OutputFormat.JSON) {
       console.result().println(SummaryJson.write(score));
     } else {

@@ -62,9 +62,9 @@ class SettlingTest {
   @Test
   void shouldHaveNothingToSayWithoutChangesOrATarget() {
     assertThat(of("", seconds -> 1)).isNull();
-    assertThat(SettlingAnalysis.judge(rows(s -> 1), describe(CHANGE, "gossip.capacity=fixed")))
+    assertThat(SettlingAnalysis.analyse(rows(s -> 1), describe(CHANGE, "gossip.capacity=fixed")))
         .isNull();
-    assertThat(SettlingAnalysis.judge(rows(s -> 1), describe(CHANGE, "run.topology=ring")))
+    assertThat(SettlingAnalysis.analyse(rows(s -> 1), describe(CHANGE, "run.topology=ring")))
         .isNull();
   }
 
@@ -82,7 +82,7 @@ class SettlingTest {
   }
 
   private static Settling of(String events, DoubleUnaryOperator staleness) {
-    return SettlingAnalysis.judge(rows(staleness), describe(events, "measuring.window=2s"));
+    return SettlingAnalysis.analyse(rows(staleness), describe(events, "measuring.window=2s"));
   }
 
   private static RunDescription describe(String events, String more) {

@@ -107,7 +107,7 @@ class ProblemDetectorTest {
     RunSummary bad = ofAccuracy(0.5, 0.6);
     List<MetricsRow> falling = SampleRun.rows(0.1, 7).subList(0, 9);
 
-    assertThat(onlyOf(ProblemDetector.judge(bad, falling, describe(), PETS)).cause())
+    assertThat(onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS)).cause())
         .isEqualTo("2,000 updates of each learner were too few");
     assertThat(onlyOf(judge(bad.toBuilder().loss(new Spread(2, 3, 4)).build(), PETS)).cause())
         .startsWith("steps of size ")
@@ -164,7 +164,7 @@ class ProblemDetectorTest {
   }
 
   private static List<Problem> judge(RunSummary summary, EvaluationSet evaluationSet) {
-    return ProblemDetector.judge(summary, List.of(), describe(), evaluationSet);
+    return ProblemDetector.detect(summary, List.of(), describe(), evaluationSet);
   }
 
   private static Problem onlyOf(List<Problem> problems) {

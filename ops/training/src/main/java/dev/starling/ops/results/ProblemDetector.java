@@ -56,7 +56,7 @@ public final class ProblemDetector {
    * @param summary complete except for its problems
    * @param evaluationSet the test set
    */
-  public static List<Problem> judge(
+  public static List<Problem> detect(
       RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
     List<Problem> problems = new ProblemDetector(summary, rows, run, evaluationSet).problems();
     return problems.isEmpty() ? null : problems;

@@ -30,7 +30,7 @@ public final class ResultFiles {
   private final MetricsSeries metrics;
   private final Outcome outcome;
   private final ModelFiles model;
-  private final RunEvaluator judge;
+  private final RunEvaluator evaluator;
 
   /** Null for a single learner. */
   private final StalenessDetail detail;
@@ -44,13 +44,13 @@ public final class ResultFiles {
       Split split,
       MetricsSeries metrics,
       ModelFiles model,
-      RunEvaluator judge) {
+      RunEvaluator evaluator) {
     this.request = request;
     this.directory = directory;
     this.split = split;
     this.metrics = metrics;
     this.outcome = outcome;
-    this.judge = judge;
+    this.evaluator = evaluator;
     this.model = model;
     detail = StalenessDetail.of(outcome.measured());
   }
@@ -73,7 +73,7 @@ public final class ResultFiles {
    * @param bounds the baselines; null until they have been computed
    */
   public void writeSummary(Baselines bounds) {
-    summary = new SummaryJsonWriter(request, directory, outcome, metrics, judge).write(bounds);
+    summary = new SummaryJsonWriter(request, directory, outcome, metrics, evaluator).write(bounds);
   }
 
   /**
@@ -86,7 +86,7 @@ public final class ResultFiles {
       console.result().flush();
     } else {
       text.print(console.alarming(ProblemText.of(summary)));
-      text.print(SummaryText.of(summary, judge.model(), request.verbose()));
+      text.print(SummaryText.of(summary, evaluator.model(), request.verbose()));
     }
     outcome.hashes().ifPresent(hashes -> text.println("hashes      " + hashes.text()));
     if (request.json() || !console.hasColours()) {
@@ -120,7 +120,7 @@ public final class ResultFiles {
 
   private String versions() {
     return Versions.text(request.run().seed())
-        + TrainedData.line(judge.data())
+        + TrainedData.line(evaluator.data())
         + outcome.hashes().map(RunHashes::lines).orElse("")
         + outcome.draws().map(DrawHashes::lines).orElse("");
   }

@@ -56,16 +56,16 @@ public final class RunEvaluator {
   }
 
   /** Evaluates the saved model for the sections {@code classes} and {@code fit}. */
-  public void look(RunDirectory directory, Outcome outcome) {
+  public void evaluateSavedModel(RunDirectory directory, Outcome outcome) {
     // If all learners diverged, any saved model is from an earlier part of the run.
     boolean isOfThisRun =
         outcome.measured().validation().stream().anyMatch(each -> !each.quarantined());
     if (isOfThisRun && Files.isRegularFile(directory.model())) {
       model = Optional.of(directory.model());
       float[] theta = NpyFile.read(directory.model());
-      ModelScore test = evaluationSet.judge(kind, theta);
+      ModelScore test = evaluationSet.evaluate(kind, theta);
       classes = test.classes();
-      fit = train.map(part -> FitSummary.of(seen(part).judge(kind, theta), test)).orElse(null);
+      fit = train.map(part -> FitSummary.of(seen(part).evaluate(kind, theta), test)).orElse(null);
     }
   }
 
@@ -77,24 +77,27 @@ public final class RunEvaluator {
     return new EvaluationSet(part.subset(rows), evaluationSet.target());
   }
 
-  /** Returns the path of the saved model; empty before {@link #look}, or if there is none. */
+  /**
+   * Returns the path of the saved model; empty before {@link #evaluateSavedModel}, or if there is
+   * none.
+   */
   Optional<Path> model() {
     return model;
   }
 
   /** Returns the summary with the sections that need the test set, and with its problems. */
-  RunSummary judge(RunSummary measured, Outcome outcome, List<MetricsRow> rows) {
+  RunSummary complete(RunSummary measured, Outcome outcome, List<MetricsRow> rows) {
     String target = evaluationSet.target().name();
-    RunSummaryBuilder judged =
+    RunSummaryBuilder builder =
         measured.toBuilder().fit(fit).target(target.isEmpty() ? null : target);
     if (measured.accuracy() != null) {
-      judged.classes(classes == null ? evaluationSet.classes() : classes);
+      builder.classes(classes == null ? evaluationSet.classes() : classes);
     } else if (evaluationSet.target().isNumber()) {
-      judged.rmse(spread(outcome, evaluationSet::rmse)).r2(spread(outcome, evaluationSet::r2));
+      builder.rmse(spread(outcome, evaluationSet::rmse)).r2(spread(outcome, evaluationSet::r2));
     }
-    RunSummary summary = judged.build();
+    RunSummary summary = builder.build();
     return summary.toBuilder()
-        .problems(ProblemDetector.judge(summary, rows, run, evaluationSet))
+        .problems(ProblemDetector.detect(summary, rows, run, evaluationSet))
         .build();
   }
 

@@ -36,10 +36,10 @@ record SummaryJsonWriter(
                 metrics.worstSecondsTo(GOOD_ACCURACY),
                 baselines)
             .toBuilder()
-            .settling(SettlingAnalysis.judge(metrics.rows(), request.run()))
+            .settling(SettlingAnalysis.analyse(metrics.rows(), request.run()))
             .resumed(request.resumed().orElse(null))
             .build();
-    RunSummary summary = evaluator.judge(measured, outcome, metrics.rows());
+    RunSummary summary = evaluator.complete(measured, outcome, metrics.rows());
     directory.writeSummary(summary);
     return summary;
   }

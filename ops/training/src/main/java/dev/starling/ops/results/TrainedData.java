@@ -19,13 +19,13 @@ public final class TrainedData {
   private TrainedData() {}
 
   /** Returns the terminated line for {@code versions.txt}. */
-  static String line(String print) {
-    return KEY + inOneLine(print) + "\n";
+  static String line(String fingerprint) {
+    return KEY + inOneLine(fingerprint) + "\n";
   }
 
   /** Replaces line breaks, which class names may contain. */
-  private static String inOneLine(String print) {
-    return print.replaceAll("\\R", " ");
+  private static String inOneLine(String fingerprint) {
+    return fingerprint.replaceAll("\\R", " ");
   }
 
   /**
@@ -38,17 +38,17 @@ public final class TrainedData {
     if (!Files.isRegularFile(versions)) {
       return Optional.empty();
     }
-    String print = inOneLine(DataFingerprint.of(now, true));
+    String fingerprint = inOneLine(DataFingerprint.of(now, true));
     try (Stream<String> lines = Files.lines(versions)) {
       return lines
           .filter(line -> line.startsWith(KEY))
           .map(line -> line.substring(KEY.length()))
-          .filter(then -> !then.equals(print))
+          .filter(then -> !then.equals(fingerprint))
           .findFirst()
           .map(
               then ->
                   "the data have changed since the run, so it may have trained on some of these"
-                      + " samples: %s now, and %s then".formatted(print, then));
+                      + " samples: %s now, and %s then".formatted(fingerprint, then));
     } catch (IOException fault) {
       throw new UncheckedIOException("cannot read " + versions + ": " + fault.getMessage(), fault);
     }

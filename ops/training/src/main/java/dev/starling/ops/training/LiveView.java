@@ -71,7 +71,7 @@ final class LiveView {
   }
 
   /** Prints a membership event as a permanent line. */
-  void tell(RunEvent.Attended event) {
+  void tell(RunEvent.MembershipChange event) {
     if (quiet) {
       return;
     }

@@ -67,7 +67,7 @@ final class RunFollower {
    */
   RunResult follow(
       Consumer<RunProgress> progress,
-      Consumer<RunEvent.Attended> membershipEvents,
+      Consumer<RunEvent.MembershipChange> membershipEvents,
       DoubleConsumer scoring)
       throws InterruptedException {
     long waitSeconds = startTimeoutSeconds;
@@ -82,7 +82,7 @@ final class RunFollower {
         hasBegun = true;
       } else if (event instanceof RunEvent.Progressed step) {
         progress.accept(step.progress());
-      } else if (event instanceof RunEvent.Attended attended) {
+      } else if (event instanceof RunEvent.MembershipChange attended) {
         membershipEvents.accept(attended);
       } else if (event instanceof RunEvent.Scoring end) {
         scoring.accept(end.share());

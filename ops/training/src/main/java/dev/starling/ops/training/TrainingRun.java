@@ -132,7 +132,7 @@ public final class TrainingRun {
     page.offer(directory);
     boolean isStopped = interruption.isRequested();
     page.enter("evaluating the model");
-    evaluator.look(directory, outcome);
+    evaluator.evaluateSavedModel(directory, outcome);
     Baselines bounds =
         new BaselineStep(request, console, page).run(assembly, outcome, interruption);
     interruption.note();

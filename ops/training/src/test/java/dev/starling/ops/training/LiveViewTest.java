@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveViewTest {
   private static final String CLEAR = "\r\u001b[K";
-  private static final RunEvent.Attended ARRIVED_AT_21_5 =
+  private static final RunEvent.MembershipChange ARRIVED_AT_21_5 =
       new RunEvent.Arrived(new NodeArrival("d", 20, 1.5, 0, Double.NaN));
 
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();

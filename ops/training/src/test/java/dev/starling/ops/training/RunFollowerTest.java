@@ -35,7 +35,7 @@ class RunFollowerTest {
     follower.onEvent(new RunEvent.Scoring(0.4));
     follower.onEvent(new RunEvent.Failed("learner 3 failed: no memory"));
     List<RunProgress> heard = new ArrayList<>();
-    List<RunEvent.Attended> events = new ArrayList<>();
+    List<RunEvent.MembershipChange> events = new ArrayList<>();
     List<Double> scored = new ArrayList<>();
     assertThatThrownBy(() -> follower.follow(heard::add, events::add, scored::add))
         .isInstanceOf(RunFailedException.class)
