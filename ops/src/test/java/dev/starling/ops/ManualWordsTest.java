@@ -2,6 +2,7 @@ package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.keys.Keys;
 import dev.starling.ops.process.Interruption;
@@ -170,6 +171,11 @@ class ManualWordsTest {
 
   private static void addKeys(Class<?> type, String prefix, Set<String> keys) {
     for (RecordComponent each : type.getRecordComponents()) {
+      JsonProperty json = each.getAccessor().getAnnotation(JsonProperty.class);
+      if (json != null && json.access() == JsonProperty.Access.WRITE_ONLY) {
+        // Jackson never serializes such a component, so it is no key of summary.json.
+        continue;
+      }
       Type inside = each.getGenericType();
       if (inside instanceof ParameterizedType list) {
         inside = list.getActualTypeArguments()[0];
