@@ -27,15 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Trains the same run in the simulator, in one JVM and in three, and compares every key of {@code
- * summary.json} and every column of {@code metrics.csv}. A name that no rule below matches must be
- * equal on all hosts, so a new key or column is covered without a change here.
+ * summary.json} and every column of {@code metrics.csv}. A name that no rule matches must be equal
+ * on all hosts, so a new key or column is covered without a change here.
+ *
+ * <p>The seed decides the times and peers of all hosts, so they differ only by scheduling delays.
+ * Low rates keep those delays small against the time between events. No count, rate or mean has a
+ * tolerance that would hide a factor of 2.
  */
 @Tag("system")
 class HostAgreementTest {
-  /** Fixed, low rates: the seed decides the pushes, and a loaded machine can keep up. */
-  private static final String OPTIONS =
-      "--learners 6 --data digits --model softmax --split iid --update-rate 25 --gossip-rate 50"
-          + " --updates 300 --seed 7 --quiet --set output.report=false";
+  private static final String COMMON =
+      " --learners 6 --data digits --split iid --seed 7 --quiet --set output.report=false";
+
+  private static final String PACED = " --model softmax --update-rate 10 --updates 150";
 
   /** Names of timing, memory and transport, which a host may lack. */
   private static final String OF_ONE_HOST =
@@ -46,57 +50,105 @@ class HostAgreementTest {
           "memory.*|heapMegabytes|residentMegabytes",
           "gossip.clamp.*|gossip.dropped.*");
 
+  /**
+   * Names that depend on the duration of a step. Stages need the natural clock, on which a real
+   * step takes as long as the machine needs and a simulated one takes a configured time.
+   */
+  private static final String OF_STEP_TIME =
+      String.join(
+          "|",
+          "run.seconds|seconds|updates.rate|updateRate|accuracy.worstSecondsTo80|updates.slowest.*",
+          "staleness[A-Z].*|stalest.*|pairsNeverHeard|informationAgeMs");
+
   /** Columns of momentary values, compared by their median; the others by their last value. */
-  private static final String MOMENTARY = ".*Rate|staleness.*|informationAgeMs|predictedStaleness";
+  private static final String MOMENTARY =
+      ".*Rate|staleness.*|informationAgeMs|predictedStaleness|clampedShare";
 
   /** The first matching rule applies. Every host must have these names. */
   private static final List<Rule> RULES =
       List.of(
           // These identify the host.
           Rule.present("run.(id|host|nodes)"),
-          // With equal learners, chance and the scheduler decide who is last, and why.
+          // Among equal learners, timing decides which one is last, and why.
           Rule.present("(updates.slowest|staleness.stalest).(learner|cause)|s.*estLearner"),
-          // Back-pressure, and the maximum over time, measure the longest stall of the machine.
-          Rule.present("gossip.busy|pushesBusy|clampedShare|staleness.(max|se|age.max|age.p99)"),
-          // Only the order of mixing differs. 0.03 is 11 of the 359 test samples.
+          // Only the order of mixing differs. 0.02 is 7 of the 359 test samples.
           Rule.within(
-              "accuracy.(min|median|max)|classes.balancedAccuracy|fit.(training|test)", 0.03),
-          Rule.within("bounds.(centralised|isolated.*)", 0.03),
-          // Stalls change the path of training: three JVMs ended 6 % higher at a load of 21 on two
-          // cores.
-          Rule.factor("loss.*", 1.25, 0),
+              "accuracy.(min|median|max)|classes.balancedAccuracy|fit.(training|test)", 0.02),
+          Rule.within("bounds.(centralised|isolated.*)", 0.02),
+          Rule.factor("loss.*", 1.1, 0),
           // The validation set has 180 samples, and a class has about 36 test samples.
-          Rule.within("accuracy(Min|Median|Max)", 0.05),
+          Rule.within("accuracy(Min|Median|Max)", 0.04),
           Rule.within("classes.rows.*(recall|precision)", 0.2),
-          // The learning rate ends at 0, so the models converge; without gossip they are 0.02
-          // apart.
-          Rule.within("consensus.rms|consensusRms", 0.002),
-          // No push is lost, except for those in flight at the end: 5 % of about 3,600.
-          Rule.within("gossip.(lost|partial)|pushes(Lost|Partial)|framesDropped", 180),
-          // A stalled node makes up for its updates, but skips gossip ticks and delays the end.
-          Rule.factor("run.seconds|seconds|updates.rate|updateRate|gossip.rate|gossipRate", 3, 0),
-          Rule.factor("gossip.(sent|mixed|bytes)|pushes(Sent|Mixed)|gossipBytes|carriedRate", 3, 0),
-          Rule.factor("(updates.slowest|staleness.stalest).(updates|medianUpdates)", 3, 0),
-          // Staleness grows with every stall: information was 4 times as old at a load of 13 on two
-          // cores. A factor of 10 still finds a wrong unit; the value itself has tests of its own.
-          Rule.factor("staleness.(mean|p50|p99|worstHolder|law|local|windowSeconds)", 10, 2),
-          Rule.factor("staleness.age.(mean|atOrigin|travelled|law|p50)|informationAgeMs", 10, 100),
-          Rule.factor(".*\\.staleness|staleness[A-Z].*|stalestMean|predictedStaleness", 10, 2),
-          Rule.factor("accuracy.worstSecondsTo80", 10, 2));
+          // The learning rate ends at 0, so gossiping models agree up to a remainder below 1e-4.
+          Rule.factor("consensus.rms|consensusRms", 1.2, 1e-4),
+          // Both hosts count the same events: nearly every push is mixed. A real frame is padded,
+          // which adds 3 to 6 % to the bytes of this model.
+          Rule.within(".*[mM]ixedPerSent", 0.03),
+          Rule.factor(".*[bB]ytesPerSent", 1.08, 0),
+          Rule.factor("gossip.(sent|mixed)|pushes(Sent|Mixed)", 1.15, 0),
+          Rule.factor("gossip.bytes|gossipBytes", 1.25, 0),
+          // Pushes in flight at the end, and those skipped or repeated after a stall: 4 % of 900.
+          Rule.within("gossip.(lost|partial|busy)|pushes(Lost|Partial|Busy)|framesDropped", 36),
+          Rule.within("clampedShare", 0.2),
+          Rule.factor("run.seconds|seconds|(updates|gossip).rate|.*Rate", 1.2, 0),
+          // A node samples the start and the end of the steady state once per report.
+          Rule.factor("(updates.slowest|staleness.stalest).(updates|medianUpdates)", 1.2, 0),
+          Rule.factor("staleness.windowSeconds", 1.25, 0),
+          Rule.factor("accuracy.worstSecondsTo80", 1.5, 1),
+          // Tails and quantiles are small integers, or are set by the longest stall.
+          Rule.factor("staleness.(p50|p99|max)|staleness(P99|Max)", 1.5, 1),
+          Rule.factor("staleness.(se|age.max|age.p99|age.p50)", 1.9, 0),
+          Rule.factor("staleness.(mean|worstHolder|law|local)|.*[.]staleness", 1.3, 0),
+          Rule.factor("staleness.age.(mean|atOrigin|travelled|law)|informationAgeMs", 1.3, 0),
+          Rule.factor("staleness[A-Z].*|stalestMean|predictedStaleness", 1.3, 0),
+          // A full pipeline delays a gradient by one update; an idle stage delays it less.
+          Rule.within("stages.delay.*", 0.25));
 
   @TempDir private Path folder;
 
   @Test
-  void shouldReportTheSameKeysAndColumnsInTheSimulatorInOneJvmAndInThree() throws IOException {
-    Map<String, Object> simulated = figuresOf("simulate");
-    SoftAssertions softly = new SoftAssertions();
+  void shouldAgreeOnGossip() throws IOException {
+    assertAgreement(
+        "--algorithm gossip --gossip-rate 10" + PACED,
+        OF_ONE_HOST,
+        "gossip.bytesPerSent",
+        "pushesMixedPerSent",
+        "staleness.mean",
+        "bounds.centralised");
+  }
 
-    assertThat(simulated).containsKeys("gossip.lost", "staleness.mean", "pushesLost");
+  @Test
+  void shouldAgreeOnASynchronousAlgorithm() throws IOException {
+    assertAgreement(
+        "--algorithm dsgd --topology ring --no-bounds" + PACED,
+        OF_ONE_HOST,
+        "gossip.bytesPerSent",
+        "pushesMixedPerSent",
+        "staleness.mean");
+  }
+
+  @Test
+  void shouldAgreeOnARunWithStages() throws IOException {
+    // Without gossip the three replicas stay apart, so their consensus distance is not just 0.
+    assertAgreement(
+        "--algorithm gossip --gossip-rate 0 --stages 2 --model mlp:16,16 --step-size 0.02 --updates 600 --no-bounds",
+        OF_ONE_HOST + "|" + OF_STEP_TIME,
+        "consensus.rms",
+        "consensusRms",
+        "accuracyMedian",
+        "stages.delay.0");
+  }
+
+  private void assertAgreement(String options, String exempt, String... expected)
+      throws IOException {
+    Map<String, Object> simulated = figuresOf("simulate", options);
+    SoftAssertions softly = new SoftAssertions();
+    assertThat(simulated).containsKeys(expected);
     for (String command : List.of("train", "local --jvms 3")) {
-      Map<String, Object> real = figuresOf(command);
+      Map<String, Object> real = figuresOf(command, options);
       Set<String> names = new TreeSet<>(simulated.keySet());
       names.addAll(real.keySet());
-      names.removeIf(name -> name.matches(OF_ONE_HOST));
+      names.removeIf(name -> name.matches(exempt));
       for (String name : names) {
         softly
             .assertThat(agree(name, simulated.get(name), real.get(name)))
@@ -107,6 +159,24 @@ class HostAgreementTest {
       }
     }
     softly.assertAll();
+  }
+
+  @Test
+  void shouldNoticeAFigureThatIsCountedTwice() throws IOException {
+    Map<String, Object> figures =
+        figuresOf("simulate", "--algorithm gossip --gossip-rate 10 --no-bounds" + PACED);
+    figures.keySet().removeIf(name -> !name.matches("(gossip|pushes|update|staleness).*"));
+    // Learner ids are not quantities, and a small median may be off by one.
+    figures.keySet().removeIf(name -> name.matches(OF_ONE_HOST + "|.*learner"));
+    figures.values().removeIf(value -> !(value instanceof Double number && number > 0));
+    figures
+        .entrySet()
+        .removeIf(figure -> figure.getKey().endsWith("p50") && (Double) figure.getValue() <= 2);
+
+    assertThat(figures)
+        .hasSizeGreaterThan(30)
+        .allSatisfy(
+            (name, value) -> assertThat(agree(name, value, 2 * (Double) value)).as(name).isFalse());
   }
 
   private static boolean agree(String name, Object simulated, Object real) {
@@ -120,9 +190,9 @@ class HostAgreementTest {
   }
 
   /** Returns the summary's values by dotted key, and one value for each non-empty column. */
-  private Map<String, Object> figuresOf(String command) throws IOException {
+  private Map<String, Object> figuresOf(String command, String options) throws IOException {
     Path out = folder.resolve(command.replace(" ", ""));
-    List<String> words = new ArrayList<>(List.of((command + " " + OPTIONS).split(" ")));
+    List<String> words = new ArrayList<>(List.of((command + " " + options + COMMON).split(" ")));
     words.addAll(List.of("--out", out.toString()));
     Capture run = Capture.of(words.toArray(String[]::new));
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
@@ -144,7 +214,19 @@ class HostAgreementTest {
             column.title(), isMomentary ? Spread.of(cells).median() : cells[cells.length - 1]);
       }
     }
+    putRatio(figures, "gossip.mixed", "gossip.sent");
+    putRatio(figures, "gossip.bytes", "gossip.sent");
+    putRatio(figures, "pushesMixed", "pushesSent");
+    putRatio(figures, "gossipBytes", "pushesSent");
+    System.out.println("FIGURES " + command + " " + options + " " + figures);
     return figures;
+  }
+
+  /** Adds a count per push sent, which does not depend on how long the run took. */
+  private static void putRatio(Map<String, Object> figures, String count, String sent) {
+    if (figures.containsKey(sent)) {
+      figures.put(count + "PerSent", (Double) figures.get(count) / (Double) figures.get(sent));
+    }
   }
 
   private static void flatten(String key, JsonNode node, Map<String, Object> figures) {
