@@ -116,7 +116,7 @@ class TrainEndToEndTest {
     Capture run =
         train(out, "--learners", "2", "--seconds", "20", "--step-size", "1e9", "--no-bounds");
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.DIVERGED);
-    assertThat(run.err()).contains("starling: learners ended with models that have diverged");
+    assertThat(run.err()).contains("starling: learners with diverged models");
     assertThat(run.err()).doesNotContain("quarantined");
     assertThat(run.out()).contains("diverged ");
     assertThat(RunDirectory.open(out).summary()).isNotEmptyFile();

@@ -51,7 +51,7 @@ final class MessagePool implements AutoCloseable {
           all.size()
               + " pushes of "
               + cut.parameters()
-              + " parameters are on their way at once, over "
+              + " parameters are in flight at once, more than "
               + MOST_BYTES
               + " bytes: shorten network.latency or lower the gossip rate");
     }

@@ -77,12 +77,12 @@ public final class VirtualRun {
     RunDescription run = assembly.description();
     if (options.churn().restartsLearners() && run.limits().seconds() == 0) {
       throw new IllegalArgumentException(
-          "learners that come back begin their updates anew: a run with such churn needs"
-              + " run.seconds above 0");
+          "restarted learners count their updates from 0, so a run with such churn"
+              + " needs run.seconds above 0");
     }
     if (run.isStaged() && !options.churn().equals(ChurnOptions.NONE)) {
       throw new IllegalArgumentException(
-          "run.stages = %d needs learners that stay: no virtual churn".formatted(run.stages()));
+          "run.stages = %d cannot be combined with simulated churn".formatted(run.stages()));
     }
     try (Workspace workspace = assembly.newWorkspace();
         VirtualCluster cluster =

@@ -127,7 +127,7 @@ public enum MetricsColumn {
   STALENESS_LAW(
       "stalenessLaw",
       "updates",
-      "what the law r H(n-1) / lambda gives for the achieved rates",
+      "analytical prediction r H(n-1) / lambda for the achieved rates",
       Kind.INTERVAL,
       staleness(RunProgress::stalenessLaw)),
   STALENESS_RECENT(
@@ -139,7 +139,7 @@ public enum MetricsColumn {
   PAIRS_NEVER_HEARD(
       "pairsNeverHeard",
       "pairs",
-      "pairs whose holder has never heard of the origin; they count with all of its updates",
+      "pairs whose holder has never heard of the origin; they count with all of its" + " updates",
       Kind.WHOLE,
       latestInstant(StalenessSummary::neverHeard)),
   INFORMATION_AGE(
@@ -164,13 +164,13 @@ public enum MetricsColumn {
   GOSSIP_RATE(
       "gossipRate",
       "pushes/s",
-      "lambda achieved: pushes mixed whole per second of one learner",
+      "achieved gossip rate: fully mixed pushes per second and learner",
       Kind.INTERVAL,
       gossip(RunProgress::gossipRate)),
   GOSSIP_REQUIRED(
       "gossipRequired",
       "pushes/s",
-      "lambda that the law asks for the staleness target",
+      "gossip rate that the staleness target requires",
       Kind.INTERVAL,
       gossip(RunProgress::gossipRateRequired)),
   GOSSIP_BYTES(
@@ -182,13 +182,13 @@ public enum MetricsColumn {
   PUSHES_SENT(
       "pushesSent",
       "pushes",
-      "pushes sent whole since the start",
+      "pushes sent completely since the start",
       Kind.WHOLE,
       gossipTotal(LearnerCounter.PUSHES_SENT)),
   PUSHES_MIXED(
       "pushesMixed",
       "pushes",
-      "pushes mixed whole since the start",
+      "pushes mixed completely since the start",
       Kind.WHOLE,
       gossipTotal(LearnerCounter.PUSHES_MIXED)),
   PUSHES_PARTIAL(
@@ -224,19 +224,19 @@ public enum MetricsColumn {
   CLAMPED_SHARE(
       "clampedShare",
       "share",
-      "share of the learners whose pushes link or lane hold back now",
+      "share of the learners under back-pressure",
       Kind.REAL,
       gossip(now -> now.carried().clampedShare())),
   CARRIED_RATE(
       "carriedRate",
       "pushes/s",
-      "lambda that link and lane carry now, mean over learners",
+      "gossip rate under back-pressure, mean over learners",
       Kind.REAL,
       gossip(now -> now.carried().rate())),
   PREDICTED_STALENESS(
       "predictedStaleness",
       "updates",
-      "staleness that the carried rate will give, as the learners predict it",
+      "staleness that the learners predict for that rate",
       Kind.REAL,
       gossip(now -> now.carried().predictedStaleness())),
   LANE_BUSY_MIN(
@@ -248,7 +248,7 @@ public enum MetricsColumn {
   LANE_BUSY_MEDIAN(
       "laneBusyMedian",
       "share",
-      "share of its time that a lane has worked so far, median over the lanes of all nodes",
+      "share of its time that a lane has worked so far, median over the lanes of" + " all nodes",
       Kind.REAL,
       laneBusy(Spread::median)),
   LANE_BUSY_MAX(

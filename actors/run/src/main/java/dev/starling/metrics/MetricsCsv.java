@@ -72,7 +72,7 @@ public final class MetricsCsv implements AutoCloseable {
       Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
       return new MetricsCsv(file, out);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot go on with " + file + ": " + IoErrors.reason(e), e);
+      throw new UncheckedIOException("cannot resume " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
@@ -122,7 +122,7 @@ public final class MetricsCsv implements AutoCloseable {
     }
     List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     if (lines.isEmpty()) {
-      throw new IllegalArgumentException(file + " is empty: no head line of metrics");
+      throw new IllegalArgumentException(file + " is empty: it has no header line");
     }
     List<String> titles = List.of(lines.get(0).split(",", -1));
     requireColumn(file, titles, MetricsColumn.SECONDS);
@@ -149,7 +149,7 @@ public final class MetricsCsv implements AutoCloseable {
   private static void requireColumn(Path file, List<String> titles, MetricsColumn column) {
     if (!titles.contains(column.title())) {
       throw new IllegalArgumentException(
-          file + " line 1: no column \"" + column.title() + "\": not a file of metrics");
+          file + " line 1: no column \"" + column.title() + "\": not a metrics file");
     }
   }
 
@@ -157,7 +157,7 @@ public final class MetricsCsv implements AutoCloseable {
     String[] cells = line.split(",", -1);
     if (cells.length != titles.size()) {
       throw new IllegalArgumentException(
-          "%s line %d: %d cells, must be %d as in the head line"
+          "%s line %d: %d cells, must be %d as in the header"
               .formatted(file, number, cells.length, titles.size()));
     }
     try {

@@ -23,10 +23,7 @@ public record NodeArrival(
   /** Describes the arrival in one line. */
   public String text() {
     return String.format(
-        Locale.ROOT,
-        "node %s has joined: its clocks ran %.1f s after it was asked to take part",
-        node,
-        beginSeconds);
+        Locale.ROOT, "node %s has joined: it started training %.1f s later", node, beginSeconds);
   }
 
   /** Returns a copy that counts one more learner, resumed at run time {@code nowSeconds}. */

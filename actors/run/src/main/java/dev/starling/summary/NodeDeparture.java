@@ -36,17 +36,17 @@ public record NodeDeparture(
   public String goneText() {
     String lived =
         learners == 1 ? "1 learner" : String.format(Locale.ROOT, "%,d learners", learners);
-    return learners == 0 ? how() : how() + "; " + lived + " lived there";
+    return learners == 0 ? how() : how() + "; " + lived + " affected";
   }
 
   /** Describes the completed recovery in one line. */
   public String recoveryText() {
     return String.format(
         Locale.ROOT,
-        "the learners of node %s are live again, %.1f s after it %s%s",
+        "the learners of node %s recovered %.1f s after it %s%s",
         node,
         recoverySeconds,
-        isLost() ? "was given up" : "left",
+        isLost() ? "was removed" : "left",
         origins());
   }
 
@@ -57,9 +57,9 @@ public record NodeDeparture(
     }
     String recovered =
         Double.isNaN(recoverySeconds)
-            ? String.format(Locale.ROOT, "%d of its %d learners live again", live, learners)
+            ? String.format(Locale.ROOT, "%d of its %d learners recovered", live, learners)
             : String.format(
-                Locale.ROOT, "its %d learners live again %.1f s later", learners, recoverySeconds);
+                Locale.ROOT, "its %d learners recovered %.1f s later", learners, recoverySeconds);
     return how() + (isDated() ? ", " : ": ") + recovered + origins();
   }
 
@@ -73,17 +73,17 @@ public record NodeDeparture(
 
   private String how() {
     if (cause.equals("failed")) {
-      return "node " + node + " could not do its part, and left";
+      return "node " + node + " failed and left the run";
     }
     if (!isLost()) {
-      return "node " + node + " " + cause + " in good order";
+      return "node " + node + " " + cause + " gracefully";
     }
     List<String> times = new ArrayList<>();
     if (!Double.isNaN(detectionSeconds)) {
-      times.add(String.format(Locale.ROOT, "noticed after %.1f s", detectionSeconds));
+      times.add(String.format(Locale.ROOT, "detected after %.1f s", detectionSeconds));
     }
     if (!Double.isNaN(decisionSeconds)) {
-      times.add(String.format(Locale.ROOT, "decided after %.1f s more", decisionSeconds));
+      times.add(String.format(Locale.ROOT, "removed after %.1f s more", decisionSeconds));
     }
     return "node " + node + " was lost" + (isDated() ? ": " + String.join(", ", times) : "");
   }

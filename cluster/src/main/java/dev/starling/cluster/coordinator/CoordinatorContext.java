@@ -40,7 +40,7 @@ record CoordinatorContext(
   void logDeparture(String runId, RunNode node, Membership.Absence absence, int learners) {
     log.atLevel(absence.cause().equals("lost") ? Level.WARN : Level.INFO)
         .log(
-            "run {}: node {} {}, {} learners lived there",
+            "run {}: node {} {}, {} learners affected",
             runId,
             whois(node),
             absence.cause(),

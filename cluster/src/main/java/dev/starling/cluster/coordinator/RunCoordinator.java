@@ -206,12 +206,13 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   private Behavior<CoordinatorMessage> onSubmit(CoordinatorMessage.Submit submit) {
     String id = submit.run().id();
     if (stopping) {
-      submit.submitter().tell(new RunEvent.Refused("the cluster is about to end"));
+      submit.submitter().tell(new RunEvent.Refused("the cluster is shutting down"));
     } else if (lifecycle != null) {
-      String refusal = "run " + lifecycle.run().id() + " is under way: stop it, or wait for it";
+      String refusal =
+          "run " + lifecycle.run().id() + " is in progress: stop it or wait for it to finish";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else if (used.contains(partOf(submit.run()))) {
-      String refusal = "a run " + id + " was here already: give it another id";
+      String refusal = "run id " + id + " has already been used on this cluster: choose another id";
       submit.submitter().tell(new RunEvent.Refused(refusal));
     } else if (!backupQuery.isOver()) {
       // Retry silently: the receptionist is about to list this node.
@@ -236,7 +237,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     String id = follow.runId();
     String part = partOf(id, follow.part());
     if (lifecycle != null && part.equals(partOf(lifecycle.run().description()))) {
-      coordinator.log().info("run {}: somebody else follows it from now on", id);
+      coordinator.log().info("run {}: a new client has attached", id);
       during(id, under -> under.follow(follow.follower()));
     } else if (!backupQuery.isOver()) {
       coordinator.timers().startSingleTimer(follow, ASK_AGAIN);

@@ -79,7 +79,7 @@ final class RunLifecycle {
             record.run(), record.secret(), record.submitter(), membershipLog, coordinator.parts());
     run.resume(record);
     coordinator.learners().sparing().goOnSparing(record.spared());
-    coordinator.log().warn("run {}: its coordinator has gone, going on here", run.id());
+    coordinator.log().warn("run {}: taking over from the previous coordinator", run.id());
     RunLifecycle lifecycle = new RunLifecycle(coordinator, run, membershipLog);
     lifecycle.departures.takeOver(record);
     lifecycle.learnerStarter.retain(all);
@@ -151,7 +151,7 @@ final class RunLifecycle {
     if (run.nodes().isEmpty()) {
       fail("no node is left");
     } else if (run.isPinned() && run.hasNotBegun()) {
-      fail("node " + node.name() + ", which has data of its own, went before the clocks started");
+      fail("node " + node.name() + ", which holds local data, left before training started");
     }
   }
 
@@ -241,7 +241,8 @@ final class RunLifecycle {
           run.tellNodes(run.placementMessage());
         }
         case RUNNING -> beginRunning();
-        case PREPARING, ENDING -> throw new IllegalStateException("nothing leads there");
+        case PREPARING, ENDING ->
+            throw new IllegalStateException("no transition leads to this phase");
       }
     }
     if (!isOver && run.isOver()) {
@@ -379,7 +380,7 @@ final class RunLifecycle {
     if (run.isRunning()) {
       end(RunEnd.STOPPED);
     } else if (run.phase() != RunPhase.ENDING) {
-      fail("stopped before its clocks had started");
+      fail("stopped before training started");
     }
   }
 
@@ -422,7 +423,7 @@ final class RunLifecycle {
   }
 
   void onTooSlow(TimerMessage.TooSlow slow) {
-    fail("it took too long " + slow.what() + MissingAnswers.text(run));
+    fail("timed out " + slow.what() + MissingAnswers.text(run));
   }
 
   /**
@@ -446,7 +447,7 @@ final class RunLifecycle {
   private void dismiss(RunNode node, String name, String cause) {
     if (node.becomesUnfit()) {
       node.named(name);
-      String line = "run {}: node {} cannot do its part, and is to leave: {}";
+      String line = "run {}: node {} failed and is told to leave: {}";
       coordinator.log().warn(line, run.id(), name, cause);
       node.tell(new ReporterMessage.Leave(false));
     }

@@ -29,10 +29,10 @@ final class RunTimers {
   /** Starts the timeout of a phase. */
   void limit(RunPhase phase) {
     switch (phase) {
-      case PREPARING -> limit(MAX_PREPARE, "to load the data on every node");
-      case SEATING -> limit(MAX_PLACING, "to start every learner");
-      case CONNECTING -> limit(MAX_CONNECTING, "to open the streams between the nodes");
-      case ENDING -> limit(MAX_ENDING, "to send the scores of every node");
+      case PREPARING -> limit(MAX_PREPARE, "loading the data on every node");
+      case SEATING -> limit(MAX_PLACING, "starting the learners");
+      case CONNECTING -> limit(MAX_CONNECTING, "opening the streams between the nodes");
+      case ENDING -> limit(MAX_ENDING, "collecting the scores of every node");
       case RUNNING -> lift();
     }
   }

@@ -138,7 +138,7 @@ final class StageAffinity {
     int stage = learner % run.stages();
     return String.format(
         Locale.ROOT,
-        "copy %d, stage %d (%,.1f MB) on %s (%s)",
+        "replica %d, stage %d (%,.1f MB) on %s (%s)",
         learner / run.stages(),
         stage,
         Math.max(0.1, loads.get(stage).memoryBytes() / 1e6),

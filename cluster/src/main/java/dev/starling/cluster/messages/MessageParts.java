@@ -76,7 +76,7 @@ public final class MessageParts {
       bytes = writer.apply(message);
     } catch (IllegalArgumentException tooLarge) {
       // Akka will fail in the same way, and drop the message.
-      LOG.error("Nobody elsewhere will hear this: {}", tooLarge.getMessage());
+      LOG.error("a message cannot be sent to other nodes: {}", tooLarge.getMessage());
       return List.of();
     }
     List<MessagePart> parts = new ArrayList<>();

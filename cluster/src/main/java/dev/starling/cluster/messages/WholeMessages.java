@@ -70,7 +70,7 @@ public final class WholeMessages<M extends ControlMessage>
               .deserialize(whole, StarlingKryoSerializer.IDENTIFIER, "")
               .get());
     } catch (MalformedMessageException refused) {
-      context.getLog().warn("what came in parts is no message: {}", refused.getMessage());
+      context.getLog().warn("a reassembled message is malformed: {}", refused.getMessage());
       return Optional.empty();
     }
   }
@@ -80,7 +80,7 @@ public final class WholeMessages<M extends ControlMessage>
       droppedBefore = joiner.dropped();
       context
           .getLog()
-          .warn("{} large messages have come in part only, and were dropped", droppedBefore);
+          .warn("{} fragmented messages were incomplete and have been dropped", droppedBefore);
     }
     if (!isWatching && !joiner.isIdle()) {
       isWatching = true;

@@ -32,11 +32,11 @@ final class ErrorReports {
   String ofNode(String runId, Throwable fault) {
     String local = ErrorLine.of(fault);
     if (!redacts) {
-      log.warn("run {}: this node cannot do its part: {}", runId, local);
+      log.warn("run {}: this node failed: {}", runId, local);
       return local;
     }
     String shared = ErrorLine.shareable(fault).orElse("an error occurred");
-    return shared + logged(runId, "this node cannot do its part: " + local, fault);
+    return shared + logged(runId, "this node failed: " + local, fault);
   }
 
   /** Returns the line to send about a learner that has thrown {@code fault}. */

@@ -36,7 +36,7 @@ record LaneListener(
 
   @Override
   public void onAlone(int learner) {
-    log.warn("learner {} came back, was sent no model, and begins with a fresh one", learner);
+    log.warn("learner {} restarted, received no model, and starts with a fresh one", learner);
   }
 
   @Override
@@ -46,6 +46,6 @@ record LaneListener(
 
   @Override
   public void onUnsaved(String reason) {
-    log.warn("a checkpoint could not be saved; the run goes on, later ones are tried: {}", reason);
+    log.warn("a checkpoint could not be saved; the run continues and will retry: {}", reason);
   }
 }

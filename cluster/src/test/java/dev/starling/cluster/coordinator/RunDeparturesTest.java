@@ -53,7 +53,7 @@ class RunDeparturesTest {
     }
     tellTime(LEFT);
 
-    assertThat(told()).containsExactly("node first left in good order");
+    assertThat(told()).containsExactly("node first left gracefully");
     assertThat(membershipLog.list().departures())
         .extracting(NodeDeparture::atSeconds)
         .containsExactly(wasStillListed ? Double.NaN : 5);
@@ -67,7 +67,7 @@ class RunDeparturesTest {
     remove(first, LEFT);
     tellTime(LEFT);
 
-    assertThat(told()).containsExactly("node first left in good order");
+    assertThat(told()).containsExactly("node first left gracefully");
   }
 
   @Test
@@ -75,7 +75,7 @@ class RunDeparturesTest {
     remove(welcome(run, "first"), Membership.Absence.UNSEEN);
     tellTime(Membership.Absence.UNSEEN);
 
-    assertThat(told()).containsExactly("node first was lost; 3 learners lived there");
+    assertThat(told()).containsExactly("node first was lost; 3 learners affected");
     assertThat(membershipLog.list().missing()).hasSize(3).noneMatch(LearnerLoss::isHandedOver);
   }
 
@@ -83,7 +83,7 @@ class RunDeparturesTest {
   void shouldTellAtOnceOfANodeThatTheRecordLacks() {
     remove(welcome(run, "late"), LEFT);
 
-    assertThat(told()).containsExactly("node late left in good order");
+    assertThat(told()).containsExactly("node late left gracefully");
   }
 
   @Test

@@ -58,7 +58,7 @@ class RunFollowedByAnotherTest {
         assertThat(result.test()).allMatch(score -> score.updates() >= before);
         assertThat(followed.attended)
             .extracting(RunEvent.MembershipChange::text)
-            .contains("node first left in good order");
+            .contains("node first left gracefully");
         assertThat(modelsOf(result, comes)).hasSize(LEARNERS);
       }
     }

@@ -96,7 +96,8 @@ class RunOnOneNodeTest {
       assertThat(first.next()).isInstanceOf(RunEvent.Begun.class);
       RunEvent second = new TestRun().run(node, TestRun.describe("second", 2, 50));
       assertThat(second)
-          .isEqualTo(new RunEvent.Refused("run first is under way: stop it, or wait for it"));
+          .isEqualTo(
+              new RunEvent.Refused("run first is in progress: stop it or wait for it to finish"));
       node.endRun("first");
       RunResult stopped = TestRun.resultOf(first.awaitEnd());
       assertThat(stopped.end()).isEqualTo(RunEnd.STOPPED);
@@ -133,7 +134,9 @@ class RunOnOneNodeTest {
     try (ClusterNode node = TestRun.startNode(1)) {
       TestRun.resultOf(new TestRun().run(node, TestRun.describe("again", 2, 20)));
       assertThat(new TestRun().run(node, TestRun.describe("again", 2, 20)))
-          .isEqualTo(new RunEvent.Refused("a run again was here already: give it another id"));
+          .isEqualTo(
+              new RunEvent.Refused(
+                  "run id again has already been used on this cluster: choose another id"));
     }
   }
 

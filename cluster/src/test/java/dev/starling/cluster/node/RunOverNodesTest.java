@@ -98,7 +98,7 @@ class RunOverNodesTest {
       assertThat(result.test()).allMatch(score -> score.updates() >= 600);
       assertThat(run.attended)
           .extracting(RunEvent.MembershipChange::text)
-          .containsExactly("node first left in good order");
+          .containsExactly("node first left gracefully");
     }
   }
 

@@ -127,7 +127,7 @@ class LanFailureTest {
     run.awaitUpdates(1_000, 60);
 
     cluster.kill(victim);
-    cluster.node(cluster.oldest()).awaitWord("live again", 60);
+    cluster.node(cluster.oldest()).awaitWord(" recovered ", 60);
     run.awaitUpdates(
         run.rows().stream().mapToLong(row -> row.updates().max()).max().orElseThrow() + 200, 60);
     cluster.stopRun();
@@ -149,7 +149,7 @@ class LanFailureTest {
     int observer = cluster.oldest();
     LanJvm coordinator = cluster.node(observer);
     LanJvm fresh = cluster.startUpTo(3);
-    coordinator.awaitWord("live again", 60);
+    coordinator.awaitWord(" recovered ", 60);
     String status = cluster.status(observer);
     awaitInRun(coordinator, cluster.youngest());
     cluster.stopRun();
@@ -225,7 +225,7 @@ class LanFailureTest {
     LanRun run = cluster.train(cluster.oldest(), options(updates));
     run.awaitUpdates(MID_RUN, 30);
     node.freeze();
-    cluster.node(cluster.oldest()).awaitWord("live again", 60);
+    cluster.node(cluster.oldest()).awaitWord(" recovered ", 60);
     node.thaw();
     node.awaitWord("restarting", 60);
     assertReturnOf(machine, run, updates);

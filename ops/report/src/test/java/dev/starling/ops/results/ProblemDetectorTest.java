@@ -43,18 +43,18 @@ class ProblemDetectorTest {
   void shouldSayThatAModelIsNoBetterThanItsLargestClass() {
     assertThat(onlyOf(judge(ofAccuracy(0.7, 0.75), PETS)).what())
         .isEqualTo(
-            "no better than guessing: the median learner has 75.0 % of the test samples right,"
-                + " always answering 'dog' 75.0 %");
+            "no better than guessing: the median learner has a test accuracy of 75.0 %;"
+                + " always predicting 'dog' gives 75.0 %");
     assertThat(onlyOf(judge(ofAccuracy(0.75, 0.9), PETS)).what())
-        .startsWith("no better than guessing: the worst learner has 75.0 %");
+        .startsWith("no better than guessing: the worst learner has a test accuracy of 75.0 %");
   }
 
   @Test
   void shouldSayThatNumbersAreNoBetterThanTheirMean() {
     assertThat(onlyOf(judge(ofR2(-0.2, 0), numbers(-1, 0, 1))).what())
         .isEqualTo(
-            "no better than always answering the mean of 'price': R² of the median learner is 0.000"
-                + " (by 3 test samples, which say little)");
+            "no better than always predicting the mean of 'price': R² of the median learner is"
+                + " 0.000 (unreliable: only 3 test samples)");
   }
 
   @Test
@@ -64,7 +64,7 @@ class ProblemDetectorTest {
 
     assertThat(judge(with(ofAccuracy(1, 1), one), one)).isNull();
     assertThat(onlyOf(judge(with(ofAccuracy(0, 0), one), one)).what())
-        .endsWith("(by 1 test sample, which say little)");
+        .endsWith("(unreliable: only 1 test sample)");
   }
 
   @Test
@@ -75,7 +75,7 @@ class ProblemDetectorTest {
             Target.ofNumber("price", new Scale(100, 0)));
 
     assertThat(onlyOf(judge(ofAccuracy(1, 1).toBuilder().accuracy(null).build(), constant)).what())
-        .startsWith("there was nothing to learn: the target 'price' is the same");
+        .startsWith("nothing to learn: the target 'price' is the same");
   }
 
   @Test
@@ -87,10 +87,8 @@ class ProblemDetectorTest {
 
     Problem problem = onlyOf(judge(run, PETS));
     assertThat(problem.what())
-        .isEqualTo(
-            "learners ended with models that have diverged: 3 of 16 (4, 7 on node a:1; 9 on node"
-                + " b:1)");
-    assertThat(problem.remedy()).startsWith("a smaller --step-size");
+        .isEqualTo("learners with diverged models: 3 of 16 (4, 7 on node a:1; 9 on node" + " b:1)");
+    assertThat(problem.remedy()).startsWith("lower --step-size");
   }
 
   @Test
@@ -108,16 +106,16 @@ class ProblemDetectorTest {
     List<MetricsRow> falling = SampleRun.rows(0.1, 7).subList(0, 9);
 
     assertThat(onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS)).cause())
-        .isEqualTo("2,000 updates of each learner were too few");
+        .isEqualTo("2,000 updates per learner were too few");
     assertThat(onlyOf(judge(bad.toBuilder().loss(new Spread(2, 3, 4)).build(), PETS)).cause())
-        .startsWith("steps of size ")
-        .endsWith(" led away from what there is to learn");
-    assertThat(onlyOf(judge(bad, PETS)).cause()).startsWith("the features tell mlp:64 nothing");
+        .startsWith("the learning rate ")
+        .endsWith(" made the loss worse than that of an untrained model");
+    assertThat(onlyOf(judge(bad, PETS)).cause()).startsWith("mlp:64 cannot predict the target");
     BaselineSummary bounds = BaselineSummary.of(true, 0.95, BAD_LOSS);
     assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).build(), PETS)).cause())
-        .isEqualTo("learners with very different data heard too little of each other");
+        .isEqualTo("too little gossip for strongly non-IID partitions");
     assertThat(onlyOf(judge(bad.toBuilder().bounds(bounds).gossip(null).build(), PETS)).cause())
-        .startsWith("learners do not hear of each other");
+        .startsWith("gossip is off");
   }
 
   @Test
@@ -126,10 +124,10 @@ class ProblemDetectorTest {
     BaselineSummary guessing = BaselineSummary.of(true, 0.74, new Spread(0.4, 0.6, 0.75));
 
     assertThat(onlyOf(judge(bad.toBuilder().bounds(guessing).build(), PETS)).cause())
-        .startsWith("the features tell mlp:64 nothing of the target, since neither one model");
+        .startsWith("mlp:64 cannot predict the target from these features, since the centralised");
     BaselineSummary alone = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
     assertThat(onlyOf(judge(bad.toBuilder().bounds(alone).build(), PETS)).cause())
-        .endsWith(" led away from what there is to learn");
+        .endsWith(" made the loss worse than that of an untrained model");
   }
 
   private static RunSummary ofAccuracy(double worst, double median) {

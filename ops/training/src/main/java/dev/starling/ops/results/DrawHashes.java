@@ -25,15 +25,16 @@ public record DrawHashes(
    *     partition
    */
   static DrawHashes of(CounterTotals totals, int present, int learners, boolean haveMoved) {
-    String absent = present == learners ? "" : "not all learners were there at the end";
-    String gap = haveMoved ? "learners moved or came back, which changes what they draw" : absent;
+    String absent = present == learners ? "" : "not all learners were present at the end";
+    String gap =
+        haveMoved ? "learners moved or restarted, which changes their random draws" : absent;
     boolean isComplete = totals.get(LaneCounter.DRAWS_COMPLETE) == learners;
     return new DrawHashes(
         totals.get(LaneCounter.DRAWS_PARTITIONS),
         totals.get(LaneCounter.DRAWS_BATCHES),
         totals.get(LaneCounter.DRAWS_PEERS),
         absent,
-        isComplete ? "" : gap.isEmpty() ? "not every learner drew as many as are compared" : gap);
+        isComplete ? "" : gap.isEmpty() ? "some learners made too few draws to compare" : gap);
   }
 
   /** Returns two or three terminated lines for {@code versions.txt}. */

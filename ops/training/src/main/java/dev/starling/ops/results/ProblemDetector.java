@@ -32,7 +32,7 @@ public final class ProblemDetector {
   private static final double CLEARLY = 0.02;
 
   private static final String SMALLER_STEPS =
-      "a smaller --step-size, and features scaled to about [-1, 1] if they are not";
+      "lower --step-size, and scale the features to about [-1, 1]";
 
   private static final int FEW_SAMPLES = 30;
   private static final int NAME_COLUMNS_MAX = 40;
@@ -83,23 +83,23 @@ public final class ProblemDetector {
 
   private Problem diverged() {
     return new Problem(
-        "learners ended with models that have diverged: "
-            + DivergedText.of(summary.divergence(), run.learners()),
-        "steps of size %s are too large for these data".formatted(stepSize()),
+        "learners with diverged models: " + DivergedText.of(summary.divergence(), run.learners()),
+        "the learning rate %s is too high for this data".formatted(stepSize()),
         SMALLER_STEPS);
   }
 
   private Problem constantTarget() {
     return new Problem(
-        "there was nothing to learn: the target"
+        "nothing to learn: the target"
             + name(evaluationSet.target().name())
             + " is the same in all training samples",
-        "another column is meant",
+        "the wrong column is used as the target",
         "--data 'FILE?target=COLUMN'");
   }
 
   private String guessing(Spread accuracy, ClassesSummary classes) {
-    return "no better than guessing: %s has %s of the test samples right, always answering '%s' %s%s"
+    return ("no better than guessing: %s has a test accuracy of %s; always predicting"
+            + " '%s' gives %s%s")
         .formatted(
             who(accuracy.median() > classes.largestShare()),
             NumberFormats.share(
@@ -110,7 +110,7 @@ public final class ProblemDetector {
   }
 
   private String answeringTheMean(Spread r2) {
-    return "no better than always answering the mean%s: R² of %s is %s%s"
+    return "no better than always predicting the mean%s: R² of %s is %s%s"
         .formatted(
             evaluationSet.target().name().isEmpty()
                 ? ""
@@ -133,7 +133,7 @@ public final class ProblemDetector {
   private String fewSamples() {
     return evaluationSet.size() >= FEW_SAMPLES
         ? ""
-        : " (by %d test %s, which say little)"
+        : " (unreliable: only %d test %s)"
             .formatted(evaluationSet.size(), evaluationSet.size() == 1 ? "sample" : "samples");
   }
 
@@ -147,50 +147,52 @@ public final class ProblemDetector {
     if (summary.run().isInterrupted()) {
       return new Problem(
           what,
-          "the run was stopped after %s updates of each learner"
+          "the run was stopped after %s updates per learner"
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
-          "let it run to its end");
+          "let the run finish");
     }
     if (run.learners() > 1 && summary.gossip() == null && (worstAlone || isPooledBetter())) {
       return new Problem(
           what,
-          "learners do not hear of each other, and each knows its own data alone",
-          "a --gossip-rate above 0, or none so that the law decides");
+          "gossip is off, so each learner trains only on its own partition",
+          "set --gossip-rate above 0, or omit it for an automatic rate");
     }
     boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
     if (hasBegun && !isStillLearning() && isGuessedByAll()) {
       return new Problem(
           what,
-          ("the features tell %s nothing of the target, since neither one model on all data nor"
-                  + " learners alone found anything; or steps of size %s are far too large")
+          ("%s cannot predict the target from these features, since the centralised and"
+                  + " local-only baselines fail too; or the learning rate %s is far too high")
               .formatted(run.model(), stepSize()),
-          "a look at which column is the target and what could tell it, another --model, or a"
-              + " smaller --step-size");
+          "check the target column and the features, try another --model, or lower"
+              + " --step-size");
     }
     if (hasBegun && isLedAway()) {
       return new Problem(
           what,
-          "steps of size %s led away from what there is to learn".formatted(stepSize()),
+          "the learning rate %s made the loss worse than that of an untrained model"
+              .formatted(stepSize()),
           SMALLER_STEPS);
     }
     if (!hasBegun || isStillLearning()) {
       return new Problem(
           what,
-          "%s updates of each learner were too few"
+          "%s updates per learner were too few"
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "more --updates");
     }
     if (worstAlone || isPooledBetter()) {
       return new Problem(
           what,
-          "learners with very different data heard too little of each other",
+          "too little gossip for strongly non-IID partitions",
           "more --updates, or more gossip with a lower --staleness-target");
     }
     return new Problem(
         what,
-        "the features tell %s nothing of the target, or steps of size %s do not suit them"
+        ("%s cannot predict the target from these features, or the learning rate %s is"
+                + " unsuitable")
             .formatted(run.model(), stepSize()),
-        "another --step-size, another --model, and a look at which column is the target");
+        "try another --step-size or --model, and check the target column");
   }
 
   /** Returns whether the centralised baseline was computed and beats the trivial predictor. */

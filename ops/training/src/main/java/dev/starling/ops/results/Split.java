@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public record Split(String text, String shown, SplitTable table, List<String> notes) {
   private static final String UNKNOWN =
-      "known to the nodes alone, each of which divides its own data";
+      "known only to the nodes; each node partitions its own data";
 
   /** Describes the partitions for a terminal of {@code columns} characters. */
   public static Split of(RunAssembly assembly, int columns) {

@@ -23,21 +23,21 @@ class DrawHashesTest {
     assertThat(DrawHashes.of(totals(3), LEARNERS, LEARNERS, true).lines().lines())
         .containsExactly(
             "partition-hash 00000000000000aa",
-            "no batch-hash and peer-hash: learners moved or came back, which changes what they draw");
+            "no batch-hash and peer-hash: learners moved or restarted, which changes their random draws");
   }
 
   @Test
   void shouldSayThatARunWasTooShortToCompareItsDraws() {
     assertThat(DrawHashes.of(totals(3), LEARNERS, LEARNERS, false).lines())
-        .contains("no batch-hash and peer-hash: not every learner drew as many as are compared");
+        .contains("no batch-hash and peer-hash: some learners made too few draws to compare");
   }
 
   @Test
   void shouldGiveNoPartitionsOfOnlySomeLearners() {
     assertThat(DrawHashes.of(totals(3), 3, LEARNERS, false).lines().lines())
         .containsExactly(
-            "no partition-hash: not all learners were there at the end",
-            "no batch-hash and peer-hash: not all learners were there at the end");
+            "no partition-hash: not all learners were present at the end",
+            "no batch-hash and peer-hash: not all learners were present at the end");
   }
 
   private static CounterTotals totals(int complete) {

@@ -30,9 +30,7 @@ class LiveViewTest {
     view.tell(ARRIVED_AT_21_5);
     view.show(LiveLineTest.progress(22, 900, 0));
     assertThat(lines().get(0))
-        .isEqualTo(
-            CLEAR
-                + "0:22  node d has joined: its clocks ran 1.5 s after it was asked to take part");
+        .isEqualTo(CLEAR + "0:22  node d has joined: it started training 1.5 s later");
     assertThat(lines().get(1)).startsWith(CLEAR + " 45 %  0:27 left");
   }
 
@@ -52,7 +50,7 @@ class LiveViewTest {
         new RunEvent.Departed(
             new NodeDeparture(
                 "a", "lost", Double.NaN, Double.NaN, Double.NaN, Double.NaN, 4, 0, 0, 0)));
-    assertThat(lines()).containsExactly("1:05  node a was lost; 4 learners lived there");
+    assertThat(lines()).containsExactly("1:05  node a was lost; 4 learners affected");
   }
 
   @Test
