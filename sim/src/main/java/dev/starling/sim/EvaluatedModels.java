@@ -5,13 +5,13 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
 /**
- * The models by which learners are judged: each its own, or the whole copy of which it holds a
- * stage. Used by one thread.
+ * Provides the model on which a learner is evaluated: its own, or the replica that its stage
+ * belongs to. Used by one thread.
  */
 final class EvaluatedModels implements AutoCloseable {
   private final VirtualCluster cluster;
 
-  /** Null where learners hold whole models. */
+  /** Null if learners hold whole models. */
   private final ParameterVector whole;
 
   private final ParameterView part = new ParameterView();
@@ -24,7 +24,7 @@ final class EvaluatedModels implements AutoCloseable {
     whole = isStaged ? ParameterVector.allocate(parameters) : null;
   }
 
-  /** The model of {@code learner}, valid until the next call. */
+  /** Returns the model of {@code learner}, valid until the next call. */
   ParameterVector of(Learner learner) {
     if (whole == null) {
       return learner.model();

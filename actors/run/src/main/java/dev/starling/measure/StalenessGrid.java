@@ -35,7 +35,7 @@ public final class StalenessGrid {
   private final UpdateHistory history;
 
   private RowMembers members;
-  private StalenessAccumulator tally;
+  private StalenessAccumulator accumulator;
   private double sumRows;
   private double sumUpdates;
   private long measuredFrom;
@@ -66,7 +66,7 @@ public final class StalenessGrid {
     all.set(0, learners);
     members = RowMembers.of(origins, all, all);
     history = new UpdateHistory(origins.count());
-    tally = new StalenessAccumulator(origins, history, intervalNs, 0);
+    accumulator = new StalenessAccumulator(origins, history, intervalNs, 0);
   }
 
   /** Returns the time at which row {@code gridIndex} is due. */
@@ -221,13 +221,13 @@ public final class StalenessGrid {
     synchronized (this) {
       measuredFrom = gridIndex;
       dropped = 0;
-      tally = fresh;
+      accumulator = fresh;
     }
   }
 
   /** Returns the measurements so far for the pairs whose holders are on this node. */
   public synchronized StalenessPart part() {
-    return tally.part(dropped, sum());
+    return accumulator.part(dropped, sum());
   }
 
   /** Returns the summary so far, for a grid that hosts all learners. */
@@ -254,7 +254,7 @@ public final class StalenessGrid {
 
   /** Returns this node's share of one page of links, as requested by a {@link LinkGathering}. */
   public synchronized LinkPart linkPart(LinkLog log, long from) {
-    return log.part(from, tally.pairs());
+    return log.part(from, accumulator.pairs());
   }
 
   /** Returns the row with this index, starting it if it is new; null if it has been evicted. */
@@ -278,13 +278,13 @@ public final class StalenessGrid {
     }
     row.close();
     nextToJoin = row.index() + 1;
-    tally.join(row, members);
-    if (tally.hasPairs()) {
-      sumRows += tally.latestShare();
-      sumUpdates += tally.latestUpdates();
+    accumulator.join(row, members);
+    if (accumulator.hasPairs()) {
+      sumRows += accumulator.latestShare();
+      sumUpdates += accumulator.latestUpdates();
     }
     if (row.index() >= measuredFrom) {
-      tally.count(row);
+      accumulator.count(row);
     }
   }
 
