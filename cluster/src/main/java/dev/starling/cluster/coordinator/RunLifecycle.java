@@ -423,7 +423,7 @@ final class RunLifecycle {
   }
 
   void onTooSlow(TimerMessage.TooSlow slow) {
-    fail("timed out " + slow.what() + MissingAnswers.text(run));
+    fail("timed out " + slow.what() + missingAnswers());
   }
 
   /**
@@ -472,5 +472,28 @@ final class RunLifecycle {
     timers.cancel();
     records.clear();
     isOver = true;
+  }
+
+  /** Names the nodes or learners that have not answered, as a suffix for a timeout message. */
+  private String missingAnswers() {
+    return switch (run.phase()) {
+      case PREPARING -> nodesBelow(RunNode.State.PREPARED);
+      case SEATING -> missingLearners(run.missing().toArray());
+      case CONNECTING -> nodesBelow(RunNode.State.CONNECTED);
+      case RUNNING -> "";
+      case ENDING -> nodesBelow(RunNode.State.ENDED);
+    };
+  }
+
+  private static String missingLearners(int[] missing) {
+    return missing.length == 0
+        ? ""
+        : ": " + missing.length + " missing, the first is learner " + missing[0];
+  }
+
+  private String nodesBelow(RunNode.State least) {
+    List<String> missing =
+        run.nodes().stream().filter(node -> !node.isAtLeast(least)).map(RunNode::name).toList();
+    return missing.isEmpty() ? "" : ": missing " + String.join(", ", missing);
   }
 }
