@@ -47,6 +47,11 @@ public final class AdaptivePga extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     if (round < next) {
       return super.mixings(round);

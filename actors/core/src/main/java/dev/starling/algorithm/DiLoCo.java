@@ -117,6 +117,11 @@ public final class DiLoCo extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     long due = round + 1 + overlap;
     long period = due / every;

@@ -34,6 +34,11 @@ public final class EpidemicLearning extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
     return drawGraph(chosen.size(), settings, seed);
   }

@@ -22,6 +22,11 @@ public final class GossipPga extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     return (round + 1) % every == 0 ? MEAN : super.mixings(round);
   }

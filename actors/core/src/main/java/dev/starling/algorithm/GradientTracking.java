@@ -15,11 +15,12 @@ import java.util.List;
  *  x_i ← Σ_j w_ij·(x_j − γ·y_j)
  * </pre>
  *
- * <p>The mean of all y equals the mean of all g in every round. Each update sends two vectors in
- * sequence, and θ does not move until both are mixed, so the τ local steps of an update act as
- * gradient accumulation over τ mini-batches. The learner's optimizer steps along y. Source: Lin et
- * al., epfml/quasi-global-momentum. Some write-ups evaluate g⁻ at the new model, which breaks the
- * equality of the means.
+ * <p>g_i includes the learner's objective scale and γ does not, so that y tracks the gradient of
+ * the pooled loss. The mean of all y equals the mean of all g in every round. Each update sends two
+ * vectors in sequence, and θ does not move until both are mixed, so the τ local steps of an update
+ * act as gradient accumulation over τ mini-batches. The learner's optimizer steps along y. Source:
+ * Lin et al., epfml/quasi-global-momentum. Some write-ups evaluate g⁻ at the new model, which
+ * breaks the equality of the means.
  */
 public final class GradientTracking extends RoundAlgorithm {
   private final ParameterVector tracked = vector();
@@ -31,6 +32,7 @@ public final class GradientTracking extends RoundAlgorithm {
       new RoundMixing(RoundMixing.Among.NEIGHBOURS, this::offerModel, this::takeModel);
   private int steps;
   private double size;
+  private double scale = 1;
   private boolean isTracking;
 
   public GradientTracking(RoundSetup setup) {
@@ -43,6 +45,11 @@ public final class GradientTracking extends RoundAlgorithm {
   }
 
   @Override
+  public void observeScale(double changed) {
+    scale = changed;
+  }
+
+  @Override
   protected void begin(ParameterVector theta) {
     steps = 0;
   }
@@ -52,8 +59,8 @@ public final class GradientTracking extends RoundAlgorithm {
   protected void move(ParameterVector theta, ParameterVector along, double stepSize) {
     steps++;
     Kernels.scale(1 - 1f / steps, gradient);
-    Kernels.axpy(1f / steps, along, gradient);
-    size = stepSize;
+    Kernels.axpy((float) scale / steps, along, gradient);
+    size = stepSize / scale;
   }
 
   private void offerGradient(ParameterVector theta, ParameterVector offered) {

@@ -45,6 +45,11 @@ public final class ImplicitGossip extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public MixingRounds graph(MixingRounds chosen, int place) {
     return new Reached(
         chosen.size(),

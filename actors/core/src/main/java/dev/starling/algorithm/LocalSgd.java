@@ -82,6 +82,11 @@ public final class LocalSgd extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return every > 1;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     return (round + 1 + overlap) % every == 0 ? mean : List.of();
   }

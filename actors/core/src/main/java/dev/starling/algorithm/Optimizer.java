@@ -22,6 +22,12 @@ public interface Optimizer extends AutoCloseable {
   /** Receives the loss of the mini-batch whose gradient comes next. Most optimizers ignore it. */
   default void observe(double loss) {}
 
+  /**
+   * Receives the objective scale that the learning rate of the next update contains. An algorithm
+   * that mixes gradients must apply the scale to its own gradient instead of the mixed one.
+   */
+  default void observeScale(double scale) {}
+
   /** Clears the state after the model has been replaced. */
   void reset();
 

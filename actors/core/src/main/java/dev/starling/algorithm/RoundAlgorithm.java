@@ -26,8 +26,8 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
    * Returns the exchanges to run, in order, after the update of {@code round}; empty for none. The
    * result must be the same for all learners and must not stay empty forever.
    *
-   * @param round counted from 0, and from 0 again after {@link #restart}; each round is requested
-   *     once, in order, before its update begins
+   * @param round counted from 0, and from 0 again after {@link #restart} unless the algorithm
+   *     {@link #hasSchedule}; each round is requested once, in order, before its update begins
    */
   public List<RoundMixing> mixings(long round) {
     return MODELS_WITH_NEIGHBOURS;
@@ -61,15 +61,24 @@ public abstract class RoundAlgorithm extends LocalAlgorithm {
     return rule;
   }
 
+  /**
+   * Returns whether rounds differ by their number, as with a sync period or random draws. If so,
+   * the members agree on the round to continue with after a membership change. Counting from 0
+   * again would repeat the first rounds, and never reach the later ones if changes are frequent.
+   */
+  public boolean hasSchedule() {
+    return false;
+  }
+
   /** Returns whether the learner skips its steps in the current round. The update still counts. */
   public boolean isIdle() {
     return false;
   }
 
   /**
-   * Called when rounds restart at 0 after a membership change. Some learners may have missed the
-   * last exchange, so state that depends on it must be discarded; θ and the current update are
-   * kept. Called on all learners, including new ones.
+   * Called when rounds restart after a membership change. Some learners may have missed the last
+   * exchange, so state that depends on it must be discarded; θ and the current update are kept.
+   * Called on all learners, including new ones.
    *
    * @param isFirst true at the start of the run, when no learner has made a round
    */

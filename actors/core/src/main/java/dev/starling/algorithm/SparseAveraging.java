@@ -48,6 +48,11 @@ public final class SparseAveraging extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     return parts.get(RandomStream.named(seed, "part", round).nextInt(parts.size()));
   }

@@ -45,6 +45,7 @@ public final class Teleportation extends RoundAlgorithm {
   private MovingRings ring;
   private int place;
   private long round;
+  private boolean isFirstOfEpoch;
 
   public Teleportation(RoundSetup setup) {
     super(setup);
@@ -61,9 +62,15 @@ public final class Teleportation extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long entered) {
     round = entered;
-    isAnew = isAnew && entered == 0;
+    isAnew = isAnew && isFirstOfEpoch;
+    isFirstOfEpoch = false;
     return isAnew ? gathering : super.mixings(entered);
   }
 
@@ -72,6 +79,7 @@ public final class Teleportation extends RoundAlgorithm {
   public void restart(boolean isFirst) {
     isHolder = isAnew ? isHolder : holdsNow();
     isAnew = !isFirst;
+    isFirstOfEpoch = true;
   }
 
   private boolean holdsNow() {

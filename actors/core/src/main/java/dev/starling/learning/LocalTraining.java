@@ -65,7 +65,9 @@ final class LocalTraining implements AutoCloseable {
    * @param updates mean number of updates made per learner
    */
   void beginUpdate(double updates, long elapsedNs) {
-    stepSize = schedule.rateAt(updates, elapsedNs) * scale.next();
+    double factor = scale.next();
+    optimizer.observeScale(factor);
+    stepSize = schedule.rateAt(updates, elapsedNs) * factor;
   }
 
   /**

@@ -217,7 +217,8 @@ final class DescriptionReader {
             settings.get(Keys.FEEDBACK),
             settings.get(Keys.FEEDBACK_GAIN)),
         mixing(),
-        algorithm());
+        algorithm(),
+        settings.get(Keys.GOSSIP_TIMEOUT));
   }
 
   private GossipMixingRule mixing() {

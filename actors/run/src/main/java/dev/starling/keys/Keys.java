@@ -426,6 +426,13 @@ public final class Keys {
               "Mixing weight of a received model, for uniform mixing.",
               "0.5 averages the two models; 1 replaces the receiver's model.");
 
+  public static final Key<Double> GOSSIP_TIMEOUT =
+      duration("gossip.timeout", "0s", "[0.001, 3600]")
+          .orZero()
+          .help(
+              "Time after which exchange and synchronous algorithms repeat a request; 0 derives it from measured round trips, as TCP does.",
+              "Too short a timeout sends models twice; too long a one makes every loss a stall. Synchronous algorithms back off from it. Other algorithms ignore it.");
+
   // versions
 
   public static final Key<Integer> FULL_UP_TO =

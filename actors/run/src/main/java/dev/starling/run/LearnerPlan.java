@@ -38,8 +38,9 @@ final class LearnerPlan {
 
   private static GossipSettings gossip(RunDescription.Gossip gossip, String attack) {
     AlgorithmSettings algorithm = gossip.algorithm();
+    long timeoutNs = Math.round(gossip.timeoutSeconds() * NANOS);
     return switch (algorithm.timing()) {
-      case SYNCHRONOUS -> GossipSettings.rounds(algorithm.attacking(attack));
+      case SYNCHRONOUS -> GossipSettings.rounds(algorithm.attacking(attack)).withTimeoutNs(timeoutNs);
       case ASYNCHRONOUS -> GossipSettings.asynchronous(algorithm.attacking(attack));
       case GOSSIP -> {
         if (gossip.isCompressedPush()) {
@@ -48,7 +49,9 @@ final class LearnerPlan {
         if (algorithm.isAnchored()) {
           yield GossipSettings.anchoredPush(algorithm);
         }
-        yield gossip.isExchange() ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
+        yield gossip.isExchange()
+            ? GossipSettings.EXCHANGE.withTimeoutNs(timeoutNs)
+            : GossipSettings.PUSH;
       }
     };
   }

@@ -392,6 +392,7 @@ public record RunDescription(
    * @param mixing decides the weight of a received model
    * @param algorithm gossip, or an algorithm that communicates after updates and ignores the other
    *     components
+   * @param timeoutSeconds retransmission timeout of exchanges and rounds; 0 to measure it
    */
   public record Gossip(
       String protocol,
@@ -399,11 +400,13 @@ public record RunDescription(
       double rate,
       CapacitySettings.Law law,
       GossipMixingRule mixing,
-      AlgorithmSettings algorithm) {
+      AlgorithmSettings algorithm,
+      double timeoutSeconds) {
     public Gossip {
       Keys.PROTOCOL.require(protocol);
       Keys.CAPACITY.require(capacity);
       Keys.GOSSIP_RATE.require(rate);
+      Keys.GOSSIP_TIMEOUT.require(timeoutSeconds);
       if (protocol.equals("exchange") && !mixing.equals(GossipMixingRule.half())) {
         throw new IllegalArgumentException(
             "gossip.protocol = exchange keeps the sum of two models, which takes gossip.mixing ="
@@ -419,6 +422,17 @@ public record RunDescription(
         CapacitySettings.Law law,
         GossipMixingRule mixing) {
       this(protocol, capacity, rate, law, mixing, AlgorithmSettings.GOSSIP);
+    }
+
+    /** Creates settings with a measured timeout. */
+    public Gossip(
+        String protocol,
+        String capacity,
+        double rate,
+        CapacitySettings.Law law,
+        GossipMixingRule mixing,
+        AlgorithmSettings algorithm) {
+      this(protocol, capacity, rate, law, mixing, algorithm, 0);
     }
 
     /** Returns S*, the target for the mean staleness in updates. */

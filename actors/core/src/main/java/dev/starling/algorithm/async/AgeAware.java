@@ -8,11 +8,12 @@ import dev.starling.params.ParameterVector;
  *
  * <pre>  x_i ← x_i + Σ_j v_j·(x_j − x_i) / (1 + Σ_j v_j)      v_j = e^(−a_j/T)</pre>
  *
- * <p>The sums run over the models received since the last update. The age a_j is the number of
- * updates that the sender is known, directly or through others, to have made since. T is {@code
- * algorithm.age-scale}; T → ∞ gives {@link WaitFreeEpidemic}. Source: arXiv 2606.10774. The paper
- * measures age in seconds, which needs synchronized clocks, and down-weights partially received
- * models; here a model is delivered whole or not at all.
+ * <p>The sums run over the models received since the last update. The age a_j is the time since
+ * sending on a logical clock, the mean of a model's version vector: the updates per learner by
+ * which the receiver's model is ahead. It is at least the number of updates that the sender is
+ * known to have made since. T is {@code algorithm.age-scale}; T → ∞ gives {@link WaitFreeEpidemic}.
+ * Source: arXiv 2606.10774. The paper measures age in seconds, which needs synchronized clocks, and
+ * down-weights partially received models; here a model is delivered whole or not at all.
  */
 public final class AgeAware extends AsyncAlgorithm {
   public static final Setting AGE_SCALE =
@@ -33,8 +34,13 @@ public final class AgeAware extends AsyncAlgorithm {
 
   @Override
   public void take(ParameterVector theta, int source, Contents message, Outbox out) {
-    double age = updatesSince(source, message.version());
+    double age = Math.max(message.lag(), (double) updatesSince(source, message.version()));
     mean.add(message, StrictMath.exp(-age / lifetime), theta);
+  }
+
+  @Override
+  public boolean needsLag() {
+    return true;
   }
 
   @Override

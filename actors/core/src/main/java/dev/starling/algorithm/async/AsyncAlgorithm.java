@@ -213,6 +213,11 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
     return false;
   }
 
+  /** Returns whether {@link Contents#lag} must be computed, which reads all versions twice. */
+  public boolean needsLag() {
+    return false;
+  }
+
   /** Completes an update: calls {@link #finish}, then queues the outgoing messages. */
   public final void onUpdate(ParameterVector theta, long update, Outbox out) {
     finish(theta, update);

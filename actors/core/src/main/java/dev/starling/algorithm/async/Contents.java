@@ -16,6 +16,7 @@ public final class Contents implements AutoCloseable {
   private double number;
   private long version;
   private int life;
+  private double lag;
 
   /** Allocates a payload for a model with that many parameters. */
   public Contents(int parameters) {
@@ -30,6 +31,7 @@ public final class Contents implements AutoCloseable {
     number = 0;
     version = 0;
     life = 0;
+    lag = 0;
   }
 
   /** Returns the algorithm-specific message kind; see {@link AsyncAlgorithm#kinds}. */
@@ -98,6 +100,18 @@ public final class Contents implements AutoCloseable {
   public void setVersion(long changed, int newLife) {
     version = changed;
     life = newLife;
+  }
+
+  /**
+   * Returns by how many updates per learner the receiver's model is ahead of the one received;
+   * negative if it is behind, and 0 unless the algorithm {@linkplain AsyncAlgorithm#needsLag asks}.
+   */
+  public double lag() {
+    return lag;
+  }
+
+  public void setLag(double changed) {
+    lag = changed;
   }
 
   @Override

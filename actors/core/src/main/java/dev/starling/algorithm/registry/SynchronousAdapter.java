@@ -41,6 +41,11 @@ final class SynchronousAdapter extends RoundAlgorithm {
   }
 
   @Override
+  public boolean hasSchedule() {
+    return true;
+  }
+
+  @Override
   public List<RoundMixing> mixings(long round) {
     if ((round + 1) % period != 0) {
       return List.of();

@@ -12,6 +12,7 @@ import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.MessageOutbox;
 import dev.starling.learning.message.Offer;
+import dev.starling.learning.message.SourceMetadata;
 import dev.starling.learning.message.Wake;
 import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.MixedModel;
@@ -23,6 +24,7 @@ import dev.starling.params.Kernels;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
+import dev.starling.version.VersionVector;
 
 /**
  * The protocol for asynchronous (wait-free) algorithms. After each update the learner sends the
@@ -64,7 +66,7 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     counters = model.counters();
     kept = new BufferedMetadata(algorithm, model);
     check = new FrameValidator(model.versions(), model.parameters());
-    timeout = new RoundTimeout(settings.gossip().exchangeTimeoutNs());
+    timeout = RoundTimeout.fixed(RoundTimeout.INITIAL_NS, settings.gossip().exchangeTimeoutNs());
     arriving = new IncomingMessages(settings.slotCount(), algorithm, model);
     Contents contents = new Contents(model.parameters());
     whole = new WholeModel(model, contents.vector());
@@ -251,6 +253,9 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     // Merge the metadata of models mixed at the start of the update before a newer model replaces
     // it.
     kept.settle(effects);
+    if (algorithm.needsLag()) {
+      peerMessage.contents().setLag(lagOf(peerMessage.metadata()));
+    }
     if (model.silence().isActive(nowNs)
         && algorithm.catchUp(model.theta(), peerMessage.contents())) {
       model.silence().end();
@@ -261,6 +266,11 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
     arriving.finish(peerMessage);
     sender.sendNext(effects);
     return Mixed.MODEL;
+  }
+
+  private double lagOf(SourceMetadata received) {
+    VersionVector own = model.versions();
+    return (double) (received.lossFor(own) - received.gainFor(own)) / own.count();
   }
 
   private boolean isTakenInto(IncomingMessage peerMessage, FrameView frame) {

@@ -25,7 +25,7 @@ final class AnsweredExchanges implements AutoCloseable {
   private final MessageOutbox outbox;
   private final LearnerCounters counters;
   private final FrameValidator validator;
-  private final long timeoutNs;
+
   private final AnsweredExchange[] slots;
   private long lastTicket;
 
@@ -42,7 +42,7 @@ final class AnsweredExchanges implements AutoCloseable {
     this.outbox = outbox;
     this.counters = model.counters();
     this.validator = validator;
-    this.timeoutNs = settings.exchangeTimeoutNs();
+
     this.lastTicket = Version.of(incarnation, 0);
     slots = new AnsweredExchange[settings.exchangeSlots()];
     for (int i = 0; i < slots.length; i++) {
@@ -59,7 +59,7 @@ final class AnsweredExchanges implements AutoCloseable {
     lastTicket = Math.max(lastTicket, saved);
   }
 
-  void onRequest(FrameView frame, long nowNs) {
+  void onRequest(FrameView frame, long timeoutNs, long nowNs) {
     int source = frame.source();
     for (AnsweredExchange slot : slots) {
       if (slot.isFrom(source)) {
@@ -74,7 +74,7 @@ final class AnsweredExchanges implements AutoCloseable {
         end(slot);
       }
     }
-    AnsweredExchange free = free(nowNs);
+    AnsweredExchange free = free(timeoutNs, nowNs);
     if (free == null) {
       counters.increment(LearnerCounter.EXCHANGES_TURNED_AWAY);
       outbox.add(PeerMessage.Type.REFUSAL, source, frame.pushSequence(), 0);
@@ -135,7 +135,7 @@ final class AnsweredExchanges implements AutoCloseable {
   }
 
   /** Sends a reminder for each difference whose acknowledgement has timed out. */
-  void onTick(long nowNs) {
+  void onTick(long timeoutNs, long nowNs) {
     for (AnsweredExchange slot : slots) {
       if (slot.isOpen() && slot.isSettled() && nowNs - slot.usedNs() > timeoutNs) {
         counters.increment(LearnerCounter.EXCHANGE_REMINDERS);
@@ -264,7 +264,7 @@ final class AnsweredExchanges implements AutoCloseable {
   }
 
   /** Returns a slot for a new exchange, or null if none is available. */
-  private AnsweredExchange free(long nowNs) {
+  private AnsweredExchange free(long timeoutNs, long nowNs) {
     for (AnsweredExchange slot : slots) {
       if (!slot.isOpen() && slot != reading) {
         return slot;

@@ -41,9 +41,9 @@ import dev.starling.params.StateWriter;
  *
  * <p>Losses are repaired by retransmission: i requests e from the first missing parameter (QUERY),
  * and j reminds i of an unacknowledged difference. Each does so at a tick of its own gossip clock,
- * after a timeout. If nothing was added under a ticket, j says so (GONE) and both are free. An
- * exchange is aborted midway, and counted as abandoned, only if a peer has left permanently or one
- * of the two models has diverged.
+ * after an {@link ExchangeTimeout}. If nothing was added under a ticket, j says so (GONE) and both
+ * are free. An exchange is aborted midway, and counted as abandoned, only if a peer has left
+ * permanently or one of the two models has diverged.
  *
  * <p>N ← max on both sides if both models were transferred completely; the peer's N is a snapshot
  * from before its first slice was read, and so a lower bound. Each event informs both learners, so
@@ -96,7 +96,7 @@ public final class ExchangeProtocol implements GossipProtocol {
     if (!sending) {
       // While a send is blocked, retransmission requests would only queue up.
       started.onTick(nowNs);
-      answered.onTick(nowNs);
+      answered.onTick(started.longestTimeoutNs(), nowNs);
       sendNext(effects);
     }
   }
@@ -122,9 +122,9 @@ public final class ExchangeProtocol implements GossipProtocol {
     model.check().forget();
     Mixed mixed = Mixed.NOTHING;
     switch (frame.kind()) {
-      case REQUEST -> answered.onRequest(frame, nowNs);
+      case REQUEST -> answered.onRequest(frame, started.longestTimeoutNs(), nowNs);
       case GRANT -> started.onGrant(frame, nowNs);
-      case REFUSAL -> started.onRefusal(frame);
+      case REFUSAL -> started.onRefusal(frame, nowNs);
       case MODEL_VERSIONS, MODEL_PARAMETERS ->
           mixed = answered.onModel(frame, replacing, nowNs, effects);
       case DIFFERENCE, DIFFERENCE_VERSIONS, DIFFERENCE_PARAMETERS ->

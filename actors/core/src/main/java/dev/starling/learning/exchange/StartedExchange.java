@@ -23,12 +23,26 @@ import dev.starling.version.Version;
 final class StartedExchange {
   private static final int UNKNOWN = -1;
 
+  /** Number of recent requests whose answers are timed. */
+  private static final int TIMED_REQUESTS = 8;
+
   private final MixedModel model;
   private final MessageOutbox outbox;
   private final LearnerCounters counters;
   private final FrameValidator validator;
-  private final long timeoutNs;
+
+  /** From a request to its grant or refusal. */
+  private final ExchangeTimeout handshake;
+
+  /** From the model to the first frame of the difference; longer on a slow link. */
+  private final ExchangeTimeout transfer;
+
   private final SourceMetadata metadata = new SourceMetadata();
+
+  /** Start times of the recent requests by id modulo the length, and the ids still unanswered. */
+  private final long[] requestNs = new long[TIMED_REQUESTS];
+
+  private final long[] requestIds = new long[TIMED_REQUESTS];
 
   private Phase phase = Phase.IDLE;
   private int peer;
@@ -40,6 +54,9 @@ final class StartedExchange {
   private int end;
   private boolean hasMetadata;
 
+  /** Whether the next frame of the difference measures a round trip from {@link #heardNs}. */
+  private boolean isTimed;
+
   StartedExchange(
       MixedModel model,
       MessageOutbox outbox,
@@ -50,8 +67,14 @@ final class StartedExchange {
     this.outbox = outbox;
     this.counters = model.counters();
     this.validator = validator;
-    this.timeoutNs = timeoutNs;
+    handshake = new ExchangeTimeout(timeoutNs);
+    transfer = new ExchangeTimeout(timeoutNs);
     this.id = Version.of(incarnation, 0);
+  }
+
+  /** Returns how long a peer may need for any reply. */
+  long longestTimeoutNs() {
+    return Math.max(handshake.timeoutNs(), transfer.timeoutNs());
   }
 
   boolean isOpen() {
@@ -75,6 +98,8 @@ final class StartedExchange {
     id++;
     phase = Phase.ASKING;
     begunNs = nowNs;
+    requestIds[(int) (id % TIMED_REQUESTS)] = id;
+    requestNs[(int) (id % TIMED_REQUESTS)] = nowNs;
     heardNs = nowNs;
     counters.increment(LearnerCounter.EXCHANGES_BEGUN);
     outbox.add(PeerMessage.Type.REQUEST, peer, id, 0);
@@ -82,21 +107,27 @@ final class StartedExchange {
 
   /** On timeout, abandons an unanswered request or requests the missing difference again. */
   void onTick(long nowNs) {
-    if (nowNs - heardNs <= timeoutNs) {
+    boolean isAsking = phase == Phase.ASKING;
+    if (!isOpen() || nowNs - heardNs <= (isAsking ? handshake.timeoutNs() : longestTimeoutNs())) {
       return;
     }
+    (isAsking ? handshake : transfer).expire();
     if (phase == Phase.ASKING) {
       counters.increment(LearnerCounter.EXCHANGES_UNANSWERED);
       phase = Phase.IDLE;
-    } else if (phase == Phase.GRANTED) {
+    } else {
       counters.increment(LearnerCounter.EXCHANGE_QUERIES);
+      isTimed = false;
       heardNs = nowNs;
       outbox.add(PeerMessage.Type.QUERY, peer, ticket, taken);
     }
   }
 
   void onGrant(FrameView frame, long nowNs) {
+    timeAnswer(frame, nowNs);
     if (phase == Phase.ASKING && isAnswer(frame)) {
+
+      isTimed = true;
       phase = Phase.GRANTED;
       ticket = frame.value();
       heardNs = nowNs;
@@ -113,8 +144,10 @@ final class StartedExchange {
     }
   }
 
-  void onRefusal(FrameView frame) {
+  void onRefusal(FrameView frame, long nowNs) {
+    timeAnswer(frame, nowNs);
     if (phase == Phase.ASKING && isAnswer(frame)) {
+
       counters.increment(LearnerCounter.EXCHANGES_REFUSED);
       phase = Phase.IDLE;
     } else {
@@ -153,6 +186,10 @@ final class StartedExchange {
       }
       return GossipProtocol.Mixed.NOTHING;
     }
+    if (isTimed) {
+      isTimed = false;
+      transfer.sample(nowNs - heardNs);
+    }
     heardNs = nowNs;
     switch (frame.kind()) {
       case DIFFERENCE -> learnEnd(frame);
@@ -179,6 +216,17 @@ final class StartedExchange {
   /** Whether the queued model message {@code peerMessage} still needs to be sent. */
   boolean isStillOffered(PeerMessage peerMessage) {
     return holds(peerMessage.target(), peerMessage.sequence()) && end == UNKNOWN && taken == 0;
+  }
+
+  /**
+   * Times a late answer too: a request is never repeated, and omitting it would bias the estimate.
+   */
+  private void timeAnswer(FrameView frame, long nowNs) {
+    int at = Math.floorMod(frame.pushSequence(), TIMED_REQUESTS);
+    if (requestIds[at] != 0 && requestIds[at] == frame.pushSequence()) {
+      requestIds[at] = 0;
+      handshake.sample(nowNs - requestNs[at]);
+    }
   }
 
   private boolean isAnswer(FrameView frame) {

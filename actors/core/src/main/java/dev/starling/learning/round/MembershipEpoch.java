@@ -3,15 +3,16 @@ package dev.starling.learning.round;
 import dev.starling.learning.message.FrameView;
 
 /**
- * A learner's current membership epoch: a period with a fixed set of members, in which rounds are
- * counted from 0. It ends when a learner joins or leaves. Frames carry a label made of the epoch
- * and the exchange number; requests and queries also carry a hash of the sender's membership view.
- * Used by one thread.
+ * A learner's current membership epoch: a period with a fixed set of members, in which exchanges
+ * are counted from 0. It ends when a learner joins or leaves. Frames carry a label made of the
+ * epoch and the exchange number; requests and queries also carry a hash of the sender's membership
+ * view and the epoch's first round. Used by one thread.
  */
 final class MembershipEpoch {
   private static final int EXCHANGE_BITS = 40;
 
   private long number;
+  private long firstRound;
   private RoundMembers members;
 
   /**
@@ -21,8 +22,14 @@ final class MembershipEpoch {
     return number;
   }
 
-  void begin(long next, RoundMembers among) {
+  /** Returns the number of the round with which this epoch began. */
+  long firstRound() {
+    return firstRound;
+  }
+
+  void begin(long next, long round, RoundMembers among) {
     number = next;
+    firstRound = round;
     members = among;
   }
 

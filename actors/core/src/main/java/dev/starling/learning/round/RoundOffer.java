@@ -2,6 +2,7 @@ package dev.starling.learning.round;
 
 import dev.starling.algorithm.RoundMixing;
 import dev.starling.learning.message.PeerMessage;
+import dev.starling.learning.mixing.RoundTimeout;
 import dev.starling.params.ParameterVector;
 import dev.starling.version.VersionVector;
 
@@ -19,6 +20,16 @@ final class RoundOffer implements AutoCloseable {
   private RoundMixing mixing;
   private int[] readers = {};
   private boolean[] done = {};
+
+  /** By reader: when the vector was last handed to the host. */
+  private long[] sentNs = {};
+
+  /** By reader: when the vector was first handed to the host. */
+  private long[] firstSentNs = {};
+
+  /** By reader: messages sent that an acknowledgement may answer. */
+  private int[] sends = {};
+
   private int missing;
 
   RoundOffer(int parameters, int origins) {
@@ -68,6 +79,9 @@ final class RoundOffer implements AutoCloseable {
     label = newLabel;
     readers = newReaders;
     done = new boolean[readers.length];
+    sentNs = new long[readers.length];
+    sends = new int[readers.length];
+    firstSentNs = new long[readers.length];
     missing = readers.length;
   }
 
@@ -76,12 +90,39 @@ final class RoundOffer implements AutoCloseable {
     raise(mixed, versions);
   }
 
-  /** Records an acknowledgement from {@code reader}. */
-  void onReceipt(int reader, long itsLabel) {
+  /** Records that the vector starts to leave for {@code reader}, which must be a reader. */
+  void onSending(int reader, long nowNs) {
+    int at = indexOf(reader);
+    sentNs[at] = nowNs;
+    if (sends[at] == 0) {
+      firstSentNs[at] = nowNs;
+    }
+    sends[at]++;
+  }
+
+  /** Records a query to {@code reader}, after which an acknowledgement measures no round trip. */
+  void onQueried(int reader) {
+    int at = indexOf(reader);
+    sends[at] += sends[at] > 0 ? 1 : 0;
+  }
+
+  /** Whether the vector left for {@code reader} less than {@code spanNs} ago. */
+  boolean wasSentWithin(int reader, long spanNs, long nowNs) {
+    int at = indexOf(reader);
+    return sends[at] > 0 && nowNs - sentNs[at] < spanNs;
+  }
+
+  /** Records an acknowledgement from {@code reader}, and reports its round trip if unambiguous. */
+  void onReceipt(int reader, long itsLabel, RoundTimeout timeout, long nowNs) {
     int at = itsLabel == label ? indexOf(reader) : -1;
     if (at >= 0 && !done[at]) {
       done[at] = true;
       missing--;
+      if (sends[at] == 1) {
+        timeout.sample(nowNs - sentNs[at]);
+      } else if (sends[at] > 1) {
+        timeout.bound(nowNs - firstSentNs[at]);
+      }
     }
   }
 

@@ -29,13 +29,26 @@ final class RoundPlan {
   /**
    * Starts a membership epoch with the members {@code those}.
    *
-   * @param isUpdated whether the update of round 0 is already done
+   * @param isUpdated whether the update of {@code firstRound} is already done
    */
-  void begin(RoundMembers those, boolean isUpdated) {
+  void begin(RoundMembers those, long firstRound, boolean isUpdated) {
     members = those;
     exchange = 0;
-    updates = isUpdated ? 1 : 0;
-    enter(0);
+    updates = firstRound + (isUpdated ? 1 : 0);
+    enter(firstRound);
+  }
+
+  /**
+   * Returns the round with which a new epoch should continue; 0 if the algorithm has no schedule.
+   */
+  long position() {
+    return algorithm.hasSchedule() ? Math.min(updates, round) : 0;
+  }
+
+  /** Sets the position of a learner that has not begun an epoch yet. */
+  void restore(long position) {
+    round = position;
+    updates = position;
   }
 
   /** Records a local update. */

@@ -53,8 +53,10 @@ final class RoundReaders {
    *
    * @param next label of this learner's next exchange
    * @param isResting whether this learner has finished training
+   * @param roundTripNs a request that arrives sooner than this after the vector left has crossed
+   *     it, and is ignored
    */
-  void onRequest(FrameView frame, long next, boolean isResting) {
+  void onRequest(FrameView frame, long next, boolean isResting, long roundTripNs, long nowNs) {
     int reader = frame.source();
     long asked = frame.pushSequence();
     if (asked > offer.label()) {
@@ -67,7 +69,7 @@ final class RoundReaders {
     } else if (asked < offer.label()) {
       // The reader already received that vector, unless it restarted unnoticed.
       sender.addOnce(PeerMessage.Type.GONE, reader, next, epoch.value(0));
-    } else if (offer.isFor(reader)) {
+    } else if (offer.isFor(reader) && !offer.wasSentWithin(reader, roundTripNs, nowNs)) {
       answer(reader, (int) (frame.value() & ~RoundReading.EARLY));
     }
   }
@@ -88,6 +90,7 @@ final class RoundReaders {
     for (int reader : offer.readers()) {
       if (offer.isFor(reader)) {
         rounds.increment(LearnerCounter.EXCHANGE_QUERIES);
+        offer.onQueried(reader);
         sender.addOnce(PeerMessage.Type.QUERY, reader, offer.label(), epoch.value(0));
       }
     }

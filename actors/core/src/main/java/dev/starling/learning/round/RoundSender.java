@@ -22,6 +22,7 @@ final class RoundSender {
   private final WholeModel whole;
   private final LearnerCounters counters;
   private final PeerMessage peerMessage = new PeerMessage();
+  private long firstRound;
   private boolean isSending;
   private boolean isOfferLeaving;
 
@@ -47,10 +48,12 @@ final class RoundSender {
   }
 
   /** Sends the next queued message, unless one is in flight. */
-  void sendNext(LearnerEffects effects) {
+  void sendNext(long nowNs, LearnerEffects effects) {
     while (!isSending && !outbox.isEmpty()) {
       outbox.poll(peerMessage);
-      if (peerMessage.type() != PeerMessage.Type.MODEL || load()) {
+      // A control message has no version, so that field carries the round; a model overwrites it.
+      peerMessage.carryVersions(null, firstRound, 0);
+      if (peerMessage.type() != PeerMessage.Type.MODEL || load(nowNs)) {
         isSending = true;
         effects.send(peerMessage);
       }
@@ -69,16 +72,23 @@ final class RoundSender {
     }
   }
 
+  /** Drops the queued messages, and has later ones announce the new epoch's first round. */
+  void beginEpoch(long newFirstRound) {
+    clear();
+    firstRound = newFirstRound;
+  }
+
   /** Drops the queued messages; the one in flight is unaffected. */
   void clear() {
     outbox.clear();
   }
 
-  private boolean load() {
+  private boolean load(long nowNs) {
     if (peerMessage.sequence() == WHOLE_MODEL) {
       whole.fill(peerMessage);
     } else if (peerMessage.sequence() == offer.label() && offer.isFor(peerMessage.target())) {
       offer.fill(peerMessage, (int) peerMessage.value());
+      offer.onSending(peerMessage.target(), nowNs);
       isOfferLeaving = true;
     } else {
       return false;

@@ -93,7 +93,7 @@ final class RoundStateMachine {
    */
   void join() {
     isBack = model.versions().own() != 0;
-    beginEpoch(isBack ? epoch.number() + 1 : Math.max(1, epoch.number()));
+    beginEpoch(isBack ? epoch.number() + 1 : Math.max(1, epoch.number()), plan.position());
   }
 
   /** Starts a new epoch if the membership has changed, and returns whether it did. */
@@ -101,13 +101,23 @@ final class RoundStateMachine {
     if (epoch.members().areAllOf(peers)) {
       return false;
     }
-    beginEpoch(epoch.number() + 1);
+    beginEpoch(epoch.number() + 1, plan.position());
     return true;
   }
 
   /** Raises the epoch number to that of a peer's {@code label}, if that is higher. */
   void hearOf(long label) {
     epoch.hearOf(label);
+  }
+
+  /** Returns the round with which a new epoch should continue. */
+  long position() {
+    return plan.position();
+  }
+
+  /** Sets the saved {@link #position()}, before {@link #join()}. */
+  void restore(long position) {
+    plan.restore(position);
   }
 
   /** Leaves the rounds. */
@@ -117,12 +127,13 @@ final class RoundStateMachine {
     readers.forget();
   }
 
-  private void beginEpoch(long next) {
+  private void beginEpoch(long next, long firstRound) {
     algorithm.restart(next == 1);
-    epoch.begin(next, new RoundMembers(model.versions().owner(), topology, peers, algorithm));
-    plan.begin(epoch.members(), isUpdateOpen);
+    epoch.begin(
+        next, firstRound, new RoundMembers(model.versions().owner(), topology, peers, algorithm));
+    plan.begin(epoch.members(), firstRound, isUpdateOpen);
     isUpdateOpen = isUpdateOpen && plan.isDue();
-    sender.clear();
+    sender.beginEpoch(firstRound);
     exchange.beginEpoch();
     readers.beginEpoch();
     if (!isResting || isUpdateOpen) {
@@ -186,7 +197,7 @@ final class RoundStateMachine {
     switch (frame.kind()) {
       case REQUEST -> {
         if (agrees(frame)) {
-          readers.onRequest(frame, exchange.label(), isResting);
+          readers.onRequest(frame, exchange.label(), isResting, timeout.roundTripNs(), nowNs);
         }
       }
       case MODEL_VERSIONS, MODEL_PARAMETERS, PACKED_MODEL -> {
@@ -197,7 +208,7 @@ final class RoundStateMachine {
           timeout.hearAgain();
         }
       }
-      case RECEIPT -> offer.onReceipt(frame.source(), frame.pushSequence());
+      case RECEIPT -> offer.onReceipt(frame.source(), frame.pushSequence(), timeout, nowNs);
       case QUERY -> {
         if (agrees(frame)) {
           readers.want(frame.pushSequence());
@@ -215,8 +226,8 @@ final class RoundStateMachine {
   }
 
   /**
-   * Whether the sender has the same membership view and epoch. Adopts the sender's epoch if that is
-   * higher.
+   * Whether the sender has the same membership view, epoch and first round. Adopts the sender's
+   * epoch if that is higher.
    */
   private boolean agrees(FrameView frame) {
     if (!epoch.hasMembersOf(frame)) {
@@ -224,16 +235,21 @@ final class RoundStateMachine {
       return false;
     }
     long its = MembershipEpoch.numberIn(frame.pushSequence());
-    if (its > epoch.number()) {
-      beginEpoch(its);
-    } else if (its < epoch.number()) {
+    long itsFirstRound = frame.sourceVersion();
+    if (its > epoch.number() && itsFirstRound >= epoch.firstRound()) {
+      beginEpoch(its, itsFirstRound);
+    } else if (its >= epoch.number() && itsFirstRound != epoch.firstRound()) {
+      // The later round wins. It needs a new epoch, so that a label never stands for two exchanges.
+      beginEpoch(its + 1, Math.max(itsFirstRound, epoch.firstRound()));
+    }
+    if (its < epoch.number()) {
       sender.addOnce(PeerMessage.Type.QUERY, frame.source(), exchange.label(), epoch.value(0));
     }
     if (isBack && its == epoch.number() && frame.pushSequence() > exchange.label()) {
       // The peers missed this learner's restart, and are in the middle of an epoch that it cannot
       // enter.
       isBack = false;
-      beginEpoch(epoch.number() + 1);
+      beginEpoch(epoch.number() + 1, plan.position());
     }
     return its == epoch.number();
   }

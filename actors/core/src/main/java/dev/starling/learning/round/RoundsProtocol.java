@@ -39,17 +39,21 @@ import dev.starling.version.VersionVector;
  *       cannot end.
  * </ol>
  *
- * <p>A learner waits only for earlier work, so there is no deadlock. After a timeout it requests
- * retransmission from the first missing element, and queries readers that have not acknowledged
- * (QUERY). When learners join or leave, the live ones start a new membership epoch: they restart at
- * round 0 from their current models, on a graph over the new members. Frames carry their epoch, and
- * requests and queries also the sender's membership view; a learner adopts a higher epoch from any
- * peer with the same view. A learner that has lost its model fetches a complete one from a random
- * peer, and starts an epoch with it.
+ * <p>A learner waits only for earlier work, so there is no deadlock. After a {@link RoundTimeout},
+ * which follows the time from MODEL to RECEIPT, it requests retransmission from the first missing
+ * element, and queries readers that have not acknowledged (QUERY). When learners join or leave, the
+ * live ones start a new membership epoch: they continue from their current models, and from the
+ * latest of their rounds if the algorithm has a schedule, on a graph over the new members. Frames
+ * carry their epoch, and requests and queries also the sender's membership view; a learner adopts a
+ * higher epoch from any peer with the same view. A learner that has lost its model fetches a
+ * complete one from a random peer, and starts an epoch with it.
  *
  * <p>Memory: two vectors of θ's length, in addition to the algorithm's. Used by one thread.
  */
 public final class RoundsProtocol implements UpdateDrivenProtocol {
+  /** Limit of the backoff, and the interval of ticks while the learner waits for nothing. */
+  private static final long LONGEST_WAIT_NS = 1_000_000_000;
+
   private final LearnerCounters counters;
   private final FrameValidator validator;
   private final LivePeers peers;
@@ -60,6 +64,7 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   private final RoundSender sender;
   private final RoundStateMachine lifecycle;
   private boolean takesPart;
+  private long tickNs;
 
   public RoundsProtocol(
       GossipSettings settings,
@@ -70,7 +75,10 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     this.peers = peers;
     counters = model.counters();
     validator = new FrameValidator(model.versions(), model.parameters());
-    timeout = new RoundTimeout(settings.exchangeTimeoutNs());
+    timeout =
+        settings.exchangeTimeoutNs() == GossipSettings.MEASURED
+            ? RoundTimeout.measured(LONGEST_WAIT_NS)
+            : RoundTimeout.fixed(settings.exchangeTimeoutNs(), LONGEST_WAIT_NS);
     offer = new RoundOffer(model.parameters(), model.versions().count());
     sum =
         new RoundSum(
@@ -122,8 +130,8 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
       lifecycle.join();
     }
     timeout.hear(nowNs);
-    goOn(effects);
-    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
+    goOn(nowNs, effects);
+    scheduleTick(nowNs, effects);
   }
 
   @Override
@@ -131,28 +139,28 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     lifecycle.rest(isLast);
     lifecycle.onUpdate();
     timeout.hear(nowNs);
-    goOn(effects);
+    goOn(nowNs, effects);
   }
 
   @Override
   public void onModelLost(long nowNs, LearnerEffects effects) {
     abandonAll();
     timeout.hear(nowNs);
-    askForWhole(effects);
-    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
+    askForWhole(nowNs, effects);
+    scheduleTick(nowNs, effects);
   }
 
   @Override
   public void onTick(long nowNs, LearnerEffects effects) {
     if (!takesPart) {
       if (timeout.endsWait(nowNs)) {
-        askForWhole(effects);
+        askForWhole(nowNs, effects);
       }
     } else if (lifecycle.isUpdated() && timeout.endsWait(nowNs)) {
       lifecycle.remind();
-      goOn(effects);
+      goOn(nowNs, effects);
     }
-    effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));
+    scheduleTick(nowNs, effects);
   }
 
   @Override
@@ -180,21 +188,21 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     } else {
       lifecycle.onFrame(frame, nowNs);
     }
-    goOn(effects);
+    goOn(nowNs, effects);
     return Mixed.NOTHING;
   }
 
   @Override
   public void onSent(Offer outcome, long nowNs, LearnerEffects effects) {
     sender.onSent(outcome);
-    goOn(effects);
+    goOn(nowNs, effects);
   }
 
   @Override
   public void onPeersChanged(LivePeers changed, long nowNs, LearnerEffects effects) {
     if (takesPart && lifecycle.regroup()) {
       timeout.hear(nowNs);
-      goOn(effects);
+      goOn(nowNs, effects);
     }
   }
 
@@ -208,13 +216,13 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   /** Saves no epoch number: a restarted learner starts its own epoch and then learns its peers'. */
   @Override
   public void save(StateWriter out) {
-    out.putLong(0);
+    out.putLong(lifecycle.position());
     out.putLong(0);
   }
 
   @Override
   public void restore(StateReader in) {
-    in.getLong();
+    lifecycle.restore(in.getLong());
     in.getLong();
   }
 
@@ -224,19 +232,40 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
     sum.close();
   }
 
-  private void goOn(LearnerEffects effects) {
+  private void goOn(long nowNs, LearnerEffects effects) {
     if (takesPart) {
       lifecycle.advance();
     }
-    sender.sendNext(effects);
+    sender.sendNext(nowNs, effects);
+    if (timeout.isMeasured() && isAwaitingPeers() && timeout.deadlineNs() - tickNs < 0) {
+      scheduleTick(nowNs, effects);
+    }
   }
 
-  private void askForWhole(LearnerEffects effects) {
+  /**
+   * Schedules a tick at the deadline of a measured timeout. A fixed one is polled at its interval.
+   */
+  private void scheduleTick(long nowNs, LearnerEffects effects) {
+    if (!timeout.isMeasured()) {
+      tickNs = timeout.nextNs(nowNs);
+    } else if (isAwaitingPeers()) {
+      tickNs = nowNs + Math.max(0, timeout.deadlineNs() - nowNs);
+    } else {
+      tickNs = nowNs + LONGEST_WAIT_NS;
+    }
+    effects.wakeAt(Wake.GOSSIP, tickNs);
+  }
+
+  private boolean isAwaitingPeers() {
+    return !takesPart || lifecycle.isUpdated();
+  }
+
+  private void askForWhole(long nowNs, LearnerEffects effects) {
     int giver = peers.draw();
     if (giver >= 0) {
       whole.expectFrom(giver);
       sender.addOnce(PeerMessage.Type.REQUEST, giver, RoundSender.WHOLE_MODEL, 0);
-      sender.sendNext(effects);
+      sender.sendNext(nowNs, effects);
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param exchangeSlots number of concurrent exchanges that a learner answers, at least 1; each slot
  *     allocates a buffer of the size of θ on first use
- * @param exchangeTimeoutNs time without an answer after which an exchange is retried at the next
- *     tick of the gossip clock; above 0
+ * @param exchangeTimeoutNs time without an answer after which a request is repeated, or {@link
+ *     #MEASURED}. Asynchronous algorithms request only a lost model, and back off up to this time.
  * @param algorithm present for every protocol except plain push and exchange
  */
 public record GossipSettings(
@@ -20,7 +20,11 @@ public record GossipSettings(
     long exchangeTimeoutNs,
     Optional<AlgorithmSettings> algorithm) {
   public static final int DEFAULT_EXCHANGE_SLOTS = 4;
-  public static final long DEFAULT_EXCHANGE_TIMEOUT_NS = 1_000_000_000;
+
+  /** The timeout that follows the measured round trips; only for exchanges and rounds. */
+  public static final long MEASURED = 0;
+
+  private static final long MODEL_REQUEST_TIMEOUT_NS = 1_000_000_000;
 
   /** Long, because a requested full model is slow on a link that needs compression. */
   private static final long WEAK_LINK_TIMEOUT_NS = 600_000_000_000L;
@@ -33,7 +37,7 @@ public record GossipSettings(
 
   public GossipSettings {
     LearnerSettings.requireAtLeast("exchange slots", exchangeSlots, 1);
-    LearnerSettings.requireAtLeast("exchange timeout in ns", exchangeTimeoutNs, 1);
+    LearnerSettings.requireAtLeast("exchange timeout in ns", exchangeTimeoutNs, 0);
     boolean isPlain = protocol == Protocol.PUSH || protocol == Protocol.EXCHANGE;
     boolean isAnchoredPush =
         protocol == Protocol.PUSH && algorithm.filter(AlgorithmSettings::isAnchored).isPresent();
@@ -54,7 +58,7 @@ public record GossipSettings(
 
   /** Returns settings for an asynchronous (wait-free) algorithm that sends after its updates. */
   public static GossipSettings asynchronous(AlgorithmSettings algorithm) {
-    return following(Protocol.ASYNCHRONOUS, algorithm);
+    return following(Protocol.ASYNCHRONOUS, algorithm).withTimeoutNs(MODEL_REQUEST_TIMEOUT_NS);
   }
 
   /** Returns settings for push gossip with the compression that {@code algorithm} names. */
@@ -64,6 +68,10 @@ public record GossipSettings(
         DEFAULT_EXCHANGE_SLOTS,
         WEAK_LINK_TIMEOUT_NS,
         Optional.of(algorithm));
+  }
+
+  public GossipSettings withTimeoutNs(long timeoutNs) {
+    return new GossipSettings(protocol, exchangeSlots, timeoutNs, algorithm);
   }
 
   /** Returns the number of learners that receive a model per gossip event. */
@@ -77,12 +85,11 @@ public record GossipSettings(
   }
 
   private static GossipSettings following(Protocol protocol, AlgorithmSettings algorithm) {
-    return new GossipSettings(
-        protocol, DEFAULT_EXCHANGE_SLOTS, DEFAULT_EXCHANGE_TIMEOUT_NS, Optional.of(algorithm));
+    return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, MEASURED, Optional.of(algorithm));
   }
 
   private static GossipSettings of(Protocol protocol) {
-    return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, DEFAULT_EXCHANGE_TIMEOUT_NS);
+    return new GossipSettings(protocol, DEFAULT_EXCHANGE_SLOTS, MEASURED);
   }
 
   /** The communication protocols. */

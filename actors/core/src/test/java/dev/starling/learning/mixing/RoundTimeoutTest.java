@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class RoundTimeoutTest {
   private static final long SHORTEST_MS = 50;
 
-  private final RoundTimeout timeout = new RoundTimeout(TimeUnit.SECONDS.toNanos(2));
+  private final RoundTimeout timeout =
+      RoundTimeout.fixed(RoundTimeout.INITIAL_NS, TimeUnit.SECONDS.toNanos(2));
   private long nowNs;
 
   @Test
@@ -39,6 +40,31 @@ class RoundTimeoutTest {
     // A copy that the network made says nothing of the link.
     timeout.hearAgain();
     assertThat(timeoutMs()).isEqualTo(7 * SHORTEST_MS);
+  }
+
+  @Test
+  void shouldFollowTheFormulaOfRfc6298() {
+    RoundTimeout measured = RoundTimeout.measured(1_000_000_000);
+    measured.sample(80_000_000);
+    measured.ease();
+    assertThat(measured.nextNs(0)).as("80 + 4·40 ms").isEqualTo(240_000_000);
+
+    measured.sample(160_000_000);
+    measured.ease();
+    assertThat(measured.nextNs(0)).as("90 + 4·50 ms").isEqualTo(290_000_000);
+  }
+
+  @Test
+  void shouldBackOffFromAMeasuredTimeoutAfterItsLinearRetries() {
+    RoundTimeout measured = RoundTimeout.measured(1_000_000_000);
+    measured.sample(1_000);
+    measured.hearNext(0);
+    for (int retry = 0; retry <= RoundTimeout.LINEAR_RETRIES; retry++) {
+      assertThat(measured.nextNs(0)).isEqualTo(RoundTripEstimator.MIN_NS);
+      assertThat(measured.endsWait(measured.deadlineNs())).isTrue();
+    }
+
+    assertThat(measured.nextNs(0)).isEqualTo(2 * RoundTripEstimator.MIN_NS);
   }
 
   private void waitInVain(int times) {
