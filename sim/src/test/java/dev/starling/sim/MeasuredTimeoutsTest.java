@@ -24,8 +24,11 @@ class MeasuredTimeoutsTest {
 
   @Test
   void shouldExchangeUnderLossAsOftenAsWithATimeoutTunedByHand() {
-    assertThat(exchangesPerSecond(EXCHANGE + LOSS))
-        .isGreaterThan(0.8 * exchangesPerSecond(EXCHANGE + LOSS + "gossip.timeout=30ms"));
+    // Long enough that the initial timeout of 1 s does not dominate.
+    String run = EXCHANGE + LOSS + "run.updates=1500 ";
+
+    assertThat(exchangesPerSecond(run))
+        .isGreaterThan(0.8 * exchangesPerSecond(run + "gossip.timeout=30ms"));
   }
 
   @Test

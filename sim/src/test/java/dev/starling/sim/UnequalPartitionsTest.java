@@ -56,8 +56,11 @@ class UnequalPartitionsTest {
   private static GossipSettings gossipOf(AlgorithmSpec spec) {
     return switch (spec.timing()) {
       case SYNCHRONOUS -> GossipSettings.rounds(spec.defaults());
-      case ASYNCHRONOUS -> GossipSettings.ownClocks(spec.defaults());
-      case GOSSIP -> spec.name().equals("exchange") ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
+      case ASYNCHRONOUS -> GossipSettings.asynchronous(spec.defaults());
+      case GOSSIP ->
+          spec.defaults().isAnchored()
+              ? GossipSettings.anchoredPush(spec.defaults())
+              : spec.name().equals("exchange") ? GossipSettings.EXCHANGE : GossipSettings.PUSH;
     };
   }
 }

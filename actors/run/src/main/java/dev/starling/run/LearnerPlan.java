@@ -38,9 +38,10 @@ final class LearnerPlan {
 
   private static GossipSettings gossip(RunDescription.Gossip gossip, String attack) {
     AlgorithmSettings algorithm = gossip.algorithm();
-    long timeoutNs = Math.round(gossip.timeoutSeconds() * NANOS);
+    long timeoutNs = Math.round(gossip.timeoutSeconds() * 1e9);
     return switch (algorithm.timing()) {
-      case SYNCHRONOUS -> GossipSettings.rounds(algorithm.attacking(attack)).withTimeoutNs(timeoutNs);
+      case SYNCHRONOUS ->
+          GossipSettings.rounds(algorithm.attacking(attack)).withTimeoutNs(timeoutNs);
       case ASYNCHRONOUS -> GossipSettings.asynchronous(algorithm.attacking(attack));
       case GOSSIP -> {
         if (gossip.isCompressedPush()) {

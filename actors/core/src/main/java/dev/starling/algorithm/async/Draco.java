@@ -17,8 +17,10 @@ import dev.starling.params.StateWriter;
  * {@code algorithm.broadcast-period} updates one learner, chosen round-robin, sends its model, and
  * the receivers adopt it.
  *
- * <p>With strongly non-IID data the result is much worse than with model averaging. Based on the
- * paper's abstract (OJCOMS 2025); the update rule is ours. Memory: four vectors.
+ * <p>The rule needs the complete graph to keep the models together: on a sparse graph a broadcast
+ * reaches only a few learners. With strongly non-IID data the result is much worse than with model
+ * averaging. Based on the paper's abstract (OJCOMS 2025); the update rule is ours. Memory: four
+ * vectors.
  */
 public final class Draco extends AsyncAlgorithm {
   public static final Setting BROADCAST_PERIOD =

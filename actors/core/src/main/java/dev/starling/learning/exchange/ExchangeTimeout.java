@@ -10,7 +10,7 @@ import dev.starling.learning.settings.GossipSettings;
  * the next valid sample (Karn's rule). Used by one thread.
  */
 final class ExchangeTimeout {
-  static final int LINEAR_RETRIES = 3;
+  static final int LINEAR_RETRIES = 6;
 
   /** The initial timeout of RFC 6298. */
   private static final long INITIAL_NS = 1_000_000_000;

@@ -1,6 +1,7 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.RunConfig;
+import dev.starling.ops.results.BehaviourVersion;
 import dev.starling.ops.terminal.Console;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.RunAssembly;
@@ -14,8 +15,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 
 /** Replays the inputs of one learner that were recorded during a real-time run. */
 final class RecordedLearner {
@@ -27,7 +26,7 @@ final class RecordedLearner {
    * @throws IllegalArgumentException if the recording is missing or belongs to another run
    */
   static boolean replay(RunDirectory directory, String runId, Console console) {
-    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
+    RunConfig config = BehaviourVersion.configForReplay(directory, runId);
     Path recording =
         config.recordedLearner().stream()
             .mapToObj(directory::inputs)

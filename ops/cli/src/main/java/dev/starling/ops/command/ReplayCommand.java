@@ -5,6 +5,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.results.BehaviourVersion;
 import dev.starling.ops.results.RunHashes;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
@@ -19,7 +20,6 @@ import dev.starling.sim.VirtualRun;
 import dev.starling.sim.VirtualRunListener;
 import dev.starling.summary.RunIdentity;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -70,7 +70,7 @@ public final class ReplayCommand implements Callable<Integer> {
     RunIdentity first = directory.readSummary().run();
     if (!first.host().equals(VIRTUAL)) {
       boolean same = RecordedLearner.replay(directory, first.id(), console);
-      return (same ? ExitCode.OK : ExitCode.FAILED).number();
+      return conclude(same, directory, first);
     }
     Optional<RunHashes> hashes = RunHashes.read(directory);
     if (hashes.isEmpty()) {
@@ -82,11 +82,21 @@ public final class ReplayCommand implements Callable<Integer> {
       return ExitCode.INTERRUPTED.number();
     }
     boolean same = compare(hashes.get(), RunHashes.of(again));
-    return (same ? ExitCode.OK : ExitCode.FAILED).number();
+    return conclude(same, directory, first);
+  }
+
+  /** Names the corrections that may explain a difference, and returns the exit code. */
+  private int conclude(boolean same, RunDirectory directory, RunIdentity first) {
+    if (same) {
+      return ExitCode.OK.number();
+    }
+    BehaviourVersion.corrections(directory, first.id())
+        .forEach(each -> console.people().println("starling: " + each));
+    return ExitCode.FAILED.number();
   }
 
   private VirtualOutcome again(RunDirectory directory, RunIdentity first) {
-    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
+    RunConfig config = BehaviourVersion.configForReplay(directory, first.id());
     RunDescription run = config.describe(first.id());
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
     interruption.note();

@@ -120,6 +120,7 @@ public final class ResultFiles {
 
   private String versions() {
     return Versions.text(request.run().seed())
+        + BehaviourVersion.LINE
         + TrainedData.line(evaluator.data())
         + outcome.hashes().map(RunHashes::lines).orElse("")
         + outcome.draws().map(DrawHashes::lines).orElse("");

@@ -1,0 +1,69 @@
+package dev.starling.ops.results;
+
+import dev.starling.config.RunConfig;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The version of the learners' behaviour, recorded in {@code versions.txt}. It is raised when a
+ * correction changes the result of an unchanged configuration. A run that records none has version
+ * 1.
+ */
+public final class BehaviourVersion {
+  private static final String PREFIX = "behaviour-version ";
+
+  /** The line of {@code versions.txt}, with its line break. */
+  static final String LINE = PREFIX + "2\n";
+
+  private BehaviourVersion() {}
+
+  /** Returns the configuration of a stored run, with the fixed timeouts that version 1 had. */
+  public static RunConfig configForReplay(RunDirectory directory, String runId) {
+    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
+    RunDescription.Gossip gossip = config.describe(runId).gossip();
+    if (!isFirst(directory) || gossip.timeoutSeconds() > 0) {
+      return config;
+    }
+    String timeout = gossip.isInRounds() ? "50ms" : "1s";
+    return RunConfig.load(Optional.of(directory.config()), List.of("gossip.timeout=" + timeout));
+  }
+
+  /** Returns a sentence for each later correction that may make a replay of the run differ. */
+  public static List<String> corrections(RunDirectory directory, String runId) {
+    if (!isFirst(directory)) {
+      return List.of();
+    }
+    RunDescription.Gossip gossip = configForReplay(directory, runId).describe(runId).gossip();
+    List<String> corrections = new ArrayList<>();
+    if (gossip.algorithmName().equals("gradient-tracking")) {
+      corrections.add("gradient-tracking now weights learners by the sizes of their partitions");
+    }
+    if (gossip.algorithmName().equals("age-aware")) {
+      corrections.add("age-aware now measures the age of a model from the time of sending");
+    }
+    corrections.add(
+        gossip.isInRounds()
+            ? "if learners leave or join, periodic and randomized algorithms now continue their rounds instead of counting from 0"
+            : "if a learner returns from a checkpoint, it now sends no model until it has received one");
+    return corrections.stream()
+        .map(each -> "the run has behaviour version 1; corrected since: " + each)
+        .toList();
+  }
+
+  private static boolean isFirst(RunDirectory directory) {
+    try {
+      return !Files.exists(directory.versions())
+          || Files.readAllLines(directory.versions()).stream()
+              .noneMatch(line -> line.startsWith(PREFIX));
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot read " + directory.versions() + ": " + e.getMessage(), e);
+    }
+  }
+}
