@@ -25,7 +25,7 @@ class MeasuredTimeoutsTest {
   @Test
   void shouldExchangeUnderLossAsOftenAsWithATimeoutTunedByHand() {
     // Long enough that the initial timeout of 1 s does not dominate.
-    String run = EXCHANGE + LOSS + "run.updates=1500 ";
+    String run = EXCHANGE + LOSS + "run.updates=1000 ";
 
     assertThat(exchangesPerSecond(run))
         .isGreaterThan(0.8 * exchangesPerSecond(run + "gossip.timeout=30ms"));

@@ -50,11 +50,12 @@ final class StartedExchange {
   private long ticket;
   private long begunNs;
   private long heardNs;
+  private long modelSentNs;
   private int taken;
   private int end;
   private boolean hasMetadata;
 
-  /** Whether the next frame of the difference measures a round trip from {@link #heardNs}. */
+  /** Whether the next frame of the difference measures a round trip from {@link #modelSentNs}. */
   private boolean isTimed;
 
   StartedExchange(
@@ -128,6 +129,7 @@ final class StartedExchange {
     if (phase == Phase.ASKING && isAnswer(frame)) {
 
       isTimed = true;
+      modelSentNs = nowNs;
       phase = Phase.GRANTED;
       ticket = frame.value();
       heardNs = nowNs;
@@ -166,6 +168,7 @@ final class StartedExchange {
 
   /** Restarts the timeout after the model was sent, or failed to be sent. */
   void onModelSent(long nowNs) {
+    modelSentNs = nowNs;
     heardNs = nowNs;
   }
 
@@ -186,9 +189,10 @@ final class StartedExchange {
       }
       return GossipProtocol.Mixed.NOTHING;
     }
-    if (isTimed) {
+    // A frame without data may be a reminder, which is a retransmission and must not be timed.
+    if (isTimed && frame.kind() != FrameKind.DIFFERENCE) {
       isTimed = false;
-      transfer.sample(nowNs - heardNs);
+      transfer.sample(nowNs - modelSentNs);
     }
     heardNs = nowNs;
     switch (frame.kind()) {
