@@ -8,6 +8,8 @@ package dev.starling.recording;
  *   input    START, STEP, TICK, STOP: time          SENT: time, byte offer
  *            AWAIT: time, long updates made, nanoseconds elapsed
  *            PEERS: time, int words, words          FRAME: time, frame
+ *            PLAN: time, int update length; local pushes, remote pushes and rate as double;
+ *            int neighbours, each as int
  *   frame    byte kind; int session, source, target; long sequence, source version,
  *            bits of the rate controller's integral term; int offset, length;
  *            versions or value as long, or float32 bits as int
@@ -31,6 +33,7 @@ final class InputLogFormat {
   static final byte PEERS = 6;
   static final byte STOP = 7;
   static final byte AWAIT = 8;
+  static final byte PLAN = 9;
   static final byte PUSH = 16;
   static final byte WAKE = 17;
   static final byte RECORD = 18;
@@ -51,6 +54,7 @@ final class InputLogFormat {
       case PEERS -> "change of peers";
       case STOP -> "stop";
       case AWAIT -> "wait for a model";
+      case PLAN -> "plan of the node";
       case PUSH -> "push";
       case WAKE -> "wake";
       case RECORD -> "measure";

@@ -1,6 +1,7 @@
 package dev.starling.recording;
 
 import dev.starling.baseline.Fingerprint;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
@@ -100,6 +101,19 @@ public final class InputRecorder implements InputLog {
     putInt(words.length);
     for (long word : words) {
       putLong(word);
+    }
+  }
+
+  @Override
+  public void onPlan(GossipPlan plan, long nowNs) {
+    input(InputLogFormat.PLAN, nowNs);
+    putInt(plan.updateLength());
+    putLong(Double.doubleToRawLongBits(plan.localPushes()));
+    putLong(Double.doubleToRawLongBits(plan.remotePushes()));
+    putLong(Double.doubleToRawLongBits(plan.maxRate()));
+    putInt(plan.neighbours().length);
+    for (int neighbour : plan.neighbours()) {
+      putInt(neighbour);
     }
   }
 

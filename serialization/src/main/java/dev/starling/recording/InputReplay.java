@@ -1,6 +1,7 @@
 package dev.starling.recording;
 
 import dev.starling.baseline.Fingerprint;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerEffects;
 import dev.starling.learning.message.Offer;
@@ -134,6 +135,7 @@ public final class InputReplay {
       case InputLogFormat.FRAME -> learner.onFrame(frame.read(in), nowNs, comparing);
       case InputLogFormat.SENT -> learner.onPushSent(readOffer(), nowNs, comparing);
       case InputLogFormat.PEERS -> learner.onPeersChanged(readPeers(), nowNs, comparing);
+      case InputLogFormat.PLAN -> learner.onPlan(readPlan(), nowNs, comparing);
       case InputLogFormat.STOP -> learner.stop(nowNs);
       default -> throw new IOException("input " + inputs + " is of the unknown kind " + kind);
     }
@@ -156,6 +158,26 @@ public final class InputReplay {
       words[i] = in.readLong();
     }
     return BitSet.valueOf(words);
+  }
+
+  private GossipPlan readPlan() throws IOException {
+    int updateLength = in.readInt();
+    double localPushes = in.readDouble();
+    double remotePushes = in.readDouble();
+    double maxRate = in.readDouble();
+    int count = in.readInt();
+    int learners = learner.versions().origins().learners();
+    if (count < 0 || count > learners) {
+      throw new IOException("a plan with " + count + " learners on one machine");
+    }
+    int[] neighbours = new int[count];
+    for (int i = 0; i < count; i++) {
+      neighbours[i] = in.readInt();
+      if (neighbours[i] < 0 || neighbours[i] >= learners) {
+        throw new IOException("a plan with the unknown learner " + neighbours[i]);
+      }
+    }
+    return new GossipPlan(updateLength, localPushes, remotePushes, maxRate, neighbours);
   }
 
   private Offer readOffer() throws IOException {

@@ -55,7 +55,10 @@ final class FrameLayout {
     FrameKind.NUMBER,
     FrameKind.PACKED_MODEL,
     FrameKind.PASS,
-    FrameKind.PASS_GRADIENT
+    FrameKind.PASS_GRADIENT,
+    FrameKind.NODE_DEMAND,
+    FrameKind.NODE_VERSIONS,
+    FrameKind.NODE_PARAMETERS
   };
 
   private static final Map<FrameKind, Byte> CODES = new EnumMap<>(FrameKind.class);

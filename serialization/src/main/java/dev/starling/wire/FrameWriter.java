@@ -5,6 +5,7 @@ import static dev.starling.wire.FrameLayout.ORDER;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameKind.Payload;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
 
@@ -173,6 +174,22 @@ public final class FrameWriter {
         buffer.addressOffset() + frameOffset + FrameLayout.HEADER_BYTES,
         (long) count * Float.BYTES);
     return bytes;
+  }
+
+  /**
+   * Writes the header of a {@link FrameKind#NODE_PARAMETERS} frame, whose payload the caller fills.
+   *
+   * @param payload is set to the frame's {@code words} words
+   */
+  public void encodeQuantizedHeader(
+      MutableDirectBuffer buffer,
+      int frameOffset,
+      int parameterOffset,
+      int words,
+      ParameterView payload) {
+    requireRoom(buffer, frameOffset, parameterFrameBytes(words));
+    encodeHeader(buffer, frameOffset, FrameKind.NODE_PARAMETERS, parameterOffset, words);
+    payload.wrap(buffer, frameOffset + FrameLayout.HEADER_BYTES, words);
   }
 
   /**

@@ -60,6 +60,9 @@
  *     15  packed model            P     message      a compressed model, in 4-byte words
  *     16  pass                    P     micro-batch  a stage's output for the next stage
  *     17  pass gradient           P     micro-batch  the loss gradient, then the loss
+ *     18  node demand             1     push         what the sending node's controller needs
+ *     19  node versions           V     push         as 1, for several learners of the node
+ *     20  node parameters         P     push         as 2, quantized; the length is in words
  * </pre>
  *
  * <p>A kind may be added without changing the protocol version: a reader rejects unknown kinds, and

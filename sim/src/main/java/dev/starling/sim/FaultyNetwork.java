@@ -32,6 +32,13 @@ final class FaultyNetwork implements AutoCloseable {
   private final FramesInFlight arrivals = new FramesInFlight();
   private final Link[] links;
   private final DeadlineQueue linkTurns;
+
+  /** Null if the simulation has no machines. */
+  private final Machines machines;
+
+  /** When each sender that its machine's link blocks may go on. */
+  private final DeadlineQueue releases;
+
   private final boolean instant;
 
   /** Whether every push arrives instantly, as one frame of versions and one of parameters. */
@@ -51,7 +58,10 @@ final class FaultyNetwork implements AutoCloseable {
       long seed,
       VirtualSlot[] slots,
       FrameCut cut,
-      TraceHash trace) {
+      TraceHash trace,
+      Machines machines) {
+    this.machines = machines;
+    releases = new DeadlineQueue(machines == null ? 0 : slots.length);
     this.options = options;
     this.slots = slots;
     this.cut = cut;
@@ -65,7 +75,7 @@ final class FaultyNetwork implements AutoCloseable {
       faults[i] =
           i > 0 && faults[0].isHarmless() ? faults[0] : new PushFaults(options, loss, seed, i);
     }
-    lends = instant && faults[0].isHarmless() && cut.isUncut();
+    lends = machines == null && instant && faults[0].isHarmless() && cut.isUncut();
     links = new Link[options.bytesPerSecond() > 0 ? slots.length : 0];
     for (int i = 0; i < links.length; i++) {
       links[i] = new Link();
@@ -75,12 +85,15 @@ final class FaultyNetwork implements AutoCloseable {
 
   /** Returns the time of the next event; {@link Long#MAX_VALUE} if nothing is in flight. */
   long nextNs() {
-    return Math.min(arrivals.nextNs(), linkTurns.nextDeadlineNs());
+    long nextNs = Math.min(arrivals.nextNs(), linkTurns.nextDeadlineNs());
+    return machines == null ? nextNs : Math.min(nextNs, releases.nextDeadlineNs());
   }
 
   /** Processes the next event; at one instant, arrivals precede departures. */
   void advance(long nowNs) {
-    if (arrivals.nextNs() <= linkTurns.nextDeadlineNs()) {
+    if (machines != null && releases.nextDeadlineNs() < arrivals.nextNs()) {
+      slots[releases.poll()].onSent(Offer.SENT, nowNs);
+    } else if (arrivals.nextNs() <= linkTurns.nextDeadlineNs()) {
       MessageInFlight flight = arrivals.nextFlight();
       int from = arrivals.nextFromFrame();
       int to = arrivals.nextToFrame();
@@ -111,6 +124,9 @@ final class FaultyNetwork implements AutoCloseable {
 
   /** Drops the unsent frames of a learner that has departed. */
   void abandonSending(int source) {
+    if (machines != null) {
+      releases.clear(source);
+    }
     if (links.length == 0) {
       return;
     }
@@ -169,15 +185,33 @@ final class FaultyNetwork implements AutoCloseable {
           nowNs);
       return;
     }
-    counts.bytes += cut.bytes(peerMessage);
+    long bytes = cut.bytes(peerMessage);
+    long linkNs = 0;
+    long releaseNs = nowNs;
+    boolean crosses = machines != null && machines.crosses(peerMessage);
+    if (machines != null) {
+      bytes = machines.prepare(peerMessage, bytes, nowNs);
+    }
+    if (crosses) {
+      Machine machine = machines.of(source.id());
+      linkNs = machine.transmit(bytes, nowNs) - nowNs + machines.latencyNs(peerMessage);
+      releaseNs = machine.release(nowNs);
+    }
+    counts.bytes += bytes;
     for (int copies = loses ? 0 : doubles ? 2 : 1; copies > 0; copies--) {
-      if (instant) {
+      if (instant && !crosses) {
         deliverLive(frames, live, captured, from, fate, nowNs);
       } else {
-        emitWhole(take(frames, live, captured), frames, from, nowNs);
+        MessageInFlight flight = take(frames, live, captured);
+        flight.latencyNs += linkNs;
+        emitWhole(flight, frames, from, nowNs);
       }
     }
-    source.onSent(Offer.SENT, nowNs);
+    if (releaseNs > nowNs) {
+      releases.set(source.id(), releaseNs);
+    } else {
+      source.onSent(Offer.SENT, nowNs);
+    }
   }
 
   private void deliverLive(
@@ -239,7 +273,13 @@ final class FaultyNetwork implements AutoCloseable {
     VirtualSlot target = slots[flight.message.target];
     frame.captured(flight.message, flight.versions, flight.theta);
     for (int i = from; i < to; i++) {
-      flight.delivered |= hand(target, i, nowNs);
+      if (flight.message.choice == null || target.isAway()) {
+        flight.delivered |= hand(target, i, nowNs);
+      } else {
+        noteFrame(frame.at(i), i, nowNs);
+        machines.fanOut(frame, flight.theta, flight.message.choice, nowNs);
+        flight.delivered = true;
+      }
     }
     account(flight, to - from);
   }
@@ -250,7 +290,11 @@ final class FaultyNetwork implements AutoCloseable {
       return false;
     }
     noteFrame(frame.at(index), index, nowNs);
-    target.onFrame(frame, nowNs);
+    if (machines == null) {
+      target.onFrame(frame, nowNs);
+    } else {
+      machines.deliver(frame, target, nowNs);
+    }
     return true;
   }
 

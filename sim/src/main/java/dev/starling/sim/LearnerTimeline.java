@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
@@ -95,6 +96,11 @@ public final class LearnerTimeline implements InputLog {
 
   @Override
   public void onPeersChanged(BitSet live, long nowNs) {
+    this.nowNs = nowNs;
+  }
+
+  @Override
+  public void onPlan(GossipPlan plan, long nowNs) {
     this.nowNs = nowNs;
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.gossiprate.NodeChoice;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.PeerMessage;
@@ -27,6 +28,9 @@ final class SentMessage {
   int firstParameter;
   int endParameter;
 
+  /** The choice of the sender's controller for a push to another machine; otherwise null. */
+  NodeChoice choice;
+
   /** Describes the push that {@code learner} has just requested. */
   SentMessage push(Learner learner, int to) {
     source = learner.id();
@@ -35,6 +39,7 @@ final class SentMessage {
     sourceVersion = learner.versions().own();
     capacityIntegral = learner.capacityIntegral();
     headKind = null;
+    choice = null;
     versionsKind = FrameKind.PUSH_VERSIONS;
     parametersKind = FrameKind.PUSH_PARAMETERS;
     firstParameter = 0;
@@ -50,6 +55,7 @@ final class SentMessage {
     sourceVersion = message.sourceVersion();
     capacityIntegral = message.capacityIntegral();
     headKind = message.headKind();
+    choice = null;
     value = message.value();
     versionsKind = message.versions() == null ? null : message.versionsKind();
     parametersKind = message.parametersKind();
@@ -65,6 +71,7 @@ final class SentMessage {
     sourceVersion = other.sourceVersion;
     capacityIntegral = other.capacityIntegral;
     headKind = other.headKind;
+    choice = other.choice;
     value = other.value;
     versionsKind = other.versionsKind;
     parametersKind = other.parametersKind;

@@ -61,6 +61,9 @@ final class StalenessMeter {
       closed = true;
       return;
     }
+    if (cluster.machines() != null) {
+      grid.setUpdateLength(cluster.machines().updateLength());
+    }
     // Descending order: the grid searches for the first missing learner, and so finds it at once.
     for (int id = cluster.live().length() - 1;
         id >= 0;

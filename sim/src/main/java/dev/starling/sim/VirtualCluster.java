@@ -48,6 +48,10 @@ public final class VirtualCluster implements AutoCloseable {
   private final TraceHash trace = new TraceHash();
   private final FaultyNetwork network;
   private final LinkLog links;
+
+  /** Null if the simulation has no machines. */
+  private final Machines machines;
+
   private final ArrayDeque<VirtualSlot> senders = new ArrayDeque<>();
   private final LearnerPresence presence = new LearnerPresence();
 
@@ -104,8 +108,12 @@ public final class VirtualCluster implements AutoCloseable {
           new FrameCut(
               any.versions().count(), longestMessage(), options.network().frameParameters());
       links = new LinkLog(any.versions().origins());
+      machines =
+          options.machines().count() == 0
+              ? null
+              : new Machines(options.machines(), slots, cut, links);
       double kept = (1 - loss) * (1 - options.network().loss());
-      network = new FaultyNetwork(options.network(), 1 - kept, seed, slots, cut, trace);
+      network = new FaultyNetwork(options.network(), 1 - kept, seed, slots, cut, trace, machines);
     } catch (RuntimeException | Error fault) {
       all.closeLearners();
       throw fault;
@@ -131,6 +139,9 @@ public final class VirtualCluster implements AutoCloseable {
           membership.tellWhoIsThere(learnerSlot);
           learnerSlot.start(nowNs);
         });
+    if (machines != null) {
+      machines.start(nowNs);
+    }
   }
 
   /** Makes {@link #runUntil} halt as soon as every live learner has finished. */
@@ -269,6 +280,9 @@ public final class VirtualCluster implements AutoCloseable {
             .add(LaneCounter.DROPPED_FAULT, sent.framesFaulty())
             .add(LaneCounter.DROPPED_WITHHELD, sent.framesWithheld())
             .add(LaneCounter.STALENESS_SAMPLES, stalenessSamples);
+    if (machines != null) {
+      totals.addAll(machines.counters());
+    }
     return new CounterSnapshot(nowNs() / 1e9, learnerSeconds(), stalenessSampleSum, totals, false);
   }
 
@@ -330,6 +344,9 @@ public final class VirtualCluster implements AutoCloseable {
   public void close() {
     all.closeLearners();
     network.close();
+    if (machines != null) {
+      machines.close();
+    }
   }
 
   void wakeAt(int id, Wake kind, long deadlineNs) {
@@ -350,6 +367,11 @@ public final class VirtualCluster implements AutoCloseable {
     wakes.clear(slot(id, Wake.STEP));
     wakes.clear(slot(id, Wake.GOSSIP));
     network.abandonSending(id);
+  }
+
+  /** Returns the machines; null if the simulation has none. */
+  Machines machines() {
+    return machines;
   }
 
   TraceHash trace() {

@@ -13,6 +13,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param evaluatedLearners the most learners that are evaluated for a metrics row, as a seeded
  *     sample; at least 1. The final scores cover all learners
  * @param bursts pauses of the learners' machines
+ * @param machines on which the learners share cores and a link
  */
 @RecordBuilder
 public record VirtualOptions(
@@ -21,15 +22,27 @@ public record VirtualOptions(
     int evaluatedLearners,
     NetworkOptions network,
     ChurnOptions churn,
-    Bursts bursts)
+    Bursts bursts,
+    MachineOptions machines)
     implements VirtualOptionsBuilder.With {
   /** One millisecond per mini-batch, a perfect network, and no churn. */
   public static final VirtualOptions DEFAULT =
-      new VirtualOptions(0.001, 0.1, 100, NetworkOptions.PERFECT, ChurnOptions.NONE, Bursts.NONE);
+      new VirtualOptions(
+          0.001,
+          0.1,
+          100,
+          NetworkOptions.PERFECT,
+          ChurnOptions.NONE,
+          Bursts.NONE,
+          MachineOptions.NONE);
 
   public VirtualOptions {
     Keys.STEP_TIME.require(stepSeconds);
     Keys.STEP_JITTER.require(stepJitter);
+    if (machines.count() > 0 && network != null && network.bytesPerSecond() > 0) {
+      throw new IllegalArgumentException(
+          "network.bandwidth gives each learner a link of its own; with machines.count, use machines.bandwidth instead");
+    }
     Keys.EVALUATED_LEARNERS.require(evaluatedLearners);
     if (network == null || churn == null) {
       throw new IllegalArgumentException("network and churn must be given");

@@ -53,7 +53,8 @@ public final class VirtualOptionsReader {
                     config.get(Keys.CHURN_CRASHES),
                     run.churn().detectionSeconds(),
                     config.get(Keys.CHURN_CHECKPOINT)),
-                new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD))));
+                new Bursts(config.get(Keys.BURSTS), config.get(Keys.BURST_PERIOD)),
+                machines(config, run)));
   }
 
   private static List<NetworkPartition> partitions(String text, int learners) {
@@ -75,5 +76,32 @@ public final class VirtualOptionsReader {
         Double.parseDouble(parts.group(1)),
         Double.parseDouble(parts.group(2)),
         LearnerRanges.parse(parts.group(3), learners));
+  }
+
+  private static MachineOptions machines(VirtualConfig config, RunDescription run) {
+    int count = config.get(Keys.MACHINES);
+    if (count == 0) {
+      return MachineOptions.NONE;
+    }
+    if (count > run.learners()) {
+      throw new IllegalArgumentException(
+          "machines.count must be at most the number of learners, "
+              + run.learners()
+              + ", but is "
+              + count);
+    }
+    return new MachineOptions(
+        count,
+        config.get(Keys.MACHINE_CORES),
+        config.get(Keys.MACHINE_BANDWIDTH),
+        config.get(Keys.MACHINE_BANDWIDTH_PERIOD),
+        config.get(Keys.MACHINE_LATENCY),
+        config.get(Keys.MACHINE_REGIONS),
+        config.get(Keys.MACHINE_REGION_LATENCY),
+        config.get(Keys.MACHINE_PARAMETERS),
+        config.get(Keys.MACHINE_MIX_TIME),
+        config.get(Keys.MACHINE_PACKET_TIME),
+        run.gossip().control(),
+        run.gossip().stalenessTarget());
   }
 }

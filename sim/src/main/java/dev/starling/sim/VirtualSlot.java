@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
@@ -41,6 +42,10 @@ final class VirtualSlot implements LearnerEffects {
   private LearnerState state;
   private LearnerState stateBeforeStop;
   private int incarnation;
+
+  /** On a machine: whether the due mini-batch still has to queue for its thread. */
+  private boolean needsThread;
+
   private int asked = NOBODY;
   private PeerMessage message;
   private long newestVersion;
@@ -202,13 +207,32 @@ final class VirtualSlot implements LearnerEffects {
   }
 
   void onStep(long nowNs) {
+    if (needsThread) {
+      needsThread = false;
+      pace.passAt(cluster.machines().of(id).compute(id, stepTimeNs(), nowNs));
+      cluster.wakeAt(id, Wake.STEP, pace.passesNs());
+      return;
+    }
     if (log != null) {
       log.onStep(nowNs);
     }
-    pace.beginStep(learner.counters().get(LearnerCounter.UPDATES));
+    long updates = learner.counters().get(LearnerCounter.UPDATES);
+    pace.beginStep(updates);
     learner.onStep(nowNs, effects);
     pace.endStep();
     noteState();
+    if (cluster.machines() != null) {
+      cluster
+          .machines()
+          .onUpdates(id, learner.counters().get(LearnerCounter.UPDATES) - updates, nowNs);
+    }
+  }
+
+  void onPlan(GossipPlan plan, long nowNs) {
+    if (log != null) {
+      log.onPlan(plan, nowNs);
+    }
+    learner.onPlan(plan, nowNs, effects);
   }
 
   void onGossipTick(long nowNs) {
@@ -297,7 +321,8 @@ final class VirtualSlot implements LearnerEffects {
       long updates = learner.counters().get(LearnerCounter.UPDATES);
       cluster.wakeAt(id, kind, pace.passesAt(deadlineNs, updates, cluster.nowNs()));
     } else {
-      pace.passAt(Math.max(deadlineNs, cluster.nowNs()) + stepTimeNs());
+      needsThread = cluster.machines() != null;
+      pace.passAt(Math.max(deadlineNs, cluster.nowNs()) + (needsThread ? 0 : stepTimeNs()));
       cluster.wakeAt(id, kind, pace.passesNs());
     }
   }

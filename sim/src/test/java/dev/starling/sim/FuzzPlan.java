@@ -49,7 +49,8 @@ record FuzzPlan(
             1,
             network(random, learners),
             churn(random, learners),
-            Bursts.NONE),
+            Bursts.NONE,
+            MachineOptions.NONE),
         SECONDS);
   }
 

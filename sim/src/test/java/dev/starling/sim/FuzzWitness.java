@@ -2,6 +2,7 @@ package dev.starling.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameKind;
@@ -95,6 +96,9 @@ final class FuzzWitness implements InputLog {
   public void onPeersChanged(BitSet live, long nowNs) {
     // Nothing to see.
   }
+
+  @Override
+  public void onPlan(GossipPlan plan, long nowNs) {}
 
   @Override
   public void onStop(long nowNs) {

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
@@ -119,6 +120,9 @@ class VersionsOfAWholeRunTest {
     public void onPeersChanged(BitSet live, long nowNs) {
       // Nobody comes or goes.
     }
+
+    @Override
+    public void onPlan(GossipPlan plan, long nowNs) {}
 
     @Override
     public void onStop(long nowNs) {

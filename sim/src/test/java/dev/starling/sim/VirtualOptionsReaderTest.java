@@ -76,7 +76,8 @@ class VirtualOptionsReaderTest {
                         new NetworkPartition(10, 20, some), new NetworkPartition(30, 31.5, one))),
                 new ChurnOptions(
                     List.of(ChurnEvent.of(2, 3, ChurnEvent.Kind.CRASH)), 20, 5, false, 1, 3),
-                new Bursts(List.of(0.1, 1.0), 0.02)));
+                new Bursts(List.of(0.1, 1.0), 0.02),
+                MachineOptions.NONE));
   }
 
   @ParameterizedTest(name = "{0}")

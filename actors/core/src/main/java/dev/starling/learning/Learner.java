@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -299,6 +300,13 @@ public final class Learner implements AutoCloseable {
     endRound(nowNs, effects);
     countHeard();
     armGossip(nowNs, effects);
+  }
+
+  /** Follows the node's controller from now on; {@link GossipPlan#NONE} ends that. */
+  public void onPlan(GossipPlan plan, long nowNs, LearnerEffects effects) {
+    peers.follow(plan);
+    updates.follow(plan);
+    gossip.follow(plan, nowNs, effects);
   }
 
   /** Stops the clocks. The model no longer changes, and every frame is rejected. */

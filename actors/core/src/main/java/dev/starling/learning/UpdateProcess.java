@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
 import dev.starling.learning.message.LearnerEffects;
@@ -44,6 +45,17 @@ final class UpdateProcess implements AutoCloseable {
    */
   static final long MAX_WAIT_NS = 32 * MIN_WAIT_NS;
 
+  /** Updates that may follow each other at once under a plan's pace, after a late start. */
+  private static final int BURST_UPDATES = 2;
+
+  /**
+   * Under a plan, the lead is this many times longer, because versions from other machines are
+   * older than the mean.
+   */
+  private static final int PLANNED_LEAD = 2;
+
+  private static final double NS_PER_SECOND = 1e9;
+
   private final UpdateSettings settings;
   private final UpdateClock clock;
   private final LocalTraining training;
@@ -61,6 +73,15 @@ final class UpdateProcess implements AutoCloseable {
 
   /** Earliest time at which the link's bandwidth allows the next update. */
   private long earliestNs = Long.MIN_VALUE;
+
+  /** Shortest mean time between updates that the node's plan allows; 0 for no limit. */
+  private long gapNs;
+
+  /** The time up to which the updates so far have used the plan's pace. */
+  private long pacedUntilNs = Long.MIN_VALUE;
+
+  /** The lead that {@link #settings} and the node's plan allow together. */
+  private long allowedLead;
 
   private int stepsDone;
   private boolean held;
@@ -83,6 +104,7 @@ final class UpdateProcess implements AutoCloseable {
       UpdateRateEstimator rates,
       LearnerCounters counters) {
     this.settings = settings;
+    allowedLead = settings.lead();
     this.clock = clock;
     this.training = training;
     this.guard = guard;
@@ -123,6 +145,13 @@ final class UpdateProcess implements AutoCloseable {
    */
   void catchUpWith(long updates) {
     lead = Math.max(lead, updates - updatesMade() - Math.round(rates.ahead()));
+  }
+
+  /** Applies the plan's pace and update length, from the next update on. */
+  void follow(GossipPlan plan) {
+    gapNs = (long) (NS_PER_SECOND / plan.maxRate());
+    allowedLead =
+        (long) settings.lead() * (plan.isActive() ? PLANNED_LEAD * plan.updateLength() : 1);
   }
 
   /** Starts the update clock at {@code nowNs}. */
@@ -203,7 +232,8 @@ final class UpdateProcess implements AutoCloseable {
     held = sending && !clock.isPaced();
     isAhead = leads();
     long dueNs = held ? nowNs + MAX_HOLD_NS : isAhead ? nowNs + waitNs() : clock.next(nowNs);
-    earliestNs = allowedNs > nowNs ? allowedNs : Long.MIN_VALUE;
+    long notBeforeNs = gapNs == 0 ? allowedNs : Math.max(allowedNs, pace(nowNs));
+    earliestNs = notBeforeNs > nowNs ? notBeforeNs : Long.MIN_VALUE;
     if (earliestNs > dueNs) {
       counters.increment(LearnerCounter.UPDATES_SLOWED);
       clock.start(earliestNs);
@@ -221,8 +251,14 @@ final class UpdateProcess implements AutoCloseable {
     }
   }
 
+  /** Charges one update to the pace, a token bucket, and returns when the next one may start. */
+  private long pace(long nowNs) {
+    pacedUntilNs = Math.max(pacedUntilNs, nowNs - BURST_UPDATES * gapNs) + gapNs;
+    return pacedUntilNs;
+  }
+
   private boolean leads() {
-    return settings.lead() > 0 && !clock.isPaced() && leadsBy(settings.lead());
+    return settings.lead() > 0 && !clock.isPaced() && leadsBy(allowedLead);
   }
 
   private boolean leadsBy(long lead) {
@@ -235,7 +271,7 @@ final class UpdateProcess implements AutoCloseable {
     long times = 1;
     while (settings.limit() > 0
         && times * MIN_WAIT_NS < MAX_WAIT_NS
-        && leadsBy(2 * times * settings.lead())) {
+        && leadsBy(2 * times * allowedLead)) {
       times *= 2;
     }
     return times * MIN_WAIT_NS;

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.NearestName;
@@ -83,7 +84,11 @@ public final class AlgorithmKeys {
 
   /** Returns the configuration with the algorithm's registered name and its actual compression. */
   Config resolve(Config config) {
-    return with(with(config, NAME, spec.name()), PREFIX + "compression", values.compression());
+    Config named = with(config, NAME, spec.name());
+    // With gossip, auto leaves the choice to the nodes' controllers during the run.
+    return spec.timing() == Timing.GOSSIP
+        ? named
+        : with(named, PREFIX + "compression", values.compression());
   }
 
   private static Config with(Config config, String key, String text) {

@@ -1,4 +1,5 @@
 package dev.starling.config;
+import dev.starling.gossiprate.ControlSettings;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
@@ -153,7 +154,10 @@ final class DescriptionReader {
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
         new UpdateSettings(
-            settings.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL),
+            settings.unlessAuto(Keys.TAU).orElse(1),
+            0,
+            settings.get(Keys.ATOMIC),
+            UpdatePace.NATURAL),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
@@ -208,17 +212,18 @@ final class DescriptionReader {
   }
 
   private RunDescription.Gossip gossip() {
-    return new RunDescription.Gossip(
-        protocol(),
-        settings.get(Keys.CAPACITY),
-        settings.get(Keys.GOSSIP_RATE),
-        new CapacitySettings.Law(
-            settings.get(Keys.STALENESS_TARGET),
-            settings.get(Keys.FEEDBACK),
-            settings.get(Keys.FEEDBACK_GAIN)),
-        mixing(),
-        algorithm(),
-        settings.get(Keys.GOSSIP_TIMEOUT));
+    RunDescription.Gossip gossip =
+        new RunDescription.Gossip(
+            protocol(),
+            settings.get(Keys.CAPACITY),
+            settings.get(Keys.GOSSIP_RATE),
+            new CapacitySettings.Law(
+                settings.get(Keys.STALENESS_TARGET),
+                settings.get(Keys.FEEDBACK),
+                settings.get(Keys.FEEDBACK_GAIN)),
+            mixing(),
+            algorithm(), settings.get(Keys.GOSSIP_TIMEOUT), ControlSettings.OFF);
+    return gossip.withControl(ControlKeys.read(settings, gossip));
   }
 
   private GossipMixingRule mixing() {
@@ -254,7 +259,7 @@ final class DescriptionReader {
             "chooses the weight of a push itself, in place of gossip.mixing and gossip.weight");
       }
       if (!algorithm.values().isAnchored()) {
-        return AlgorithmSettings.GOSSIP.compressedBy(settings.get(Keys.COMPRESSION));
+        return AlgorithmSettings.GOSSIP.compressedBy(algorithm.values().compression());
       }
       requirePlainPushes();
     }
@@ -275,7 +280,7 @@ final class DescriptionReader {
 
   private void requireDefault(String key, String defaultValue, String reason) {
     String value = settings.text(key);
-    if (!value.equals(defaultValue)) {
+    if (!value.equals(defaultValue) && !value.equals(Key.AUTO)) {
       throw settings.refused(
           key,
           value

@@ -59,6 +59,11 @@ final class IdleKeys {
         lines.add(settings.idle(key, "it applies only in real time; " + like));
       }
     }
+    if (settings.get(Keys.MACHINES) == 0) {
+      Keys.all().stream()
+          .filter(key -> key.section().equals("machines") && isSet(key.name(), settings))
+          .forEach(key -> lines.add(settings.idle(key.name(), "machines.count is 0")));
+    }
     if (isSet("churn.checkpoint", settings)
         && CHURN.stream().noneMatch(churn -> isSet(churn, settings))) {
       lines.add(

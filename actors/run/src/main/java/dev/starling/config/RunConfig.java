@@ -48,7 +48,7 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings given = new Settings(WarmStartDefaults.in(typed));
+    Settings given = new Settings(ControlKeys.in(new Settings(WarmStartDefaults.in(typed))));
     AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
     RunConfig config = new RunConfig(new Settings(AutoValues.in(given, algorithm)), algorithm);
     config.requireValid();

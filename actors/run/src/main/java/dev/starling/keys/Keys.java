@@ -219,11 +219,14 @@ public final class Keys {
   // steps
 
   public static final Key<Integer> TAU =
-      integer("steps.tau", "1", "[1, inf)")
+      integer("steps.tau", "auto", "[1, inf)")
           .help(
               "Local SGD steps per update.",
               "More local steps (τ) need less gossip per step, but let learners with non-IID"
-                  + " data drift further apart.");
+                  + " data drift further apart.")
+          .auto(
+              "1",
+              "1; between machines, gossip.control may count up to 8 steps as one update, which does not change the number of steps");
 
   public static final Key<Integer> BATCH =
       integer("steps.batch", "32", "[1, inf)")
@@ -364,7 +367,9 @@ public final class Keys {
               "Compression of models: none, half, top-k:FRACTION, random-k:FRACTION,"
                   + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip).",
               "Stronger compression leaves the received models staler or coarser.")
-          .auto("auto", "none, unless the algorithm declares another");
+          .auto(
+              "auto",
+              "none, unless the algorithm declares another; between machines, gossip.control may quantize pushes to 16 or 8 bits");
 
   // gossip
 
@@ -400,6 +405,12 @@ public final class Keys {
               "Target for the mean staleness, in updates; the gossip rate follows from it.",
               "Halving the target (S*) doubles the gossip. Above about 10 the learners hardly"
                   + " mix.");
+
+  public static final Key<String> CONTROL =
+      choice("gossip.control", "auto", "auto", "on", "off")
+          .help(
+              "Whether each node's controller holds the staleness target between machines.",
+              "It prefers peers on the same machine, and chooses the bits per push, the steps per update and the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph.");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)
@@ -626,6 +637,64 @@ public final class Keys {
                   + " and 20 s.");
 
   // churn
+
+  public static final Key<Integer> MACHINES =
+      integer("machines.count", "0", "[0, inf)")
+          .simulationOnly()
+          .help(
+              "Number of simulated machines; 0 for none.",
+              "The learners are assigned to them in equal blocks, and share their machine's cores and outbound link. Each machine runs the controller of gossip.control.");
+
+  public static final Key<Double> MACHINE_CORES =
+      number("machines.cores", "1", "(0, 4096]")
+          .simulationOnly()
+          .help(
+              "Cores of each machine, with one worker thread each.",
+              "A fraction stands for a core that is shared with other work.");
+
+  public static final Key<List<Double>> MACHINE_BANDWIDTH =
+      numbers("machines.bandwidth", "[0]", "[0, inf)")
+          .simulationOnly()
+          .help(
+              "Outbound bandwidth of each machine in bytes per second; 0 for no limit.",
+              "[12.5e6] is 100 Mbit/s. Several values follow each other in time, and the last one stays.");
+
+  public static final Key<Double> MACHINE_BANDWIDTH_PERIOD =
+      duration("machines.bandwidth-period", "10s", "(0, inf)")
+          .simulationOnly()
+          .help("Time for which each of several bandwidths lasts.");
+
+  public static final Key<Double> MACHINE_LATENCY =
+      duration("machines.latency", "0.2ms", "[0, 3600]")
+          .simulationOnly()
+          .help("One-way latency between machines of one region.");
+
+  public static final Key<Integer> MACHINE_REGIONS =
+      integer("machines.regions", "1", "[1, inf)")
+          .simulationOnly()
+          .help("Number of regions; the machines are assigned to them in equal blocks.");
+
+  public static final Key<Double> MACHINE_REGION_LATENCY =
+      duration("machines.region-latency", "50ms", "[0, 3600]")
+          .simulationOnly()
+          .help("One-way latency between regions.");
+
+  public static final Key<Integer> MACHINE_PARAMETERS =
+      integer("machines.parameters", "0", "[0, inf)")
+          .simulationOnly()
+          .help(
+              "Model size for which pushes cost bytes and CPU time; 0 for the size of run.model.",
+              "Use it with a tiny run.model to plan for a large one; accuracy then says nothing.");
+
+  public static final Key<Double> MACHINE_MIX_TIME =
+      duration("machines.mix-time", "0.5ms", "[0, 3600]")
+          .simulationOnly()
+          .help("CPU time to copy or mix a million parameters.");
+
+  public static final Key<Double> MACHINE_PACKET_TIME =
+      duration("machines.packet-time", "0.01ms", "[0, 3600]")
+          .simulationOnly()
+          .help("CPU time to send or receive a packet of 1,408 bytes, including quantization.");
 
   public static final Key<String> CHURN_EVENTS =
       text("churn.events", "")

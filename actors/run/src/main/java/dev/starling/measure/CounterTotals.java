@@ -69,7 +69,21 @@ public record CounterTotals(long[] counts) {
     long arrived = complete + get(LearnerCounter.PUSHES_PARTIAL);
     // An exchange is mixed twice, so the difference misses its losses; its initiator counts them.
     return Math.max(
-        get(LearnerCounter.EXCHANGES_UNANSWERED), get(LearnerCounter.PUSHES_SENT) - arrived);
+        get(LearnerCounter.EXCHANGES_UNANSWERED),
+        get(LearnerCounter.PUSHES_SENT) + get(LaneCounter.PUSHES_FANNED_OUT) - arrived);
+  }
+
+  /** Returns the mean update length that the nodes' controllers chose; 1 if none was active. */
+  public double updateLength() {
+    long updates = get(LaneCounter.CONTROLLED_UPDATES);
+    return updates == 0 ? 1 : (double) get(LaneCounter.CONTROLLED_LENGTHS) / updates;
+  }
+
+  /** Returns the mean staleness that the nodes' controllers predicted; NaN if none was active. */
+  public double controlledPrediction() {
+    return get(LaneCounter.CONTROLLED_PREDICTION_MILLIS)
+        / 1e3
+        / get(LaneCounter.CONTROLLED_UPDATES);
   }
 
   /** Returns the dropped frames by reason, such as {@code absent}, without counts of zero. */

@@ -20,6 +20,7 @@ final class GridRow {
 
   private long index = UNUSED;
   private boolean joined;
+  private int updateLength = 1;
   private long[][] known = {};
 
   GridRow(int learners, int columns) {
@@ -32,12 +33,18 @@ final class GridRow {
   }
 
   /** Resets this row to collect the given index. */
-  void begin(long newIndex) {
+  void begin(long newIndex, int newUpdateLength) {
+    updateLength = newUpdateLength;
     index = newIndex;
     joined = false;
     holders.clear();
     awaiting.clear();
     origins.clear();
+  }
+
+  /** Returns how many counted updates formed one update at the time of this row. */
+  int updateLength() {
+    return updateLength;
   }
 
   long index() {

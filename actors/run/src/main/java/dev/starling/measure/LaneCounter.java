@@ -72,6 +72,32 @@ public enum LaneCounter implements Counter {
   STALENESS_SAMPLES,
   /** Sum of those samples, in thousandths of an update. */
   STALENESS_SAMPLE_MILLIS,
+  /** Pushes sent to another machine under a node's controller. */
+  PUSHES_REMOTE,
+  /** Deliveries of such pushes to learners other than their addressee. */
+  PUSHES_FANNED_OUT,
+  /** Bytes of such pushes; part of {@link #BYTES_SENT}. */
+  LINK_BYTES,
+  /** Updates made under a node's controller, as configured and not as it lengthened them. */
+  CONTROLLED_UPDATES,
+  /** Sum over those updates of the bits per parameter that the controller had chosen. */
+  CONTROLLED_BITS,
+  /** Sum over those updates of the update length that it had chosen. */
+  CONTROLLED_LENGTHS,
+  /** Sum over those updates of the staleness that it predicted, in thousandths of an update. */
+  CONTROLLED_PREDICTION_MILLIS,
+  /** Those updates that were made at a pace clearly below the learners' speed. */
+  CONTROLLED_SLOWED,
+  /** Those updates that were made while the link's budget was known. */
+  BUDGETED_UPDATES,
+  /** Sum over them of the budget, in bytes per second. */
+  BUDGETED_BYTES,
+  /** Controlled updates that were made while bandwidth was the scarcest resource. */
+  UPDATES_BANDWIDTH_BOUND,
+  /** Controlled updates that were made while latency was the tightest limit. */
+  UPDATES_LATENCY_BOUND,
+  /** Controlled updates that were made while CPU time for gossip was the scarcest resource. */
+  UPDATES_CPU_BOUND,
   /** Time spent on mini-batches. */
   STEP_NS,
   /** Time spent polling and mixing, including answers sent while mixing. */

@@ -37,6 +37,12 @@ final class StalenessAccumulator {
   private final long[] rowOriginSum;
   private final int[] rowOriginMax;
   private long rowSum;
+
+  /** As {@link #rowSum}, but in versions, of which a long update has several. */
+  private long rowVersionSum;
+
+  private double versionSum;
+
   private long rowPairs;
   private long rowAllPairs;
   private long rowUncovered;
@@ -78,6 +84,7 @@ final class StalenessAccumulator {
     Arrays.fill(rowOriginSum, 0);
     Arrays.fill(rowOriginMax, RowMaxima.NOBODY);
     rowSum = 0;
+    rowVersionSum = 0;
     rowPairs = 0;
     rowAllPairs = members.allPairs();
     rowUncovered = 0;
@@ -110,6 +117,7 @@ final class StalenessAccumulator {
     pairs.add(row, live, holders);
     ages.count(latestShare());
     batches.add(row.index(), latestUpdates(), latestShare());
+    versionSum += (double) rowVersionSum / rowAllPairs;
     histogram.add(rowHistogram);
     countHolders();
     countOrigins();
@@ -124,6 +132,7 @@ final class StalenessAccumulator {
     return new StalenessPart(
         origins.learners(),
         batches.snapshot(),
+        versionSum,
         dropped,
         histogram.counts(),
         histogram.max(),
@@ -144,6 +153,7 @@ final class StalenessAccumulator {
 
   private void joinHolder(GridRow row, int holder) {
     long[] knownHere = row.known(holder);
+    int length = row.updateLength();
     long sum = 0;
     long pairs = 0;
     for (int column = 0; column < origins.count(); column++) {
@@ -153,13 +163,18 @@ final class StalenessAccumulator {
       }
       long newest = row.newest(column);
       long known = knownHere[column];
-      long staleness = Version.behind(known, newest);
+      long versions = Version.behind(known, newest);
+      rowVersionSum += versions;
+      long staleness = length == 1 ? versions : updatesAmong(versions, newest, length);
       sum += staleness;
       pairs++;
       rowOriginSum[column] += staleness;
       rowOriginMax[column] =
           Math.max(rowOriginMax[column], (int) Math.min(staleness, Integer.MAX_VALUE));
-      if (staleness < COMMON && newest - known == staleness && known != Version.NONE) {
+      if (length == 1
+          && staleness < COMMON
+          && newest - known == staleness
+          && known != Version.NONE) {
         common[column * COMMON + (int) staleness]++;
       } else {
         addUncommon(column, known, newest, staleness);
@@ -168,6 +183,14 @@ final class StalenessAccumulator {
     rowSum += sum;
     rowPairs += pairs;
     rowHolderMean[holder] = (double) sum / pairs;
+  }
+
+  /**
+   * Counts the updates that end among the last {@code versions}: one at every multiple of length.
+   */
+  private static long updatesAmong(long versions, long newest, int length) {
+    long count = Version.count(newest);
+    return count / length - (count - versions) / length;
   }
 
   private void addUncommon(int column, long known, long newest, long staleness) {

@@ -36,6 +36,7 @@ public final class StalenessGrid {
 
   private RowMembers members;
   private StalenessAccumulator accumulator;
+  private int updateLength = 1;
   private double sumRows;
   private double sumUpdates;
   private long measuredFrom;
@@ -67,6 +68,14 @@ public final class StalenessGrid {
     members = RowMembers.of(origins, all, all);
     history = new UpdateHistory(origins.count());
     accumulator = new StalenessAccumulator(origins, history, intervalNs, 0);
+  }
+
+  /**
+   * Counts {@code length} consecutive versions as one update in the rows that begin from now on;
+   * see {@link dev.starling.gossiprate.GossipPlan}.
+   */
+  public synchronized void setUpdateLength(int length) {
+    updateLength = length;
   }
 
   /** Returns the time at which row {@code gridIndex} is due. */
@@ -262,7 +271,7 @@ public final class StalenessGrid {
     GridRow row = ring.place(gridIndex);
     if (row.index() < gridIndex) {
       drop(row);
-      row.begin(gridIndex);
+      row.begin(gridIndex, updateLength);
     }
     return row.index() == gridIndex ? row : null;
   }

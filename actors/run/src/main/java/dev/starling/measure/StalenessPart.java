@@ -16,6 +16,8 @@ package dev.starling.measure;
  *
  * @param learners n
  * @param batches batch sums of the rows since the end of the burn-in
+ * @param versionSum sum over those rows of the staleness in versions, that is, in updates as
+ *     configured
  * @param dropped rows since then that were never completed, weighted by the node's fraction of
  *     their pairs
  * @param counts histogram of staleness over rows and pairs
@@ -33,6 +35,7 @@ package dev.starling.measure;
 public record StalenessPart(
     int learners,
     BatchSums batches,
+    double versionSum,
     double dropped,
     long[] counts,
     long max,
@@ -49,6 +52,7 @@ public record StalenessPart(
       new StalenessPart(
           0,
           BatchSums.NONE,
+          0,
           0,
           new long[0],
           0,
@@ -70,6 +74,7 @@ public record StalenessPart(
     return new StalenessPart(
         Math.max(learners, other.learners),
         batches.plus(other.batches),
+        versionSum + other.versionSum,
         dropped + other.dropped,
         all.counts(),
         all.max(),
@@ -88,6 +93,7 @@ public record StalenessPart(
     return new StalenessPart(
         learners,
         batches,
+        versionSum,
         dropped,
         counts,
         max,
@@ -115,6 +121,7 @@ public record StalenessPart(
         (long) Math.ceil(dropped),
         rows * ages.intervalNs(),
         batches.mean(),
+        versionSum / batches.rows(),
         batches.standardError(),
         all.quantile(0.5),
         all.quantile(0.99),

@@ -10,6 +10,8 @@ package dev.starling.measure;
  *     the nodes' fractions
  * @param windowNs time that the rows cover, in nanoseconds
  * @param mean average of S over time and pairs
+ * @param meanVersions the mean in updates as configured; above {@code mean} if the nodes'
+ *     controllers lengthened the updates
  * @param standardError standard error of the mean, by batch means; optimistic for a short window
  * @param p50 median over rows and pairs
  * @param p99 99th percentile over rows and pairs
@@ -33,6 +35,7 @@ public record StalenessSummary(
     long rowsDropped,
     long windowNs,
     double mean,
+    double meanVersions,
     double standardError,
     double p50,
     double p99,

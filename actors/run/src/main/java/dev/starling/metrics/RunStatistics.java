@@ -3,6 +3,7 @@ package dev.starling.metrics;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.measure.Lateness;
 import dev.starling.measure.LearnerActivity;
 import dev.starling.measure.LearnerDiagnosis;
@@ -199,6 +200,9 @@ public final class RunStatistics {
     double gossipRate = now.gossipRateSince(before);
     LearnerGauges gauges = sum(NodeReport::gauges, LearnerGauges.NONE, LearnerGauges::plus);
     long updatesMin = Math.min(leastUnheard, gauges.updatesMin());
+    // Under the nodes' controllers gossip is not uniform, so their own prediction applies.
+    double controlled = now.totals().since(before.totals()).controlledPrediction();
+    boolean isControlled = now.totals().get(LaneCounter.CONTROLLED_UPDATES) > 0;
     RunLaw amongLive = law.among(gauges.learners());
     StalenessPart staleness = sum(NodeReport::staleness, goneStaleness, StalenessPart::plus);
     double stalenessRecent = staleness.sum().meanSince(previousSum);
@@ -222,7 +226,7 @@ public final class RunStatistics {
             updatesMin == Long.MAX_VALUE ? 0 : updatesMin,
             updateRate,
             gossipRate,
-            amongLive.requiredGossipRate(updateRate),
+            isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate),
             accuracy == null ? Double.NaN : accuracy.min(),
             accuracy == null ? Double.NaN : accuracy.median(),
             accuracy == null ? Double.NaN : accuracy.max(),
@@ -235,7 +239,7 @@ public final class RunStatistics {
                 .rms(),
             isBurnInOver(staleness),
             staleness.summary(),
-            amongLive.staleness(updateRate, gossipRate),
+            isControlled ? controlled : amongLive.staleness(updateRate, gossipRate),
             now.localStalenessSince(before),
             stalenessRecent,
             sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus),

@@ -1,5 +1,6 @@
 package dev.starling.run;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
@@ -37,6 +38,9 @@ public interface InputLog {
 
   /** Records a change in the set of reachable learners. */
   void onPeersChanged(BitSet live, long nowNs);
+
+  /** Records a new plan of the node's controller. */
+  void onPlan(GossipPlan plan, long nowNs);
 
   /** Records that the learner is stopped. */
   void onStop(long nowNs);

@@ -4,6 +4,7 @@ import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -393,6 +394,7 @@ public record RunDescription(
    * @param algorithm gossip, or an algorithm that communicates after updates and ignores the other
    *     components
    * @param timeoutSeconds retransmission timeout of exchanges and rounds; 0 to measure it
+   * @param control what the nodes' controllers may choose between machines
    */
   public record Gossip(
       String protocol,
@@ -401,7 +403,8 @@ public record RunDescription(
       CapacitySettings.Law law,
       GossipMixingRule mixing,
       AlgorithmSettings algorithm,
-      double timeoutSeconds) {
+double timeoutSeconds,
+      ControlSettings control) {
     public Gossip {
       Keys.PROTOCOL.require(protocol);
       Keys.CAPACITY.require(capacity);
@@ -414,6 +417,17 @@ public record RunDescription(
       }
     }
 
+    /** Creates settings with a measured timeout and without the nodes' controllers. */
+    public Gossip(
+        String protocol,
+        String capacity,
+        double rate,
+        CapacitySettings.Law law,
+        GossipMixingRule mixing,
+        AlgorithmSettings algorithm) {
+      this(protocol, capacity, rate, law, mixing, algorithm, 0, ControlSettings.OFF);
+    }
+
     /** Creates settings for plain gossip at random times. */
     public Gossip(
         String protocol,
@@ -424,15 +438,8 @@ public record RunDescription(
       this(protocol, capacity, rate, law, mixing, AlgorithmSettings.GOSSIP);
     }
 
-    /** Creates settings with a measured timeout. */
-    public Gossip(
-        String protocol,
-        String capacity,
-        double rate,
-        CapacitySettings.Law law,
-        GossipMixingRule mixing,
-        AlgorithmSettings algorithm) {
-      this(protocol, capacity, rate, law, mixing, algorithm, 0);
+    public Gossip withControl(ControlSettings changed) {
+      return new Gossip(protocol, capacity, rate, law, mixing, algorithm, timeoutSeconds, changed);
     }
 
     /** Returns S*, the target for the mean staleness in updates. */

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param lateMs lateness of gossip ticks; null in virtual time
  * @param clamp back-pressure; null if there was none
  * @param packing compression and throttling; null if there was none
+ * @param control what the nodes' controllers chose; null if none was active
  */
 public record GossipSummary(
     Double rate,
@@ -42,7 +43,8 @@ public record GossipSummary(
     long bytes,
     LatenessMillis lateMs,
     Clamp clamp,
-    Packing packing) {
+    Packing packing,
+    ControlSummary control) {
   public GossipSummary {
     rate = Finite.orNull(rate);
     configuredRate = Finite.orNull(configuredRate);
@@ -67,11 +69,12 @@ public record GossipSummary(
     RunLaw law = RunLaw.of(run);
     CounterTotals totals = measured.totals();
     MeasuredWindow window = measured.window();
+    ControlSummary control = ControlSummary.of(totals, run.steps().perUpdate());
     boolean hasConfiguredRate = run.gossip().isFixedRate() && !run.gossip().isByUpdates();
     return new GossipSummary(
         measured.gossipRate(),
         hasConfiguredRate ? run.gossip().rate() : null,
-        law.requiredGossipRate(measured.updateRate()),
+        control == null ? law.requiredGossipRate(measured.updateRate()) : Double.NaN,
         totals.get(LearnerCounter.PUSHES_SENT),
         totals.get(LearnerCounter.PUSHES_MIXED),
         totals.get(LearnerCounter.PUSHES_PARTIAL),
@@ -81,7 +84,10 @@ public record GossipSummary(
         totals.get(LaneCounter.BYTES_SENT),
         measured.host().isRealTime() ? LatenessMillis.of(measured.last().tickLateness()) : null,
         Clamp.everHeld(window.isEmpty() ? measured.last().carried() : window.carried()),
-        Packing.of(
-            totals.get(LearnerCounter.PUSHES_PACKED), totals.get(LearnerCounter.UPDATES_SLOWED)));
+        control == null
+            ? Packing.of(
+                totals.get(LearnerCounter.PUSHES_PACKED), totals.get(LearnerCounter.UPDATES_SLOWED))
+            : null,
+        control);
   }
 }

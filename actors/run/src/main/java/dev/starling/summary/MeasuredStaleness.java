@@ -23,6 +23,7 @@ import dev.starling.run.RunLaw;
  *     origin's updates, and {@code age} leaves them out
  * @param age age of information; null if not measured
  * @param stalest the learner that is stalest as a holder; null if unknown
+ * @param steps the mean in SGD steps
  */
 public record MeasuredStaleness(
     Double mean,
@@ -40,7 +41,8 @@ public record MeasuredStaleness(
     Boolean tooShort,
     Long neverHeard,
     InformationAge age,
-    LaggingLearner stalest) {
+    LaggingLearner stalest,
+    Double steps) {
   /** With fewer updates per learner in the window, staleness is flagged as {@code tooShort}. */
   private static final double ENOUGH_UPDATES = 500;
 
@@ -52,6 +54,7 @@ public record MeasuredStaleness(
   /** Replaces non-finite numbers, and a false {@code tooShort}, with null. */
   public MeasuredStaleness {
     mean = Finite.orNull(mean);
+    steps = Finite.orNull(steps);
     se = Finite.orNull(se);
     p50 = Finite.orNull(p50);
     p99 = Finite.orNull(p99);
@@ -72,6 +75,8 @@ public record MeasuredStaleness(
     RunLaw law = RunLaw.of(run);
     MeasuredWindow window = measured.window();
     StalenessSummary exact = measured.staleness();
+    double controlled = measured.totals().controlledPrediction();
+    boolean isControlled = !Double.isNaN(controlled);
     boolean ratesDiffer =
         run.clock().speeds().stream().distinct().count() > 1
             || measured.last().updatesMax() > EVEN_RATES * measured.last().updatesMin();
@@ -82,8 +87,8 @@ public record MeasuredStaleness(
         exact.p99(),
         exact.rows() == 0 ? null : (Double) (double) exact.max(),
         exact.worstHolder(),
-        law.staleness(measured.updateRate(), measured.gossipRate()),
-        ratesDiffer,
+        isControlled ? controlled : law.staleness(measured.updateRate(), measured.gossipRate()),
+        ratesDiffer && !isControlled,
         run.gossip().hasTarget() ? run.gossip().stalenessTarget() : null,
         exact.coverage(),
         exact.windowNs() / NS_PER_SECOND,
@@ -91,7 +96,10 @@ public record MeasuredStaleness(
         !measured.last().burnInOver() || window.updatesPerLearner() < ENOUGH_UPDATES,
         exact.neverHeard(),
         InformationAge.of(
-            exact.age(), law.staleness(1, measured.gossipRate()), run.measuring().gridSeconds()),
-        LaggingLearner.of(measured.last().stalest()));
+            exact.age(),
+            isControlled ? Double.NaN : law.staleness(1, measured.gossipRate()),
+            run.measuring().gridSeconds()),
+        LaggingLearner.of(measured.last().stalest()),
+        exact.meanVersions() * run.steps().perUpdate());
   }
 }

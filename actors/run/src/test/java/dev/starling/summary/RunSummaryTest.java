@@ -179,7 +179,7 @@ class RunSummaryTest {
     MeasuredStaleness ring =
         new MeasuredStaleness(
             2.0, null, null, null, null, null, null, false, null, 1.0, 9.0, 2.0, false, null, null,
-            null);
+            null, null);
 
     assertThat(ring.lawIsBound()).isNull();
     assertThat(ring.tooShort()).isNull();
@@ -238,6 +238,7 @@ class RunSummaryTest {
                 1,
                 late,
                 new Clamp(1, 1.0, 1.0),
+                null,
                 null))
         .staleness(
             new MeasuredStaleness(
@@ -256,7 +257,8 @@ class RunSummaryTest {
                 true,
                 7L,
                 new InformationAge(9.0, 4.0, 5.0, 5.1, 8.0, 30.0, 44.0, 1),
-                last))
+                last,
+                null))
         .settling(new Settling(2, 0.1, List.of(new Settling.Change(10, "1 leave", 0.0, 0.2, 0))))
         .divergence(new DivergenceSummary(3, 17, List.of(new DivergenceSummary.Diverged(4, "a:1"))))
         .memory(new MemorySummary(1e6, 2e6, 3e6, 16_000_000, 32_000_000, 48_000_000))

@@ -35,7 +35,7 @@ public final class SampleSummary {
         .staleness(
             new MeasuredStaleness(
                 1.004, 0.006, 1.0, 5.0, 14.0, 3.31, 1.002, false, 1.0, 1.0, 23.2, 0.997, null, null,
-                null, null))
+                null, null, null))
         .build();
   }
 
@@ -65,6 +65,7 @@ public final class SampleSummary {
         5_736_960_000L,
         null,
         clamp,
+        null,
         null);
   }
 }

@@ -217,6 +217,20 @@ public final class DataPlane implements AutoCloseable {
     return streams.to(node, learner, sendingLane);
   }
 
+  /** Returns the route with the index {@code node}. */
+  public Route route(int node) {
+    return routes.get(node);
+  }
+
+  /** Returns the lowest index among the nodes that share a media driver with {@code node}. */
+  public int machineOf(int node) {
+    int first = 0;
+    while (!routes.get(first).sharesDriverWith(routes.get(node))) {
+      first++;
+    }
+    return first;
+  }
+
   /** Returns the size of the largest frame to or from another machine. */
   public int maxUdpPayloadBytes() {
     return UdpMtu.payloadBytes(udpMtuBytes);

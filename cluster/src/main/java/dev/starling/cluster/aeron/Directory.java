@@ -30,6 +30,11 @@ public final class Directory {
     homes = updated;
   }
 
+  /** Returns the whole table, which must not be modified; a new array after every change. */
+  public int[] homes() {
+    return homes;
+  }
+
   /** Returns the route index of the node that hosts {@code learner}, or {@link #UNKNOWN}. */
   public int nodeOf(int learner) {
     int[] current = homes;

@@ -5,6 +5,7 @@ import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.FrameSealer;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
 import dev.starling.wire.FrameFault;
 import dev.starling.wire.FrameFlyweight;
@@ -27,6 +28,7 @@ public final class FrameReceiver implements FragmentHandler {
   private final NanoClock clock;
   private final LaneLog log;
   private final FrameFlyweight frame = new FrameFlyweight();
+  private final RemotePushes remote;
   private final DelayedFrames held = new DelayedFrames();
   private final DuplicatedPushes copies = new DuplicatedPushes(held);
   private FragmentHandler handler = this;
@@ -43,6 +45,7 @@ public final class FrameReceiver implements FragmentHandler {
     this.lane = lane;
     this.clock = clock;
     this.log = log;
+    remote = new RemotePushes(log);
   }
 
   /** Accepts frames of {@code run} from now on; null drops all frames. */
@@ -50,6 +53,7 @@ public final class FrameReceiver implements FragmentHandler {
     this.run = run;
     held.clear();
     copies.clear();
+    remote.close();
     handler = run == null ? this : run.watch().before(this);
     boolean isSealed = run != null && run.seal().isOn();
     outerHandler = isSealed ? new SealedFrames(run, handler, log) : handler;
@@ -101,6 +105,17 @@ public final class FrameReceiver implements FragmentHandler {
   private void deliver(FrameRun.Taker taker) {
     if (frame.kind().payload() == FrameKind.Payload.PARAMETERS) {
       run.watch().onMixed(frame.parameters().address(), frame.length() * Float.BYTES);
+    }
+    if (RemotePushes.handles(frame.kind())) {
+      remote.onFrame(frame, run, taker, clock.nanoTime());
+      return;
+    }
+    if (frame.kind() == FrameKind.PUSH_VERSIONS && run.link().isControlled()) {
+      LagSampler.sample(
+          frame,
+          taker.learner().versions(),
+          run.link().isRemote(frame.source()),
+          run.link().measured());
     }
     taker.onFrame(frame, clock.nanoTime());
   }

@@ -1,7 +1,9 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.seal.RunSeal;
+import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
+import dev.starling.measure.LinkLog;
 import dev.starling.version.Origins;
 
 /** The view of a run that frame senders and receivers need. Used by the lane's thread. */
@@ -32,6 +34,12 @@ public interface FrameRun {
 
   FrameWatch watch();
 
+  /** Returns the lane's connection to the node's controller. */
+  LaneLink link();
+
+  /** Returns the traffic counters of each pair of learners. */
+  LinkLog links();
+
   /** Returns the frame consumer of a learner, or null if the learner has no slot on this lane. */
   Taker takerOf(int learner);
 
@@ -41,6 +49,9 @@ public interface FrameRun {
      * @param frame valid only during this call
      */
     void onFrame(FrameView frame, long nowNs);
+
+    /** Returns the learner, for reading only. */
+    Learner learner();
 
     /** Returns the model's number of parameters. */
     int parameters();

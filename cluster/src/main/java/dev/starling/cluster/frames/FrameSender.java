@@ -1,9 +1,11 @@
 package dev.starling.cluster.frames;
 
+import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.NodeChoice;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
@@ -65,6 +67,13 @@ public final class FrameSender {
   private int target;
   private boolean isPush;
   private boolean isChecked;
+
+  /** Whether this is a push to another machine under the node's controller. */
+  private boolean isRemote;
+
+  /** Bits per parameter of such a push. */
+  private int bits;
+
   private boolean begun;
   private long aimedNs;
   private boolean active;
@@ -94,6 +103,7 @@ public final class FrameSender {
   public void push(int target) {
     isPush = true;
     isChecked = false;
+    isRemote = run.link().isRemote(target);
     if (aim(target)) {
       learner.versions().copyTo(captured);
       writer.push(
@@ -104,8 +114,18 @@ public final class FrameSender {
           learner.versions().own(),
           learner.capacityIntegral());
       headKind = null;
-      load(FrameKind.PUSH_VERSIONS, captured);
-      load(FrameKind.PUSH_PARAMETERS, learner.parameters(), 0, learner.parameters().length());
+      if (isRemote) {
+        NodeChoice choice = run.link().choice();
+        bits = choice.bits();
+        headKind = FrameKind.NODE_DEMAND;
+        headValue = choice.demand().encode();
+      }
+      load(isRemote ? FrameKind.NODE_VERSIONS : FrameKind.PUSH_VERSIONS, captured);
+      load(
+          isRemote ? FrameKind.NODE_PARAMETERS : FrameKind.PUSH_PARAMETERS,
+          learner.parameters(),
+          0,
+          learner.parameters().length());
     }
   }
 
@@ -113,6 +133,7 @@ public final class FrameSender {
   public void send(PeerMessage peerMessage) {
     isPush = peerMessage.isPush();
     isChecked = peerMessage.isChecked();
+    isRemote = false;
     if (aim(peerMessage.target())) {
       writer.push(
           run.key(),
@@ -148,6 +169,11 @@ public final class FrameSender {
     return active;
   }
 
+  /** Returns whether a push to another machine is in progress under the node's controller. */
+  public boolean isActiveRemotely() {
+    return active && isRemote;
+  }
+
   public boolean hasOutcome() {
     return outcome != null;
   }
@@ -172,6 +198,7 @@ public final class FrameSender {
     int frames = 0;
     while (active) {
       if (isDone()) {
+        log.add(LaneCounter.PUSHES_REMOTE, isRemote ? 1 : 0);
         end(Offer.SENT);
         break;
       }
@@ -258,10 +285,15 @@ public final class FrameSender {
 
   private long sendParameters() {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
-    int count = Math.min(parametersEnd - parametersSent, most);
+    int count =
+        Math.min(
+            parametersEnd - parametersSent, isRemote ? SliceQuantizer.capacity(most, bits) : most);
     if (!isVouchedFor()
         && !Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count))) {
       return DIVERGED;
+    }
+    if (isRemote) {
+      return sendQuantized(count);
     }
     long result = claim(FrameWriter.parameterFrameBytes(count));
     if (result > 0) {
@@ -272,6 +304,18 @@ public final class FrameSender {
           .onWritten(
               frame.addressOffset() + room.offset() + FrameWriter.headerBytes(),
               count * Float.BYTES);
+      room.commit();
+      parametersSent += count;
+    }
+    return result;
+  }
+
+  private long sendQuantized(int count) {
+    int words = SliceQuantizer.words(count, bits);
+    long result = claim(FrameWriter.parameterFrameBytes(words));
+    if (result > 0) {
+      writer.encodeQuantizedHeader(room.buffer(), room.offset(), parametersSent, words, slice);
+      run.link().quantizer().encode(parameters, parametersSent, count, bits, slice);
       room.commit();
       parametersSent += count;
     }
@@ -300,6 +344,10 @@ public final class FrameSender {
     long result = room.tryClaim(bytes);
     long moved = Math.max(before, stream.position()) - before;
     log.add(LaneCounter.BYTES_SENT, moved);
+    if (isRemote) {
+      log.add(LaneCounter.LINK_BYTES, moved);
+      run.link().measured().addLinkBytes(moved);
+    }
     if (egress.isLimited()) {
       egress.occupy(moved, clock.nanoTime());
     }

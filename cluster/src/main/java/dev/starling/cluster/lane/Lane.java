@@ -95,7 +95,11 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   public int doWork() {
     plane.gates().enter(index);
     try {
-      return cycle.run(run);
+      int work = cycle.run(run);
+      if (run != null) {
+        run.pollControl(plane, directory);
+      }
+      return work;
     } finally {
       plane.gates().leave(index);
     }

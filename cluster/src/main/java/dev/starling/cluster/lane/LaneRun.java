@@ -11,6 +11,7 @@ import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.frames.InjectedFaults;
+import dev.starling.cluster.frames.LaneLink;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.measure.ConsensusSample;
 import dev.starling.cluster.measure.LaneLog;
@@ -51,6 +52,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private final LaneMembership membership;
   private final LaneCheckpoints checkpoints;
   private final LaneReturns returns;
+  private final LaneControl control;
   private final BitSet finished = new BitSet();
   private final FrameWatch watch;
   private Function<Learner, FrameSender> cursors;
@@ -77,6 +79,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     workspace = prepared.assembly().newNodeWorkspace();
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);
     membership = new LaneMembership(slots);
+    control = new LaneControl(prepared, workspace.parameters(), slots, log);
     checkpoints = new LaneCheckpoints(prepared, this, clock, log);
     returns = new LaneReturns(prepared, this);
   }
@@ -241,8 +244,24 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     return begun ? nowNs - startNs : 0;
   }
 
-  /** Returns the traffic counters of each link. */
-  LinkLog links() {
+  LaneControl control() {
+    return control;
+  }
+
+  /** Lets the node's controller act, if the run has one and the clocks are running. */
+  void pollControl(DataPlane plane, Directory directory) {
+    if (begun && !stopped && prepared.description().gossip().control().isOn()) {
+      control.poll(plane, directory, laneClock.cycleStartNs(), laneClock.nanoTime());
+    }
+  }
+
+  @Override
+  public LaneLink link() {
+    return control.link();
+  }
+
+  @Override
+  public LinkLog links() {
     return prepared.links();
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerEffects;
@@ -88,6 +89,13 @@ final class LearnerInputs {
       log.onPeersChanged(live, nowNs);
     }
     learner.onPeersChanged(live, nowNs, effects);
+  }
+
+  void onPlan(GossipPlan plan, long nowNs) {
+    if (log != null) {
+      log.onPlan(plan, nowNs);
+    }
+    learner.onPlan(plan, nowNs, effects);
   }
 
   void stop(long nowNs) {

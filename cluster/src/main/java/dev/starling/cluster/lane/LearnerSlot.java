@@ -8,6 +8,7 @@ import dev.starling.actor.StateSource;
 import dev.starling.cluster.frames.FrameRun;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.Learner;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.FrameView;
@@ -119,7 +120,8 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     return learner.id();
   }
 
-  Learner learner() {
+  @Override
+  public Learner learner() {
     return learner;
   }
 
@@ -182,6 +184,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     if (isRestored) {
       run.onRestored(this);
     }
+    if (run.link().choice().plan().isActive()) {
+      onPlan(run.link().choice().plan(), nowNs);
+    }
     settlePush();
   }
 
@@ -214,6 +219,13 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     settlePush();
   }
 
+  /** Hands the node's plan to the learner, unless it has not started or has gone. */
+  void onPlan(GossipPlan plan, long nowNs) {
+    if (!away && learner.state() != LearnerState.CREATED) {
+      inputs.onPlan(plan, nowNs);
+    }
+  }
+
   /** Sets the learner's speed to {@code factor} times normal; paced clocks only. */
   void changeSpeed(double factor, boolean isThere, long nowNs) {
     if (pace.change(factor, nowNs) && isThere) {
@@ -231,9 +243,11 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     long startNs = clock.nanoTime();
     long nowNs = laneClock.nanoTime();
     boolean awaited = learner.state() == LearnerState.AWAITING_MODEL;
-    pace.beginStep(learner.counters().get(LearnerCounter.UPDATES));
+    long updates = learner.counters().get(LearnerCounter.UPDATES);
+    pace.beginStep(updates);
     inputs.onStep(nowNs);
     pace.endStep();
+    run.control().onUpdates(learner.counters().get(LearnerCounter.UPDATES) - updates);
     settlePush();
     if (presence.isRunning()) {
       log.spendWithin(LaneCounter.STEP_NS, clock.nanoTime() - startNs);
@@ -280,6 +294,10 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   boolean isSending() {
     return cursor.isActive();
+  }
+
+  boolean isSendingRemotely() {
+    return cursor.isActiveRemotely();
   }
 
   int continuePush() {

@@ -12,6 +12,7 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.run.InputLogs;
+import dev.starling.run.NodeControl;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ public final class PreparedRun {
   private volatile boolean measuring;
   private final EgressLimit egress;
   private final InjectedFaults faults;
+  private NodeControl control;
   private final RunSeal seal;
   private final VersionLimits limits;
 
@@ -159,6 +161,23 @@ public final class PreparedRun {
     Path directory = Path.of(run.checkpoints().directory());
     return CheckpointQueue.start(
         CheckpointFiles.ofRun(directory, run.id(), run.key()), listener::onUnsaved);
+  }
+
+  /**
+   * Returns the node's controller, which the first lane creates.
+   *
+   * @param parameters the length of the model
+   */
+  synchronized NodeControl control(int parameters) {
+    if (control == null) {
+      int versions = assembly.origins().count();
+      control =
+          new NodeControl(
+              description().gossip().control(),
+              description().gossip().stalenessTarget(),
+              bits -> NodeControl.pushBytes(versions, parameters, bits));
+    }
+    return control;
   }
 
   /** Returns the run key that frames carry. */

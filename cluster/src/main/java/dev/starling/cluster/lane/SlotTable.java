@@ -151,6 +151,16 @@ public final class SlotTable {
     return deadlines.nextDeadlineNs() <= nowNs || isSending();
   }
 
+  /** Returns whether a push to another machine is waiting for the link. */
+  boolean isSendingRemotely() {
+    for (int i = 0; i < sending.size(); i++) {
+      if (sending.get(i).isSendingRemotely()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   boolean isSending() {
     return !sending.isEmpty();
   }

@@ -142,6 +142,10 @@ public final class LaneLog {
     return totals.busyNs();
   }
 
+  public long get(LaneCounter counter) {
+    return totals.get(counter);
+  }
+
   public CounterTotals copyTotals() {
     return totals.copy();
   }

@@ -15,6 +15,7 @@ import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.kryo.KryoRegistrations;
 import dev.starling.kryo.Registry;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -104,6 +105,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(300, OptimizerSettings.class)
         .record(301, StepSchedule.class)
         .record(302, CapacitySettings.Law.class)
+        .record(360, ControlSettings.class)
         .record(303, GossipMixingRule.Uniform.class)
         .record(304, GossipMixingRule.AgeWeighted.class)
         .record(305, GossipMixingRule.StalenessWeighted.class)

@@ -45,7 +45,20 @@ public enum FrameKind {
    */
   PASS(Payload.PARAMETERS),
   /** The gradient of the loss with respect to those activations, followed by the loss. */
-  PASS_GRADIENT(Payload.PARAMETERS);
+  PASS_GRADIENT(Payload.PARAMETERS),
+  /**
+   * Opens a push to another machine under a node's controller. Value: an encoded {@link
+   * dev.starling.gossiprate.NodeDemand}. The host consumes this kind and the next two, and presents
+   * them to its learners as an ordinary push.
+   */
+  NODE_DEMAND(Payload.VALUE),
+  /** Versions of such a push. */
+  NODE_VERSIONS(Payload.VERSIONS),
+  /**
+   * Parameters of such a push, encoded by {@link dev.starling.algorithm.compress.SliceQuantizer}.
+   * The offset counts parameters, and the length 32-bit words.
+   */
+  NODE_PARAMETERS(Payload.PARAMETERS);
 
   private final Payload payload;
 

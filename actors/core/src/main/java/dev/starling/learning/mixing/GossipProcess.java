@@ -2,6 +2,7 @@ package dev.starling.learning.mixing;
 
 import dev.starling.gossiprate.BackPressureLimiter;
 import dev.starling.gossiprate.CapacityController;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.gossiprate.StalenessLaw;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -32,6 +33,8 @@ public final class GossipProcess {
   private final BackPressureLimiter clamp = new BackPressureLimiter();
   private RandomStream windows;
   private long windowEndNs;
+
+  private GossipPlan plan = GossipPlan.NONE;
 
   private double updateRate;
   private double gossipRate;
@@ -91,6 +94,19 @@ public final class GossipProcess {
     wake(nowNs, effects);
   }
 
+  /** Takes λ from the node's plan, in place of the learner's own gossip-rate policy. */
+  public void follow(GossipPlan next, long nowNs, LearnerEffects effects) {
+    plan = next;
+    if (clock.isArmed() && clock.retime(nowNs, decide(nowNs))) {
+      wake(nowNs, effects);
+    }
+  }
+
+  /** Returns how many configured updates count as one; see {@link GossipPlan}. */
+  int updateLength() {
+    return plan.updateLength();
+  }
+
   /** Records a tick; {@code busy} means that its push is skipped. */
   public void onTick(boolean busy, long nowNs) {
     counters.increment(LearnerCounter.GOSSIP_TICKS);
@@ -105,7 +121,8 @@ public final class GossipProcess {
    * is withheld, because it does not reflect the requested rate.
    */
   void onMixed(double staleness, double weight, double sourceIntegral) {
-    capacity.onMixed(clamp.isHolding() ? Double.NaN : staleness, weight, sourceIntegral);
+    capacity.onMixed(
+        clamp.isHolding() || plan.isActive() ? Double.NaN : staleness, weight, sourceIntegral);
   }
 
   /** Records that a push was sent completely, {@code tookNs} after it was requested. */
@@ -149,11 +166,11 @@ public final class GossipProcess {
   /**
    * Returns the mean staleness in updates that the staleness law predicts from the current {@link
    * #clampedRate()} and push delay, assuming that all learners behave like this one. Ignores lost
-   * pushes. NaN unless the graph is complete.
+   * pushes. NaN unless the graph is complete and no node's plan applies.
    */
   public double predictedStaleness() {
     double rate = readersPerEvent * clampedRate();
-    if (!lawful) {
+    if (!lawful || plan.isActive()) {
       return Double.NaN;
     }
     return relaysVersions()
@@ -224,7 +241,10 @@ public final class GossipProcess {
 
   private double decide(long nowNs) {
     updateRate = rates.perSecond(nowNs);
-    gossipRate = capacity.rate(updateRate, peers.count());
+    gossipRate =
+        plan.isActive() && peers.count() > 1
+            ? updateRate * plan.pushes()
+            : capacity.rate(updateRate, peers.count());
     return clamp.limit(gossipRate) * (capacity.isWindowed() ? peers.count() : 1);
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.learning.mixing;
 
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
@@ -15,6 +16,9 @@ import java.util.stream.IntStream;
  * all learners are live, since it would cost n bits for each of n learners.
  */
 public final class LivePeers {
+  /** Draws under a plan before falling back to any live learner. */
+  private static final int PLANNED_DRAWS = 16;
+
   private final int self;
   private final int size;
   private final PeerSelector selector;
@@ -25,6 +29,7 @@ public final class LivePeers {
   private BitSet live;
 
   private int count;
+  private GossipPlan plan = GossipPlan.NONE;
 
   /** The learners that this one may mix with; null for all. */
   private BitSet among;
@@ -90,11 +95,44 @@ public final class LivePeers {
     return versions.countHeard(this::contains);
   }
 
-  /** Draws a live neighbour uniformly; returns −1 if there is none. */
+  /** Divides the draws between this machine and the others as {@code next} says. */
+  public void follow(GossipPlan next) {
+    plan = next;
+  }
+
+  /**
+   * Draws a live neighbour uniformly, or under a plan uniformly within this machine or outside it;
+   * returns −1 if there is none.
+   */
   public int draw() {
+    for (int i = 0; plan.isActive() && i < PLANNED_DRAWS; i++) {
+      int planned = drawPlanned();
+      if (planned >= 0 && planned != self && contains(planned)) {
+        first.add(planned);
+        return planned;
+      }
+    }
     int peer = live == null ? selector.select(self, random) : selector.select(self, live, random);
     first.add(peer);
     return peer;
+  }
+
+  /** Draws any learner, live or not; −1 if the drawn side has none. */
+  private int drawPlanned() {
+    int[] neighbours = plan.neighbours();
+    if (random.nextDouble() * plan.pushes() < plan.localPushes()) {
+      // The last neighbour takes this learner's place, so that the others are equally likely.
+      int drawn = neighbours[random.nextInt(Math.max(1, neighbours.length - 1))];
+      return drawn == self ? neighbours[neighbours.length - 1] : drawn;
+    }
+    if (neighbours.length >= size) {
+      return -1;
+    }
+    int drawn = random.nextInt(size - neighbours.length);
+    for (int i = 0; i < neighbours.length && neighbours[i] <= drawn; i++) {
+      drawn++;
+    }
+    return drawn;
   }
 
   /** Predicts the next {@link #draw} without advancing the random stream; −1 if unknown. */

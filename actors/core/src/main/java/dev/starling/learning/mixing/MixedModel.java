@@ -130,7 +130,9 @@ public final class MixedModel {
     }
     boolean isSample = isTracked && metadata.isWithoutGap();
     if (isSample) {
-      effects.record(LearnerEffects.Measure.STALENESS_SAMPLE, (double) metadata.staleness());
+      effects.record(
+          LearnerEffects.Measure.STALENESS_SAMPLE,
+          (double) metadata.staleness() / gossip.updateLength());
     }
     // On first contact the source's whole history counts as staleness, which says nothing about
     // the gossip rate.

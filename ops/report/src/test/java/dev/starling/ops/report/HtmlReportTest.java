@@ -235,7 +235,7 @@ class HtmlReportTest {
     MeasuredStaleness few =
         new MeasuredStaleness(
             1.0, null, null, null, null, null, null, null, null, null, null, null, true, null, null,
-            null);
+            null, null);
     ReportInput input =
         new ReportInput(
             RunSummary.builder(sample.run()).loss(sample.loss()).staleness(few).build(),

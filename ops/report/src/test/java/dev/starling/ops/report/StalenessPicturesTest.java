@@ -94,7 +94,8 @@ class StalenessPicturesTest {
             7L,
             new InformationAge(9.0, 4.0, 5.0, 5.1, 8.0, 30.0, 44.0, 1),
             LaggingLearner.of(
-                new LearnerDiagnosis(2, 100, 1.9, 90, 100, Symptom.UNSENT_PUSHES, 0.31)));
+                new LearnerDiagnosis(2, 100, 1.9, 90, 100, Symptom.UNSENT_PUSHES, 0.31)),
+            null);
     return new ReportInput(
         SampleSummary.whole().toBuilder().staleness(staleness).build(),
         sample.metrics(),

@@ -54,7 +54,7 @@ class VerdictTest {
     RunSummary sample = SampleSummary.whole();
     GossipSummary gossip =
         new GossipSummary(
-            40.2, null, 80.5, 1, 1, 0, 0, 1, null, 1, null, new Clamp(0.95, 41.0, 2.4), null);
+            40.2, null, 80.5, 1, 1, 0, 0, 1, null, 1, null, new Clamp(0.95, 41.0, 2.4), null, null);
     RunSummary held =
         RunSummary.builder(sample.run()).accuracy(sample.accuracy()).gossip(gossip).build();
 

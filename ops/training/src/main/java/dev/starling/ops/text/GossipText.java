@@ -3,12 +3,16 @@ package dev.starling.ops.text;
 import static dev.starling.ops.text.SummaryLines.figure;
 import static dev.starling.ops.text.SummaryLines.late;
 
+import dev.starling.summary.ControlSummary;
 import dev.starling.summary.GossipSummary;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.UpdateSummary;
 
 /** Formats the gossip section of a run summary. Not thread-safe. */
 final class GossipText {
+  private static final double NOTICEABLE_SHARE = 0.1;
+  private static final double MBIT_PER_BYTE = 8e-6;
+
   private final SummaryLines lines;
 
   private GossipText(SummaryLines lines) {
@@ -41,7 +45,9 @@ final class GossipText {
         NumberFormats.count(gossip.lost()),
         NumberFormats.count(gossip.busy()),
         NumberFormats.bytes(gossip.bytes()));
-    if (gossip.isHeldBack()) {
+    if (gossip.control() != null) {
+      lines.add("network", "%s", control(gossip.control()));
+    } else if (gossip.isHeldBack()) {
       lines.add(
           "",
           "back-pressure from the link or lane for %s %% of the time: λ %s%s",
@@ -76,6 +82,26 @@ final class GossipText {
     if (gossip.packing() != null) {
       packing(gossip);
     }
+  }
+
+  /** Returns what the nodes' controllers chose, and why. */
+  private static String control(ControlSummary control) {
+    String choices =
+        "%.0f bits per parameter, %s steps per update, %s"
+            .formatted(
+                control.bits(),
+                NumberFormats.fixed(control.stepsPerUpdate(), 1),
+                control.slowedShare() < NOTICEABLE_SHARE ? "full speed" : "learners slowed down");
+    return choices
+        + switch (control.bottleneck()) {
+          case "bandwidth" ->
+              control.linkBudget() == null
+                  ? ": bandwidth is the limit"
+                  : ": a link sustains " + figure(control.linkBudget() * MBIT_PER_BYTE) + " Mbit/s";
+          case "latency" -> ": the latency of pushes is the limit";
+          case "cpu" -> ": the CPU time for gossip is the limit";
+          default -> ": the network is not a limit";
+        };
   }
 
   private void packing(GossipSummary gossip) {

@@ -34,9 +34,10 @@ final class StalenessText {
     }
     lines.add(
         "staleness",
-        "%s%s updates%s%s",
+        "%s%s updates%s%s%s",
         NumberFormats.fixed(staleness.mean(), 3),
         staleness.se() == null ? "" : " ± " + NumberFormats.fixed(staleness.se(), 3),
+        steps(staleness),
         law(staleness),
         staleness.tooShort() == null ? "" : "; run too short for a reliable estimate");
     lines.detail(
@@ -72,6 +73,13 @@ final class StalenessText {
         figure(age.mean()),
         figure(age.travelled()),
         age.law() == null ? "" : " (predicted " + figure(age.law()) + ")");
+  }
+
+  /** Returns the staleness in SGD steps, unless an update is one step. */
+  private static String steps(MeasuredStaleness staleness) {
+    boolean differs =
+        staleness.steps() != null && Math.abs(staleness.steps() - staleness.mean()) > 1e-3;
+    return differs ? " or " + NumberFormats.fixed(staleness.steps(), 2) + " SGD steps" : "";
   }
 
   private static String law(MeasuredStaleness staleness) {

@@ -215,6 +215,7 @@ class SummaryTextTest {
                     1,
                     null,
                     new Clamp(0.98, 138.2, 2.113),
+                    null,
                     null))
             .lanes(new LaneShares(2, 0.4, 0.25, 0.2, 0.05, 0.1))
             .build();
@@ -275,11 +276,12 @@ class SummaryTextTest {
                 5_736_960_000L,
                 null,
                 null,
+                null,
                 null))
         .staleness(
             new MeasuredStaleness(
                 1.004, 0.006, 1.0, 5.0, 14.0, 3.31, 1.002, false, 1.0, 1.0, 23.2, 0.997, null, null,
-                null, null))
+                null, null, null))
         .build();
   }
 }

@@ -1,0 +1,174 @@
+package dev.starling.algorithm.compress;
+
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+import org.agrona.UnsafeApi;
+
+/**
+ * Stateless uniform quantization of a slice of a model, for pushes between machines. Each block of
+ * {@value #BLOCK} values is rounded to 8 or 16 bits on a grid that spans its largest magnitude. No
+ * copy is kept per peer, so any number of peers can be served, and a lost push needs no repair.
+ *
+ * <p>The decoder uses the receiver's own model as side information, as in Wyner-Ziv coding: of all
+ * values that round to a code, it takes the one nearest to its own. The result thus lies between
+ * the two models, and equal models stay unchanged. Decoding to the grid point instead would add
+ * noise with every push, and would erase the small steps at the end of a run.
+ *
+ * <pre>
+ *   word 0     bits per value in the lowest byte, the number of values above it
+ *   32 bits    the float32 values
+ *   otherwise  per block: the grid's spacing as float32, then the codes, padded to a whole word
+ * </pre>
+ *
+ * <p>Holds scratch memory, so it is used by one thread. Allocates nothing per call.
+ */
+public final class SliceQuantizer {
+  private static final int BLOCK = 128;
+
+  /** Adding 1.5·2²³ to a small float leaves it, rounded, in the low bits of the sum. */
+  private static final float ROUNDER = 12_582_912f;
+
+  private static final int MAX_VALUES = (1 << 23) - 1;
+
+  private final float[] values = new float[BLOCK];
+  private final float[] own = new float[BLOCK];
+
+  /** Returns the size of {@code count} encoded values, in 32-bit words. */
+  public static int words(int count, int bits) {
+    if (bits == Float.SIZE) {
+      return 1 + count;
+    }
+    int perWord = Integer.SIZE / bits;
+    return 1 + (count + BLOCK - 1) / BLOCK + (count + perWord - 1) / perWord;
+  }
+
+  /** Returns the most values that fit in {@code words}, which must be 3 or more. */
+  public static int capacity(int words, int bits) {
+    if (bits == Float.SIZE) {
+      return Math.min(MAX_VALUES, words - 1);
+    }
+    int perWord = Integer.SIZE / bits;
+    int blockWords = 1 + BLOCK / perWord;
+    int rest = Math.max(0, (words - 1) % blockWords - 1);
+    return Math.min(MAX_VALUES, (words - 1) / blockWords * BLOCK + rest * perWord);
+  }
+
+  /** Returns the number of values in {@code encoded}, or −1 if it is not a valid encoding. */
+  public static int count(ParameterView encoded) {
+    int head = encoded.length() == 0 ? 0 : UnsafeApi.getInt(encoded.address());
+    int bits = head & 0xff;
+    int count = head >> Byte.SIZE;
+    boolean isKnown = bits == Byte.SIZE || bits == Short.SIZE || bits == Float.SIZE;
+    return isKnown && count > 0 && words(count, bits) == encoded.length() ? count : -1;
+  }
+
+  /**
+   * Encodes {@code count} finite values of {@code model}, starting at {@code offset}.
+   *
+   * @param bits 8, 16 or 32
+   * @param target exactly {@link #words} long
+   */
+  public void encode(ParameterVector model, int offset, int count, int bits, ParameterView target) {
+    if (target.length() != words(count, bits) || offset < 0 || offset > model.length() - count) {
+      throw new IllegalArgumentException(
+          "cannot encode %d of %d values from %d on in %d words"
+              .formatted(count, model.length(), offset, target.length()));
+    }
+    long address = target.address();
+    // Zero the padding of the last word.
+    UnsafeApi.putInt(address + (target.length() - 1L) * Integer.BYTES, 0);
+    UnsafeApi.putInt(address, count << Byte.SIZE | bits);
+    address += Integer.BYTES;
+    if (bits == Float.SIZE) {
+      UnsafeApi.copyMemory(
+          model.address() + (long) offset * Float.BYTES, address, (long) count * Float.BYTES);
+      return;
+    }
+    for (int from = 0; from < count; from += BLOCK) {
+      int length = Math.min(BLOCK, count - from);
+      model.copyTo(offset + from, values, 0, length);
+      encodeBlock(length, bits, address);
+      address += Float.BYTES + BLOCK * bits / Byte.SIZE;
+    }
+  }
+
+  /**
+   * Decodes into {@code target}, starting at its index 0. Arbitrary codes give arbitrary values, so
+   * the caller must check those.
+   *
+   * @param encoded must have a {@link #count} of 1 or more
+   * @param model the receiver's model; null to decode to the grid points
+   * @param offset the slice's position in {@code model}
+   */
+  public void decode(
+      ParameterView encoded, ParameterVector model, int offset, ParameterVector target) {
+    int count = count(encoded);
+    if (count < 0 || count > target.length()) {
+      throw new IllegalArgumentException(
+          "cannot decode " + count + " values into " + target.length());
+    }
+    int bits = UnsafeApi.getInt(encoded.address()) & 0xff;
+    long address = encoded.address() + Integer.BYTES;
+    if (bits == Float.SIZE) {
+      UnsafeApi.copyMemory(address, target.address(), (long) count * Float.BYTES);
+      return;
+    }
+    for (int from = 0; from < count; from += BLOCK) {
+      int length = Math.min(BLOCK, count - from);
+      float spacing = decodeBlock(length, bits, address);
+      if (model != null) {
+        model.copyTo(offset + from, own, 0, length);
+        moveTowardOwn(length, spacing / 2);
+      }
+      target.copyFrom(from, values, 0, length);
+      address += Float.BYTES + BLOCK * bits / Byte.SIZE;
+    }
+  }
+
+  private void encodeBlock(int length, int bits, long address) {
+    // The magnitudes of finite floats are ordered like their bits.
+    int largest = 0;
+    for (int i = 0; i < length; i++) {
+      largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
+    }
+    float spacing =
+        Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / ((1 << (bits - 1)) - 1));
+    float inverse = 1 / spacing;
+    UnsafeApi.putFloat(address, spacing);
+    long codes = address + Float.BYTES;
+    for (int i = 0; i < length; i++) {
+      values[i] = values[i] * inverse + ROUNDER;
+    }
+    if (bits == Byte.SIZE) {
+      for (int i = 0; i < length; i++) {
+        UnsafeApi.putByte(codes + i, (byte) Float.floatToRawIntBits(values[i]));
+      }
+    } else {
+      for (int i = 0; i < length; i++) {
+        UnsafeApi.putShort(codes + 2L * i, (short) Float.floatToRawIntBits(values[i]));
+      }
+    }
+  }
+
+  /** Writes the grid points to {@link #values}, and returns their spacing. */
+  private float decodeBlock(int length, int bits, long address) {
+    float spacing = UnsafeApi.getFloat(address);
+    long codes = address + Float.BYTES;
+    if (bits == Byte.SIZE) {
+      for (int i = 0; i < length; i++) {
+        values[i] = UnsafeApi.getByte(codes + i) * spacing;
+      }
+    } else {
+      for (int i = 0; i < length; i++) {
+        values[i] = UnsafeApi.getShort(codes + 2L * i) * spacing;
+      }
+    }
+    return spacing;
+  }
+
+  private void moveTowardOwn(int length, float reach) {
+    for (int i = 0; i < length; i++) {
+      values[i] = Math.max(values[i] - reach, Math.min(values[i] + reach, own[i]));
+    }
+  }
+}

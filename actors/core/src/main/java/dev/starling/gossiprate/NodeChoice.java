@@ -1,0 +1,44 @@
+package dev.starling.gossiprate;
+
+/**
+ * One decision of a {@link NodeController}.
+ *
+ * @param plan for the node's learners
+ * @param bits per parameter of a push to another machine: 32, 16 or 8
+ * @param demand for the other nodes
+ * @param bottleneck why the node deviates from whole models, short updates and full speed
+ * @param isSlowed whether the pace is clearly below what the learners could do
+ * @param linkBudget bytes per second that the node allows itself; infinite if no limit is known
+ * @param predicted the staleness in updates that {@link TwoLevelLaw} gives for the plan
+ */
+public record NodeChoice(
+    GossipPlan plan,
+    int bits,
+    NodeDemand demand,
+    Bottleneck bottleneck,
+    boolean isSlowed,
+    double linkBudget,
+    double predicted) {
+
+  /** The choice of a node that has no link to any other learner. */
+  public static final NodeChoice NONE =
+      new NodeChoice(
+          GossipPlan.NONE,
+          Float.SIZE,
+          new NodeDemand(1, Double.POSITIVE_INFINITY, 0),
+          Bottleneck.NONE,
+          false,
+          Double.POSITIVE_INFINITY,
+          Double.NaN);
+
+  /** The resource that is scarcest. */
+  public enum Bottleneck {
+    NONE,
+    /** The bandwidth of some node's link. */
+    BANDWIDTH,
+    /** The time that a push takes to arrive. */
+    LATENCY,
+    /** The CPU time for sending, mixing and quantizing. */
+    CPU
+  }
+}

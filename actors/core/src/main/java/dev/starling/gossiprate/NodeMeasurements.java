@@ -1,0 +1,130 @@
+package dev.starling.gossiprate;
+
+/**
+ * What a node has measured in one period of its {@link NodeController}. Each worker thread fills an
+ * instance of its own, and the node adds them up. Recording allocates nothing. Not thread-safe.
+ */
+public final class NodeMeasurements {
+  /** The lag of received pushes from this machine. */
+  final Lag local = new Lag();
+
+  /** The lag of received pushes from other machines. */
+  final Lag remote = new Lag();
+
+  long updates;
+  long stepNs;
+  long gossipNs;
+  long blockedNs;
+  long threadNs;
+  long linkBytes;
+  long demands;
+  double excessSum;
+  int updateLength;
+  double linkRate = Double.POSITIVE_INFINITY;
+
+  /**
+   * Records a thread's work.
+   *
+   * @param updates configured updates that its learners made
+   * @param stepNs time spent on mini-batches
+   * @param gossipNs time spent on sending, mixing and quantizing
+   * @param elapsedNs all time, including idle time
+   */
+  public void addWork(long updates, long stepNs, long gossipNs, long elapsedNs) {
+    this.updates += updates;
+    this.stepNs += stepNs;
+    this.gossipNs += gossipNs;
+    threadNs += elapsedNs;
+  }
+
+  /** Records bytes handed to the link. */
+  public void addLinkBytes(long bytes) {
+    linkBytes += bytes;
+  }
+
+  /** Records time in which a thread had a push waiting for the link. */
+  public void addBlocked(long ns) {
+    blockedNs += ns;
+  }
+
+  /** Records another node's {@link NodeDemand#encode() encoded} demand. */
+  public void addDemand(long encoded) {
+    demands++;
+    excessSum += NodeDemand.excessOf(encoded);
+    updateLength = Math.max(updateLength, NodeDemand.updateLengthOf(encoded));
+    linkRate = Math.min(linkRate, NodeDemand.linkRateOf(encoded));
+  }
+
+  /**
+   * Records how far sender and receiver of a push lag behind each other, in configured updates.
+   * With a staleness S, an update rate r and a push that takes d, the expectations are S − r·d and
+   * S + r·d. Their mean thus gives S and their difference d without synchronized clocks, as in NTP.
+   *
+   * @param receiverLag the sender's own count in the push, minus what the receiver knew of it
+   * @param senderLag the receiver's own count, minus what the push knows of it
+   */
+  public void addLag(boolean isRemote, double receiverLag, double senderLag) {
+    Lag lag = isRemote ? remote : local;
+    lag.count++;
+    lag.receiverSum += receiverLag;
+    lag.senderSum += senderLag;
+  }
+
+  /** Adds everything to {@code total}, and clears this instance. */
+  public void drainTo(NodeMeasurements total) {
+    total.addWork(updates, stepNs, gossipNs, threadNs);
+    total.blockedNs += blockedNs;
+    total.linkBytes += linkBytes;
+    total.demands += demands;
+    total.excessSum += excessSum;
+    total.updateLength = Math.max(total.updateLength, updateLength);
+    total.linkRate = Math.min(total.linkRate, linkRate);
+    total.local.add(local);
+    total.remote.add(remote);
+    clear();
+  }
+
+  void clear() {
+    updates = 0;
+    stepNs = 0;
+    gossipNs = 0;
+    blockedNs = 0;
+    threadNs = 0;
+    linkBytes = 0;
+    demands = 0;
+    excessSum = 0;
+    updateLength = 0;
+    linkRate = Double.POSITIVE_INFINITY;
+    local.clear();
+    remote.clear();
+  }
+
+  /** Sums of the samples of {@link #addLag}. */
+  static final class Lag {
+    long count;
+    private double receiverSum;
+    private double senderSum;
+
+    /** Returns S; 0 without samples. */
+    double staleness() {
+      return count == 0 ? 0 : (senderSum + receiverSum) / (2 * count);
+    }
+
+    /** Returns r·d; 0 without samples. */
+    double delay() {
+      return count == 0 ? 0 : (senderSum - receiverSum) / (2 * count);
+    }
+
+    private void add(Lag more) {
+      count += more.count;
+      receiverSum += more.receiverSum;
+      senderSum += more.senderSum;
+    }
+
+    private void clear() {
+      count = 0;
+      receiverSum = 0;
+      senderSum = 0;
+    }
+  }
+}

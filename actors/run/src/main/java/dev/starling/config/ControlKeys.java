@@ -1,0 +1,93 @@
+package dev.starling.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.starling.algorithm.compress.Compressors;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.gossiprate.ControlSettings;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import dev.starling.run.RunDescription;
+
+/**
+ * Determines what a configuration leaves to the nodes' controllers: the choices whose keys are
+ * {@code auto}. Those keys stay {@code auto} in the run directory.
+ */
+final class ControlKeys {
+  private static final String ON = "on";
+  private static final String OFF = "off";
+
+  private ControlKeys() {}
+
+  /**
+   * Switches the controller off for a run that an earlier release stored, and otherwise reads the
+   * compression {@code adaptive} as {@code auto} wherever the controller can take its place.
+   */
+  static Config in(Settings settings) {
+    Config config = settings.config();
+    if (settings.get(Keys.CONTROL).equals(Key.AUTO)
+        && config.getObject(AlgorithmKeys.BLOCK).keySet().containsAll(AlgorithmSpec.LEGACY_KEYS)) {
+      return with(config, Keys.CONTROL, OFF);
+    }
+    boolean isReplaced =
+        settings.text(Keys.COMPRESSION.name()).equals(Compressors.ADAPTIVE)
+            && isWanted(settings)
+            && obstacle(settings).isEmpty()
+            && settings.text(AlgorithmKeys.NAME).endsWith("gossip")
+            // These two limits apply where there are no links between machines.
+            && settings.get(Keys.NETWORK_BANDWIDTH) == 0
+            && settings.get(Keys.FAULTS_EGRESS) == 0;
+    return isReplaced ? with(config, Keys.COMPRESSION, Key.AUTO) : config;
+  }
+
+  /**
+   * @param gossip the run's other gossip settings
+   * @throws RunConfigException if the controller is demanded for a run that cannot have one
+   */
+  static ControlSettings read(Settings settings, RunDescription.Gossip gossip) {
+    boolean isPlainPush =
+        !gossip.isByUpdates() && !gossip.isExchange() && !gossip.isCompressedPush();
+    String obstacle =
+        isPlainPush
+            ? obstacle(settings)
+            : "the algorithm gossip or anchored-gossip, with algorithm.compression = auto or none";
+    if (!obstacle.isEmpty() && settings.get(Keys.CONTROL).equals(ON)) {
+      throw settings.refused(Keys.CONTROL.name(), "on requires " + obstacle);
+    }
+    if (!obstacle.isEmpty() || !isWanted(settings)) {
+      return ControlSettings.OFF;
+    }
+    boolean isNatural = isNatural(settings);
+    return new ControlSettings(
+        true,
+        settings.unlessAuto(Keys.COMPRESSION).isEmpty(),
+        isNatural && settings.unlessAuto(Keys.TAU).isEmpty() && !settings.get(Keys.ATOMIC),
+        isNatural);
+  }
+
+  private static boolean isWanted(Settings settings) {
+    String control = settings.get(Keys.CONTROL);
+    return control.equals(ON) || (!control.equals(OFF) && isNatural(settings));
+  }
+
+  private static boolean isNatural(Settings settings) {
+    return settings.get(Keys.CLOCK).equals("natural");
+  }
+
+  /** Returns the setting that the controller would need; empty if it lacks none. */
+  private static String obstacle(Settings settings) {
+    if (!settings.get(Keys.CAPACITY).equals("law") || !settings.get(Keys.FEEDBACK)) {
+      return "gossip.capacity = law and gossip.feedback = true";
+    }
+    if (!settings.get(Keys.TOPOLOGY).equals("complete")) {
+      return "run.topology = complete";
+    }
+    return settings.get(Keys.STAGES) > 1 ? "a run without pipeline stages" : "";
+  }
+
+  private static Config with(Config config, Key<String> key, String value) {
+    return config.withValue(
+        key.name(),
+        ConfigValueFactory.fromAnyRef(value).withOrigin(config.getValue(key.name()).origin()));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.starling.summary;
+
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+
+/**
+ * What the nodes' controllers chose to hold the staleness target between machines. Means are
+ * weighted by SGD steps.
+ *
+ * @param bits mean bits per parameter of a push to another machine
+ * @param stepsPerUpdate mean SGD steps per update
+ * @param slowedShare share of the steps made while the learners were slowed down, 0 to 1
+ * @param remoteShare share of the pushes that went to another machine, 0 to 1
+ * @param fanOut mean number of learners that mixed such a push
+ * @param linkBytes bytes sent between machines
+ * @param linkBudget mean bytes per second that a node allowed itself; null if no link was full
+ * @param bottleneck what was scarcest for most steps: {@code bandwidth}, {@code latency}, {@code
+ *     cpu} or {@code none}
+ */
+public record ControlSummary(
+    double bits,
+    double stepsPerUpdate,
+    double slowedShare,
+    double remoteShare,
+    double fanOut,
+    long linkBytes,
+    Double linkBudget,
+    String bottleneck) {
+
+  /** Returns null if no controller was active. */
+  public static ControlSummary of(CounterTotals totals, int configuredSteps) {
+    double updates = (double) totals.get(LaneCounter.CONTROLLED_UPDATES);
+    if (updates == 0) {
+      return null;
+    }
+    long remote = totals.get(LaneCounter.PUSHES_REMOTE);
+    long budgeted = totals.get(LaneCounter.BUDGETED_UPDATES);
+    return new ControlSummary(
+        totals.get(LaneCounter.CONTROLLED_BITS) / updates,
+        configuredSteps * totals.updateLength(),
+        totals.get(LaneCounter.CONTROLLED_SLOWED) / updates,
+        (double) remote / Math.max(1, totals.get(LearnerCounter.PUSHES_SENT)),
+        1 + (double) totals.get(LaneCounter.PUSHES_FANNED_OUT) / Math.max(1, remote),
+        totals.get(LaneCounter.LINK_BYTES),
+        budgeted == 0 ? null : (double) totals.get(LaneCounter.BUDGETED_BYTES) / budgeted,
+        bottleneck(totals));
+  }
+
+  private static String bottleneck(CounterTotals totals) {
+    long bandwidth = totals.get(LaneCounter.UPDATES_BANDWIDTH_BOUND);
+    long latency = totals.get(LaneCounter.UPDATES_LATENCY_BOUND);
+    long cpu = totals.get(LaneCounter.UPDATES_CPU_BOUND);
+    if (2 * (bandwidth + latency + cpu) < totals.get(LaneCounter.CONTROLLED_UPDATES)) {
+      return "none";
+    }
+    return bandwidth >= Math.max(latency, cpu) ? "bandwidth" : latency >= cpu ? "latency" : "cpu";
+  }
+}

@@ -1,0 +1,97 @@
+package dev.starling.cluster.frames;
+
+import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.cluster.aeron.NodeDriver;
+import dev.starling.cluster.measure.LaneLog;
+import dev.starling.learning.Learner;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
+import dev.starling.learning.message.RelayedFrame;
+import dev.starling.learning.push.LagSampler;
+import dev.starling.measure.LaneCounter;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+
+/**
+ * Receives the pushes that a controlled node sends from another machine. Each frame is decoded once
+ * and then mixed into several learners of the lane, which see an ordinary push. Used by the lane's
+ * thread.
+ */
+final class RemotePushes implements AutoCloseable {
+  /** The most values in a frame, at one byte each. */
+  private static final int MAX_VALUES = NodeDriver.MAX_PAYLOAD_BYTES;
+
+  private final LaneLog log;
+  private final RelayedFrame relayed = new RelayedFrame();
+  private final ParameterView slice = new ParameterView();
+
+  /** Allocated with the first such push. */
+  private ParameterVector decoded;
+
+  RemotePushes(LaneLog log) {
+    this.log = log;
+  }
+
+  static boolean handles(FrameKind kind) {
+    return kind == FrameKind.NODE_DEMAND
+        || kind == FrameKind.NODE_VERSIONS
+        || kind == FrameKind.NODE_PARAMETERS;
+  }
+
+  /**
+   * @param addressee the learner that the frame names as its target
+   */
+  void onFrame(FrameView frame, FrameRun run, FrameRun.Taker addressee, long nowNs) {
+    LaneLink link = run.link();
+    if (frame.kind() == FrameKind.NODE_DEMAND) {
+      link.measured().addDemand(frame.value());
+      return;
+    }
+    ParameterView parameters = null;
+    if (frame.kind() == FrameKind.NODE_PARAMETERS) {
+      parameters = decode(frame, link, addressee.learner());
+      if (parameters == null) {
+        log.add(LaneCounter.DROPPED_MALFORMED, 1);
+        return;
+      }
+    }
+    int target = frame.target();
+    for (int left = link.fanOut(target); left > 0; left--) {
+      FrameRun.Taker taker = run.takerOf(target);
+      if (taker != null) {
+        if (parameters == null) {
+          LagSampler.sample(frame, taker.learner().versions(), true, link.measured());
+        }
+        if (parameters == null && frame.offset() == 0 && taker != addressee) {
+          log.add(LaneCounter.PUSHES_FANNED_OUT, 1);
+          run.links().onSent(frame.source(), target);
+        }
+        taker.onFrame(relayed.wrap(frame, target, parameters), nowNs);
+      }
+      target = left > 1 ? link.nextOnLane(target) : target;
+    }
+  }
+
+  /** Returns the frame's parameters, or null if they are no valid slice of the learner's model. */
+  private ParameterView decode(FrameView frame, LaneLink link, Learner learner) {
+    int count = SliceQuantizer.count(frame.parameters());
+    if (count < 0 || count > MAX_VALUES || frame.offset() > learner.parameters().length() - count) {
+      return null;
+    }
+    if (decoded == null) {
+      decoded = ParameterVector.allocate(MAX_VALUES);
+    }
+    ParameterVector own = learner.state().isActive() ? learner.parameters() : null;
+    link.quantizer().decode(frame.parameters(), own, frame.offset(), decoded);
+    return slice.wrap(decoded, 0, count);
+  }
+
+  /** Frees the scratch memory; a later push allocates it again. */
+  @Override
+  public void close() {
+    if (decoded != null) {
+      decoded.close();
+      decoded = null;
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.starling.cluster.lane;
+
+import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.Directory;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.frames.LaneLink;
+import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.Placement;
+import dev.starling.measure.LaneCounter;
+import dev.starling.run.NodeControl;
+
+/**
+ * Connects a lane to its node's controller: reports what the lane has measured, and hands each new
+ * choice to the lane's learners. Used by the lane's thread.
+ */
+final class LaneControl {
+  /** This node's index in the data plane's routes, which also serves as the id of its machine. */
+  private static final int HERE = 0;
+
+  private final PreparedRun prepared;
+  private final NodeControl control;
+  private final SlotTable slots;
+  private final LaneLog log;
+  private final LaneLink link = new LaneLink();
+
+  /** The directory's table from which the placement was built. */
+  private int[] homes;
+
+  private long reportedNs;
+  private long polledNs;
+  private long updates;
+  private long stepNs;
+  private long gossipNs;
+
+  LaneControl(PreparedRun prepared, int parameters, SlotTable slots, LaneLog log) {
+    this.prepared = prepared;
+    this.slots = slots;
+    this.log = log;
+    control = prepared.control(parameters);
+  }
+
+  LaneLink link() {
+    return link;
+  }
+
+  /** Counts updates that a learner of this lane has made. */
+  void onUpdates(long made) {
+    updates += made;
+  }
+
+  /**
+   * Does what is due; called in every duty cycle while the clocks run.
+   *
+   * @param nowNs machine time
+   * @param laneNs the time on the learners' clock
+   */
+  void poll(DataPlane plane, Directory directory, long nowNs, long laneNs) {
+    if (homes == null) {
+      reportedNs = nowNs;
+      polledNs = nowNs;
+    }
+    if (directory.homes() != homes) {
+      homes = directory.homes();
+      place(plane);
+    }
+    if (link.choice().plan().isActive()) {
+      if (slots.isSendingRemotely()) {
+        link.measured().addBlocked(nowNs - polledNs);
+      }
+      if (nowNs - reportedNs >= NodeControl.REPORT_NS) {
+        report(nowNs);
+      }
+    } else {
+      reportedNs = nowNs;
+      updates = 0;
+      readTimes();
+    }
+    polledNs = nowNs;
+    NodeChoice choice = control.choice();
+    if (choice != link.choice()) {
+      link.follow(choice);
+      prepared.grid().setUpdateLength(choice.plan().updateLength());
+      slots.forEach(slot -> slot.onPlan(choice.plan(), laneNs));
+    }
+  }
+
+  private void report(long nowNs) {
+    long stepBefore = stepNs;
+    long gossipBefore = gossipNs;
+    readTimes();
+    link.measured()
+        .addWork(updates, stepNs - stepBefore, gossipNs - gossipBefore, nowNs - reportedNs);
+    NodeControl.count(link.choice(), updates, log::add);
+    updates = 0;
+    reportedNs = nowNs;
+    control.report(link.measured(), nowNs);
+  }
+
+  private void readTimes() {
+    stepNs = log.get(LaneCounter.STEP_NS);
+    gossipNs = log.get(LaneCounter.POLL_NS) + log.get(LaneCounter.SEND_NS);
+  }
+
+  /** Nodes that share a media driver count as one machine, because no link lies between them. */
+  private void place(DataPlane plane) {
+    int[] machineOf = new int[homes.length];
+    long[] threadOf = new long[homes.length];
+    int hosted = 0;
+    for (int learner = 0; learner < homes.length; learner++) {
+      int node = homes[learner];
+      machineOf[learner] = Placement.NOWHERE;
+      if (node != Directory.UNKNOWN) {
+        machineOf[learner] = plane.machineOf(node);
+        threadOf[learner] = (long) node << Integer.SIZE | plane.route(node).laneOf(learner);
+        hosted += node == HERE ? 1 : 0;
+      }
+    }
+    Placement placement = new Placement(machineOf, threadOf);
+    Route own = plane.route(HERE);
+    link.place(placement, HERE);
+    control.place(placement, HERE, hosted, Math.min(hosted, own.lanes()));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.starling.sim;
+
+import dev.starling.gossiprate.NodeChoice;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.measure.CounterTotals;
+import dev.starling.run.NodeControl;
+
+/**
+ * One simulated machine. Its worker threads and its link are FIFO queues, each kept as the time at
+ * which it is free again. It measures what a real node measures, for the same controller. Used by
+ * one thread.
+ */
+final class Machine {
+  /** Bytes that may wait for the link before senders are blocked, like Aeron's UDP windows. */
+  private static final double WINDOW_BYTES = 256 * 1024;
+
+  /** The Ethernet, IP and UDP headers of a packet, relative to its payload. */
+  private static final double WIRE_OVERHEAD = 1.03;
+
+  private static final double NS_PER_SECOND = 1e9;
+
+  final int[] learners;
+  final NodeControl control;
+  final NodeMeasurements measured = new NodeMeasurements();
+
+  /** The choice that the learners follow. */
+  NodeChoice choice = NodeChoice.NONE;
+
+  private final MachineOptions options;
+  private final long[] threadFreeNs;
+  private final double slowdown;
+  private long linkFreeNs;
+  private long blockedUntilNs;
+  private long reportedNs;
+  private long updates;
+  private long stepNs;
+  private long gossipNs;
+
+  Machine(MachineOptions options, int[] learners, NodeControl control) {
+    this.options = options;
+    this.learners = learners;
+    this.control = control;
+    threadFreeNs = new long[threads(options, learners.length)];
+    slowdown = Math.max(1, threadFreeNs.length / options.cores());
+  }
+
+  /** Returns the number of worker threads of a machine with that many learners. */
+  static int threads(MachineOptions options, int learners) {
+    return (int) Math.min(learners, Math.ceil(options.cores()));
+  }
+
+  /** Queues a mini-batch that takes {@code workNs} on a whole core, and returns when it ends. */
+  long compute(int learner, long workNs, long nowNs) {
+    stepNs += (long) (workNs * slowdown);
+    return occupy(learner, workNs, nowNs);
+  }
+
+  /** Charges the learner's thread for sending or mixing, which delays its later mini-batches. */
+  void gossip(int learner, double workSeconds, long nowNs) {
+    long workNs = (long) (workSeconds * NS_PER_SECOND);
+    gossipNs += (long) (workNs * slowdown);
+    occupy(learner, workNs, nowNs);
+  }
+
+  /** Queues {@code bytes} for the link, and returns when they have left. */
+  long transmit(long bytes, long nowNs) {
+    linkFreeNs = Math.max(linkFreeNs, nowNs) + linkNs(bytes * WIRE_OVERHEAD, nowNs);
+    measured.addLinkBytes(bytes);
+    return linkFreeNs;
+  }
+
+  /** Returns when the last transmission fits in the window, so that its sender may go on. */
+  long release(long nowNs) {
+    long releaseNs = Math.max(nowNs, linkFreeNs - linkNs(WINDOW_BYTES, nowNs));
+    measured.addBlocked(Math.max(0, releaseNs - Math.max(nowNs, blockedUntilNs)));
+    blockedUntilNs = Math.max(blockedUntilNs, releaseNs);
+    return releaseNs;
+  }
+
+  /** Counts updates, and reports to the controller if that is due. */
+  void onUpdates(long made, long nowNs, CounterTotals counters) {
+    updates += made;
+    if (nowNs - reportedNs >= NodeControl.REPORT_NS) {
+      measured.addWork(updates, stepNs, gossipNs, nowNs - reportedNs);
+      NodeControl.count(choice, updates, counters::add);
+      control.report(measured, nowNs);
+      reportedNs = nowNs;
+      updates = 0;
+      stepNs = 0;
+      gossipNs = 0;
+    }
+  }
+
+  private long occupy(int learner, long workNs, long nowNs) {
+    int thread = learner % threadFreeNs.length;
+    threadFreeNs[thread] = Math.max(threadFreeNs[thread], nowNs) + (long) (workNs * slowdown);
+    return threadFreeNs[thread];
+  }
+
+  private long linkNs(double bytes, long nowNs) {
+    return (long) (bytes * NS_PER_SECOND / options.bandwidthAt(nowNs / NS_PER_SECOND));
+  }
+}
