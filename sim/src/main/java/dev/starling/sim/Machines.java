@@ -115,8 +115,9 @@ final class Machines implements AutoCloseable {
     if (machine.choice.plan().isActive()) {
       message.choice = machine.choice;
       bytes = (long) pushBytes(machine.choice.bits());
-      counters.add(LaneCounter.PUSHES_REMOTE, 1).add(LaneCounter.LINK_BYTES, bytes);
+      counters.add(LaneCounter.PUSHES_REMOTE, 1);
     }
+    counters.add(LaneCounter.LINK_BYTES, bytes);
     double packetSeconds = Math.ceil((double) bytes / PACKET_BYTES) * options.packetSeconds();
     machine.gossip(message.source, packetSeconds, nowNs);
     of(message.target).gossip(message.target, packetSeconds, nowNs);
@@ -199,6 +200,7 @@ final class Machines implements AutoCloseable {
     return slice.wrap(decoded, 0, frame.length());
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each decision is a new object.
   private void follow(Machine machine, long nowNs) {
     if (machine.choice != machine.control.choice()) {
       machine.choice = machine.control.choice();

@@ -76,7 +76,10 @@ public enum LaneCounter implements Counter {
   PUSHES_REMOTE,
   /** Deliveries of such pushes to learners other than their addressee. */
   PUSHES_FANNED_OUT,
-  /** Bytes of such pushes; part of {@link #BYTES_SENT}. */
+  /**
+   * Bytes of such pushes, in the simulator of all messages between machines; part of {@link
+   * #BYTES_SENT}.
+   */
   LINK_BYTES,
   /** Updates made under a node's controller, as configured and not as it lengthened them. */
   CONTROLLED_UPDATES,

@@ -55,6 +55,7 @@ final class LaneControl {
    * @param nowNs machine time
    * @param laneNs the time on the learners' clock
    */
+  @SuppressWarnings("ReferenceEquality") // Each decision is a new object.
   void poll(DataPlane plane, Directory directory, long nowNs, long laneNs) {
     if (homes == null) {
       reportedNs = nowNs;

@@ -33,6 +33,8 @@ public final class ExperimentCatalogue {
           "loss",
           "rounds",
           "weak-links",
+          "two-level",
+          "thousand-nodes",
           "teleportation",
           "noloco",
           "stages",

@@ -32,7 +32,15 @@ public enum LearnerFigure implements SweptFigure {
   TARGET_SECONDS("virtual time until the worst learner reaches 80 % (s)"),
   TARGET_MEGABYTES("traffic until the worst learner reaches 80 % (MB)"),
   STEP_SIZE("initial learning rate"),
-  UPDATES("mean updates per learner");
+  UPDATES("mean updates per learner"),
+  /** The mean staleness in SGD steps, which longer updates do not change. */
+  STEP_STALENESS("mean staleness (SGD steps)"),
+  /** The mean SGD steps per update, as configured or as the machines' controllers chose. */
+  STEPS_PER_UPDATE("SGD steps per update"),
+  /** The staleness over the two-level prediction for the measured local and remote push rates. */
+  TWO_LEVEL_RATIO("staleness over the two-level prediction (ratio)"),
+  /** The bytes that left a machine, as a mean over the machines. */
+  LINK_MEGABYTES("traffic on a machine's link (MB)");
 
   private final String title;
 
@@ -101,7 +109,12 @@ public enum LearnerFigure implements SweptFigure {
    */
   @Override
   public boolean isRanked() {
-    return this != STALENESS && this != LOCAL_STALENESS && this != STEP_SIZE && this != UPDATES;
+    return this != STALENESS
+        && this != LOCAL_STALENESS
+        && this != STEP_SIZE
+        && this != UPDATES
+        && this != STEPS_PER_UPDATE
+        && this != TWO_LEVEL_RATIO;
   }
 
   /** Returns whether the metric is taken when all learners first reach the target accuracy. */
@@ -125,5 +138,10 @@ public enum LearnerFigure implements SweptFigure {
   /** Returns whether the metric also exists for methods other than gossip. */
   boolean isOfEveryMethod() {
     return this == MEAN_LOSS || this == WORST_LOSS || this == MEGABYTES;
+  }
+
+  /** Returns whether the figure is defined only for a simulation with machines. */
+  public boolean needsMachines() {
+    return this == TWO_LEVEL_RATIO || this == LINK_MEGABYTES;
   }
 }

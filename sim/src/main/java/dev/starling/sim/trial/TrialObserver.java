@@ -1,7 +1,10 @@
 package dev.starling.sim.trial;
 
+import dev.starling.gossiprate.TwoLevelLaw;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.run.RunAssembly;
@@ -25,6 +28,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final TrialPlan plan;
   private final RunDescription run;
   private final DecayProbe decay;
+  private final int machines;
   private final SilenceProbe silence = new SilenceProbe();
   private final QuadraticProbe quadratic;
   private final boolean followsDecay;
@@ -37,7 +41,8 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   /**
    * @param decay the probe shared with the earlier repeats
    */
-  TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay) {
+  TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay, int machines) {
+    this.machines = machines;
     this.plan = plan;
     this.decay = decay;
     decay.begin();
@@ -127,6 +132,12 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case TARGET_MEGABYTES -> target.megabytes();
       case STEP_SIZE -> run.steps().stepSize();
       case UPDATES -> (double) outcome.counters().get(LearnerCounter.UPDATES) / run.learners();
+      case STEP_STALENESS ->
+          outcome.measured().staleness().meanVersions() * run.steps().perUpdate();
+      case STEPS_PER_UPDATE -> outcome.measured().totals().updateLength() * run.steps().perUpdate();
+      case TWO_LEVEL_RATIO -> twoLevelRatio(outcome);
+      case LINK_MEGABYTES ->
+          outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 1e6 / machines;
     };
   }
 
@@ -158,5 +169,18 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     return outcome.learners().stream()
         .filter(learner -> learner.state() != LearnerState.AWAITING_MODEL)
         .mapToDouble(learner -> learner.test().loss());
+  }
+
+  /** Returns NaN without the machines' controllers, where gossip has only one level. */
+  private double twoLevelRatio(VirtualOutcome outcome) {
+    CounterTotals totals = outcome.measured().totals();
+    double updates = (double) totals.get(LearnerCounter.UPDATES);
+    double remote = totals.get(LaneCounter.PUSHES_REMOTE) / updates;
+    double local = totals.get(LearnerCounter.PUSHES_SENT) / updates - remote;
+    int size = Math.round((float) run.learners() / machines);
+    return remote == 0
+        ? Double.NaN
+        : outcome.measured().staleness().meanVersions()
+            / TwoLevelLaw.mean(machines, size, local, remote * size);
   }
 }

@@ -57,6 +57,10 @@ final class TrialTheory {
             : run.gossip().stalenessTarget();
     set(figures, LearnerFigure.STALENESS, staleness);
     set(figures, LearnerFigure.LOCAL_STALENESS, staleness);
+    if (options.machines().count() > 1 && run.gossip().control().isOn()) {
+      set(figures, LearnerFigure.TWO_LEVEL_RATIO, 1);
+      return figures;
+    }
     if (run.gossip().isOpportunistic()) {
       return figures;
     }

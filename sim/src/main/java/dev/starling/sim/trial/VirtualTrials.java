@@ -41,6 +41,10 @@ public final class VirtualTrials implements TrialHost {
       if (figure.needsTarget() && run.isStaged()) {
         throw new IllegalArgumentException("run.stages must be 1 to measure " + figure.key());
       }
+      if (figure.needsMachines() && options.machines().count() == 0) {
+        throw new IllegalArgumentException(
+            "machines.count must be above 0 to measure " + figure.key());
+      }
       if (figure.needsQuadratic() && !isQuadratic) {
         throw new IllegalArgumentException(
             "run.model must be linear on data.source " + TWO_MEANS + " to measure " + figure.key());
@@ -136,7 +140,8 @@ public final class VirtualTrials implements TrialHost {
     RunConfig config = EqualWork.config(plan, seed);
     RunAssembly assembly = RunAssembly.open(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
-    try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
+    try (TrialObserver observer =
+        new TrialObserver(assembly, plan, decay, options.machines().count())) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
       double worst =
           outcome.learners().stream()
