@@ -1,5 +1,4 @@
 package dev.starling.config;
-import dev.starling.gossiprate.ControlSettings;
 
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
@@ -9,6 +8,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.algorithm.robust.RobustRules;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
@@ -222,7 +222,9 @@ final class DescriptionReader {
                 settings.get(Keys.FEEDBACK),
                 settings.get(Keys.FEEDBACK_GAIN)),
             mixing(),
-            algorithm(), settings.get(Keys.GOSSIP_TIMEOUT), ControlSettings.OFF);
+            algorithm(),
+            settings.get(Keys.GOSSIP_TIMEOUT),
+            ControlSettings.OFF);
     return gossip.withControl(ControlKeys.read(settings, gossip));
   }
 

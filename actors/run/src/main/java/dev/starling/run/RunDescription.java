@@ -403,7 +403,7 @@ public record RunDescription(
       CapacitySettings.Law law,
       GossipMixingRule mixing,
       AlgorithmSettings algorithm,
-double timeoutSeconds,
+      double timeoutSeconds,
       ControlSettings control) {
     public Gossip {
       Keys.PROTOCOL.require(protocol);
