@@ -1,5 +1,8 @@
 package dev.starling.sim;
 
+import dev.starling.data.Fnv;
+import dev.starling.learning.mixing.FirstDraws;
+
 /**
  * A hash of a run's events: which learner woke, why and when, who pushed which version to whom, and
  * which frames arrived. Times, peers and versions are computed with integers and {@link
@@ -8,14 +11,10 @@ package dev.starling.sim;
  * manner of FNV-1a. Used by one thread.
  */
 public final class TraceHash {
-  private static final long OFFSET_BASIS = 0xCBF29CE484222325L;
-  private static final long PRIME = 0x9E3779B97F4A7C15L;
-
-  private long hash = OFFSET_BASIS;
+  private long hash = Fnv.OFFSET_BASIS;
 
   public void add(long word) {
-    long mixed = (hash ^ word) * PRIME;
-    hash = mixed ^ (mixed >>> 32);
+    hash = FirstDraws.fold(hash, word);
   }
 
   /** Returns the order-dependent hash of all words so far. */

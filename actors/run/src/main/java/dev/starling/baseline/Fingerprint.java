@@ -1,5 +1,6 @@
 package dev.starling.baseline;
 
+import dev.starling.data.Fnv;
 import dev.starling.params.ParameterVector;
 
 /**
@@ -8,10 +9,7 @@ import dev.starling.params.ParameterVector;
  * identical, except with probability 2⁻⁶⁴; −0 and 0 differ. Used by one thread.
  */
 public final class Fingerprint {
-  private static final long OFFSET_BASIS = 0xCBF29CE484222325L;
-  private static final long PRIME = 0x100000001B3L;
-
-  private long hash = OFFSET_BASIS;
+  private long hash = Fnv.OFFSET_BASIS;
 
   Fingerprint() {}
 
@@ -34,7 +32,7 @@ public final class Fingerprint {
   }
 
   Fingerprint add(long word) {
-    hash = (hash ^ word) * PRIME;
+    hash = Fnv.add(hash, word);
     return this;
   }
 

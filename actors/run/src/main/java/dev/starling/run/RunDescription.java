@@ -3,6 +3,7 @@ package dev.starling.run;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
+import dev.starling.data.Fnv;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
@@ -117,9 +118,9 @@ public record RunDescription(
 
   /** Returns the run's identity in frames and checkpoints: the FNV-1a hash of its id. */
   public long key() {
-    long hash = 0xcbf29ce484222325L;
+    long hash = Fnv.OFFSET_BASIS;
     for (int i = 0; i < id.length(); i++) {
-      hash = (hash ^ id.charAt(i)) * 0x100000001b3L;
+      hash = Fnv.add(hash, id.charAt(i));
     }
     return hash;
   }

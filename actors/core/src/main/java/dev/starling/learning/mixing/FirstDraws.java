@@ -50,6 +50,7 @@ public final class FirstDraws {
     return all;
   }
 
+  /** Returns {@code hash} extended by one word. */
   public static long fold(long hash, long word) {
     long mixed = (hash ^ word) * PRIME;
     return mixed ^ (mixed >>> 32);
