@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Keys;
 import java.util.LinkedHashMap;
@@ -21,9 +22,6 @@ final class TableKeys {
   /** Default values, which are omitted from the options. */
   private static final List<String> SILENT = List.of("auto", "fill");
 
-  private static final String READING = "reading";
-  private static final int FIRST_READING = 1;
-
   private TableKeys() {}
 
   /** Returns the data source with its options. */
@@ -34,8 +32,9 @@ final class TableKeys {
       String value = settings.text(SECTION + key);
       options.put(key, SILENT.contains(value) ? "" : value);
     }
-    if (settings.get(Keys.READING) == FIRST_READING && DataSources.isTable(source)) {
-      options.put(READING, Integer.toString(FIRST_READING));
+    int reading = settings.get(Keys.READING);
+    if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
+      options.put(ReadingVersion.OPTION, Integer.toString(reading));
     }
     return settings.checked(SOURCE, () -> DataSources.with(source, options));
   }

@@ -191,10 +191,10 @@ public final class Keys {
                   + " gives each sample the same weight.");
 
   public static final Key<Integer> READING =
-      integer("data.reading", "2", "[1, 2]")
+      integer("data.reading", "3", "[1, 3]")
           .help(
               "Version of the parsing and scaling of tables.",
-              "Models of the first release depend on version 1. A run directory without this"
+              "A stored run keeps its version, and so its results. A run directory without this"
                   + " key means 1.");
 
   public static final Key<String> SPLIT =

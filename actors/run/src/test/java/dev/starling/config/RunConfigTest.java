@@ -257,6 +257,7 @@ class RunConfigTest {
     Files.writeString(folder.resolve("metrics.csv"), "");
 
     assertThat(source(config)).isEqualTo("csv:a.csv?reading=1");
+    assertThat(source("data.source=a.csv", "data.reading=2")).isEqualTo("a.csv?reading=2");
   }
 
   private static String source(String... overrides) {

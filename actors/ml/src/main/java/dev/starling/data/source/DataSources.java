@@ -5,6 +5,7 @@ import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.NearestName;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
 import dev.starling.data.sample.SchemaChange;
@@ -238,7 +239,7 @@ public final class DataSources {
   }
 
   private static DataSplit idx(SourceSpec source, long seed) {
-    source.requireOptionsAmong(Set.of("classes", FileSamples.READING));
+    source.requireOptionsAmong(Set.of("classes", ReadingVersion.OPTION));
     int classes = source.whole("classes", 0, 2);
     Path folder = source.path();
     Path last = folder.toAbsolutePath().normalize().getFileName();

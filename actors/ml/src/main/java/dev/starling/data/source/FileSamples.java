@@ -1,9 +1,9 @@
 package dev.starling.data.source;
 
-import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
@@ -25,10 +25,6 @@ import java.util.TreeSet;
  * models from that version depend: no column is dropped, and {@link Scaling} scales the data.
  */
 final class FileSamples {
-  static final String READING = "reading";
-  private static final int FIRST_READING = 1;
-  private static final int LATEST_READING = 2;
-
   private FileSamples() {}
 
   /** Reads a file and splits it, by default with 70 % for training. */
@@ -109,17 +105,12 @@ final class FileSamples {
   private static void requireKnownOptions(SourceSpec source, boolean isTable) {
     Set<String> known = new TreeSet<>(isTable ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
     known.add(Scaling.OPTION);
-    known.add(READING);
+    known.add(ReadingVersion.OPTION);
     source.requireOptionsAmong(known);
   }
 
   static boolean isFirstReading(SourceSpec source) {
-    int reading = source.whole(READING, LATEST_READING, FIRST_READING);
-    if (reading > LATEST_READING) {
-      throw new DataException(
-          "data '%s': reading must be 1 or 2, was %d".formatted(source.text(), reading));
-    }
-    return reading == FIRST_READING;
+    return ReadingVersion.of(source) == ReadingVersion.V1;
   }
 
   private static boolean isScaled(SourceSpec source) {

@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
@@ -34,7 +35,8 @@ public final class OwnData {
           + ", or one .csv, .tsv, .data, .libsvm or .svm file (each may be gzipped)";
 
   /** Options of the held-out data that also apply to every node's own data. */
-  private static final Set<String> SHARED_OPTIONS = Set.of("target", "without", "missing");
+  private static final Set<String> SHARED_OPTIONS =
+      Set.of("target", "without", "missing", ReadingVersion.OPTION);
 
   private static final List<String> TABLES = List.of(".csv", ".tsv", ".data");
 
@@ -146,7 +148,9 @@ public final class OwnData {
   /** Returns a source for {@code file} that inherits the run's column options. */
   private static SourceSpec specOf(Path file, HeldOutData run) {
     Map<String, String> options = new LinkedHashMap<>(run.source().options());
-    options.keySet().retainAll(kindOf(file).equals("csv") ? SHARED_OPTIONS : Set.of());
+    options
+        .keySet()
+        .retainAll(kindOf(file).equals("csv") ? SHARED_OPTIONS : Set.of(ReadingVersion.OPTION));
     return new SourceSpec(file.toString(), kindOf(file), file.toString(), options);
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
  * @param without names or numbers of columns to exclude
  * @param keep names or numbers of columns to keep even if they look like a row index
  * @param encoding a charset name such as {@code windows-1251}; "" to detect it
+ * @param reading the version of the rules for parsing and preprocessing
  */
 public record TableOptions(
     String target,
@@ -20,7 +22,8 @@ public record TableOptions(
     Header header,
     Decimal decimal,
     Missing missing,
-    String encoding) {
+    String encoding,
+    ReadingVersion reading) {
   /** Names of the options for delimited tables. */
   static final Set<String> NAMES =
       new TreeSet<>(
@@ -67,6 +70,7 @@ public record TableOptions(
         spec.choice("header", Header.AUTO),
         spec.choice("decimal", Decimal.AUTO),
         spec.choice("missing", Missing.FILL),
-        spec.options().getOrDefault("encoding", ""));
+        spec.options().getOrDefault("encoding", ""),
+        ReadingVersion.of(spec));
   }
 }
