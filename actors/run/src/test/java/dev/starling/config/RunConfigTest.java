@@ -230,7 +230,7 @@ class RunConfigTest {
               validation = ""
               test = ""
               class-weights = "none"
-              reading = 2
+              reading = 3
               split = "dirichlet:0.1"
               placement = "shared"
             }
