@@ -24,6 +24,9 @@ public final class DataFingerprint {
       hash = mixed(hash, data.train());
       samples += data.train().size();
     }
+    if (!data.sites().names().isEmpty()) {
+      hash = Fnv.add(hash, data.sites().fingerprint());
+    }
     List<String> classes = data.schema().target().classes();
     for (String name : classes) {
       hash = Fnv.add(hash, name.hashCode());

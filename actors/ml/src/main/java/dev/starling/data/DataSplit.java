@@ -9,9 +9,15 @@ import java.util.Objects;
  *
  * @param schema the meaning of the features and targets
  * @param notes what was inferred about the data and how they were preprocessed, one line each
+ * @param sites the site of each training and test sample; without names if the data have no sites
  */
 public record DataSplit(
-    DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
+    DataSet train,
+    DataSet validation,
+    DataSet test,
+    DataSchema schema,
+    List<String> notes,
+    Sites sites) {
   public DataSplit {
     notes = List.copyOf(notes);
     Objects.requireNonNull(schema, "schema");
@@ -21,6 +27,12 @@ public record DataSplit(
         || schema.target().classes().size() != train.classes()) {
       throw new DataException(train + " does not match its schema");
     }
+  }
+
+  /** Creates a split without sites. */
+  public DataSplit(
+      DataSet train, DataSet validation, DataSet test, DataSchema schema, List<String> notes) {
+    this(train, validation, test, schema, notes, Sites.NONE);
   }
 
   /** Creates a split without notes. */

@@ -61,6 +61,20 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return value.replace("%", "%25").replace("&", "%26");
   }
 
+  /** Returns a copy with an option set. */
+  public SourceSpec with(String option, String value) {
+    Map<String, String> changed = new LinkedHashMap<>(options);
+    changed.put(option, value);
+    return new SourceSpec(text, kind, argument, changed);
+  }
+
+  /** Returns a copy whose option {@code without} also lists {@code column}, unless that is "". */
+  public SourceSpec excluding(String column) {
+    return column.isEmpty()
+        ? this
+        : with("without", options.getOrDefault("without", "") + "," + column);
+  }
+
   /** Rejects any option that is not in {@code known}. */
   public void requireOptionsAmong(Set<String> known) {
     for (String option : options.keySet()) {

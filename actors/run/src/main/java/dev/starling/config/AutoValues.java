@@ -5,13 +5,15 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
+import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 
 /**
- * Resolves {@code auto} values from the other keys, without reading any data. The run directory
- * stores the resolved values, so a run can be reopened even after the defaults change.
+ * Resolves {@code auto} values from the other keys, and from the size of a small table or the
+ * number of sites. The run directory stores the resolved values, so a run can be reopened even
+ * after the defaults change.
  *
  * <p>A user's table gets defaults for a good model: a few learners, IID partitions, and Adam, which
  * copes with features of any scale. Other data sets get defaults for studying gossip: many
@@ -45,6 +47,7 @@ final class AutoValues {
   private final AlgorithmSpec algorithm;
   private final boolean isTable;
   private final boolean isLocal;
+  private final DataPreview preview;
   private Config config;
 
   private AutoValues(Settings settings, AlgorithmKeys algorithm) {
@@ -53,6 +56,7 @@ final class AutoValues {
     config = algorithm.resolve(settings.config());
     isTable = settings.checked(SOURCE, () -> DataSources.isTable(settings.text(SOURCE)));
     isLocal = settings.text("data.placement").equals("local");
+    preview = new DataPreview(settings);
   }
 
   /** Returns the configuration with the {@code auto} values of this class resolved. */
@@ -68,6 +72,12 @@ final class AutoValues {
     // Each node with local data needs a learner, and the number of nodes is not yet known.
     int stages = stages();
     String whole = isTable && !isLocal ? "4" : Keys.LEARNERS.example();
+    if (isAuto(SPLIT) && !isLocal && preview.hasFilesPerSite()) {
+      decide(SPLIT, "sites");
+    }
+    if (isAuto(LEARNERS) && !isLocal && Partitioners.isBySite(config.getString(SPLIT))) {
+      preview.sites().ifPresent(sites -> decide(LEARNERS, sites.toString()));
+    }
     decide(LEARNERS, stages > 1 ? Integer.toString(2 * stages) : whole);
     decide(SPLIT, isTable || stages > 1 ? "iid" : Keys.SPLIT.example());
   }
@@ -93,6 +103,9 @@ final class AutoValues {
       decide(OPTIMIZER, hasMomentum ? "momentum" : "sgd");
     } else {
       decide(OPTIMIZER, isTable && isSharedByChance() ? "adam" : "sgd");
+    }
+    if (isAuto(OPTIMIZER) && !isOfSgd && isAuto(DECAY) && !isLocal) {
+      preview.weightDecay(config.getString(OPTIMIZER)).ifPresent(decay -> decide(DECAY, decay));
     }
     switch (config.getString(OPTIMIZER)) {
       case "adam" -> decideSteps("0.01", "0.9", hasOwnRegularization() ? "0" : "0.1");
@@ -124,7 +137,7 @@ final class AutoValues {
   }
 
   private void decide(String key, String value) {
-    if (isAuto(key)) {
+    if (isAuto(key) && config.getString(key).equals(Key.AUTO)) {
       config = config.withValue(key, ConfigValueFactory.fromAnyRef(value, ORIGIN));
     }
   }

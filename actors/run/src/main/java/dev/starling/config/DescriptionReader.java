@@ -113,6 +113,16 @@ final class DescriptionReader {
 
   private RunDescription.Data data() {
     boolean isLocal = settings.get(Keys.PLACEMENT).equals("local");
+    if (isLocal && Partitioners.isBySite(settings.get(Keys.SPLIT))) {
+      throw settings.refused(
+          Keys.SPLIT.name(),
+          "needs data that every node reads; with data.placement = local, each node is a site already");
+    }
+    if (isLocal && !settings.get(Keys.HOLDOUT_BY).isEmpty()) {
+      throw settings.refused(
+          Keys.HOLDOUT_BY.name(),
+          "has no effect with data.placement = local, where all rows of data.source are held out");
+    }
     return new RunDescription.Data(
         TableKeys.source(settings),
         settings.get(Keys.SPLIT),

@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Keys;
 import java.util.LinkedHashMap;
@@ -17,7 +18,16 @@ final class TableKeys {
 
   /** Keys that are also source options of the same name. */
   private static final List<String> KEYS =
-      List.of("target", "without", "task", "header", "encoding", "missing", "validation", "test");
+      List.of(
+          "target",
+          "without",
+          "task",
+          "header",
+          "encoding",
+          "missing",
+          "validation",
+          "test",
+          "holdout-by");
 
   /** Default values, which are omitted from the options. */
   private static final List<String> SILENT = List.of("auto", "fill");
@@ -32,6 +42,7 @@ final class TableKeys {
       String value = settings.text(SECTION + key);
       options.put(key, SILENT.contains(value) ? "" : value);
     }
+    options.put("by", Partitioners.siteColumn(settings.text(Keys.SPLIT.name())));
     int reading = settings.get(Keys.READING);
     if (reading != ReadingVersion.LATEST.number() && DataSources.isTable(source)) {
       options.put(ReadingVersion.OPTION, Integer.toString(reading));

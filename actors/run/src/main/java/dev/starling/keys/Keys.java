@@ -38,7 +38,7 @@ public final class Keys {
                   + " sample.")
           .auto(
               "16",
-              "4 for a table that all nodes read, else 16; with run.stages, two replicas of"
+              "one per site; without sites 4 for a table that all nodes read, else 16; with run.stages, two replicas of"
                   + " the model");
 
   public static final Key<Long> SEED =
@@ -134,7 +134,7 @@ public final class Keys {
   public static final Key<String> SOURCE =
       text("data.source", "fashion-mini")
           .help(
-              "The data set: a CSV or LIBSVM FILE or a DIR of IDX files, detected by content"
+              "The data set: a CSV or LIBSVM FILE, a folder or quoted glob with a table per site, LEAF's JSON, or a DIR of IDX files, detected by content"
                   + " (csv:FILE, libsvm:FILE or idx:DIR force the format); or fashion-mini, digits,"
                   + " fashion-mnist, synthetic:linear, synthetic:sine or synthetic:two-means.");
 
@@ -184,6 +184,12 @@ public final class Keys {
               "Test set of a table: a file with the same columns; held out from the data if"
                   + " not set.");
 
+  public static final Key<String> HOLDOUT_BY =
+      text("data.holdout-by", "")
+          .help(
+              "Column of a table, such as a person, whose rows stay together in the training, validation or test set. For a column of dates, or with time:COLUMN, the latest rows are held out.",
+              "group:COLUMN treats dates as groups. Empty: rows are held out at random, stratified by class and site.");
+
   public static final Key<String> CLASS_WEIGHTS =
       choice("data.class-weights", "none", "none", "balanced")
           .help(
@@ -202,9 +208,11 @@ public final class Keys {
           .help(
               "Partitioning of the training set among the learners: iid, dirichlet:ALPHA"
                   + " (label skew), shards:K, sorted (by label), ranges (of the first feature),"
-                  + " quantity:ALPHA or copies:Q:SPLIT.",
+                  + " quantity:ALPHA or copies:Q:SPLIT; or one learner per site: by:COLUMN, or sites for a source with files per site.",
               "A small ALPHA leaves each learner few classes, which is harder.")
-          .auto("dirichlet:0.1", "iid for a table or with run.stages, else dirichlet:0.1");
+          .auto(
+              "dirichlet:0.1",
+              "sites for a source with files per site; iid for a table or with run.stages, else dirichlet:0.1");
 
   public static final Key<String> PLACEMENT =
       choice("data.placement", "shared", "shared", "local")
@@ -279,7 +287,9 @@ public final class Keys {
               "Weight decay: an L2 penalty for sgd and momentum, where 1e-4 is typical;"
                   + " decoupled, as in AdamW, for adam.",
               "Too large a value underfits.")
-          .auto("0", "0.1 for adam, else 0; always 0 for dl4j:FILE, which declares its own");
+          .auto(
+              "0",
+              "0.1 for adam, else 0; more for a small table if the optimizer is auto too; always 0 for dl4j:FILE, which declares its own");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)

@@ -56,7 +56,8 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
     NodeShare scaled = of(run, node, schema);
     DataSplit data = scaled.data;
     return new NodeShare(
-        new DataSplit(data.train(), data.validation(), data.test(), data.schema(), notes),
+        new DataSplit(
+            data.train(), data.validation(), data.test(), data.schema(), notes, data.sites()),
         scaled.partitions,
         scaled.meanSamples);
   }
@@ -73,7 +74,7 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
                     : DataSources.open(source, run.seed(), folder));
     Partitions partitions =
         RunInput.SPLIT.open(
-            run, () -> partitioner(run).partition(data.train(), run.learners(), run.seed()));
+            run, () -> partitioner(run).partition(data, run.learners(), run.seed()));
     return new NodeShare(data, partitions, partitions.meanSize());
   }
 

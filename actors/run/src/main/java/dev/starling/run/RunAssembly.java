@@ -61,7 +61,7 @@ public final class RunAssembly {
     this.share = share;
     this.from = from;
     data = share.data();
-    curvePart = firstOf(data.validation(), MAX_CURVE_SAMPLES);
+    curvePart = sampleOf(data.validation(), MAX_CURVE_SAMPLES);
     partitions = share.partitions();
     meanSamples = share.meanSamples();
     model = RunInput.MODEL.open(description, () -> Models.parse(description.model()));
@@ -176,7 +176,7 @@ public final class RunAssembly {
     return from.map(SavedModel::theta);
   }
 
-  /** Returns the first samples of the validation set, from which learning curves are computed. */
+  /** Returns a sample of the validation set, from which learning curves are computed. */
   public DataSet curvePart() {
     return curvePart;
   }
@@ -283,12 +283,13 @@ public final class RunAssembly {
     return LearnerPlan.of(description, meanSamples, id);
   }
 
-  private static DataSet firstOf(DataSet part, int most) {
+  private static DataSet sampleOf(DataSet part, int most) {
     if (part.size() <= most) {
       return part;
     }
     int[] rows = new int[most];
-    Arrays.setAll(rows, row -> row);
+    // Evenly spaced, because a table may be sorted by class or by site.
+    Arrays.setAll(rows, row -> (int) ((long) row * part.size() / most));
     return part.subset(rows);
   }
 

@@ -229,6 +229,7 @@ class RunConfigTest {
               missing = "fill"
               validation = ""
               test = ""
+              holdout-by = ""
               class-weights = "none"
               reading = 3
               split = "dirichlet:0.1"

@@ -18,23 +18,40 @@ final class PartitionTable {
   private static final int CLASSES_MAX = 12;
   private static final int NAME_COLUMNS_MAX = 24;
   private static final int COUNT_COLUMNS = 5;
+  private static final String SITE = "site";
   private static final String HEADER = "learner samples";
 
   private final DataSet train;
   private final Partitions partitions;
   private final Target target;
   private final int[] widths;
+
+  /** Width of the column of site names; 0 without sites. */
+  private final int siteColumns;
+
   private final StringBuilder text = new StringBuilder();
 
   PartitionTable(DataSet train, Partitions partitions, Target target, int columns) {
     this.train = train;
     this.partitions = partitions;
     this.target = target;
-    widths = widths(columns);
+    siteColumns =
+        partitions.siteNames().stream()
+            .limit(LEARNERS_MAX)
+            .mapToInt(
+                name ->
+                    Math.max(SITE.length(), TextCell.width(TextCell.cut(name, NAME_COLUMNS_MAX))))
+            .max()
+            .orElse(0);
+    widths = widths(siteColumns == 0 ? columns : columns - siteColumns - 1);
     addHeader();
     int shown = Math.min(LEARNERS_MAX, partitions.learners());
     for (int learner = 0; learner < shown; learner++) {
-      add("\n%7d %7d", learner, partitions.size(learner));
+      text.append('\n');
+      if (siteColumns > 0) {
+        text.append(TextCell.left(partitions.siteNames().get(learner), siteColumns)).append(' ');
+      }
+      add("%7d %7d", learner, partitions.size(learner));
       addContent(learner);
     }
     if (shown < partitions.learners()) {
@@ -64,6 +81,9 @@ final class PartitionTable {
   }
 
   private void addHeader() {
+    if (siteColumns > 0) {
+      text.append(TextCell.left(SITE, siteColumns)).append(' ');
+    }
     add(HEADER);
     if (train.classes() == 0) {
       add(" %10s %10s %10s", "min", "mean", "max");

@@ -2,6 +2,8 @@ package dev.starling.data.partition;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.Sites;
 import dev.starling.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,36 @@ public final class Partitioner {
     this.spec = spec;
     this.strategy = strategy;
     this.copies = copies;
+  }
+
+  /** Returns the partitioner that gives each site's samples to one learner. */
+  static Partitioner bySite(String spec) {
+    return new Partitioner(
+        spec,
+        (train, learners, random) -> {
+          throw new DataException(
+              "split '%s' needs data with sites: a table with by:COLUMN, a folder or glob of tables, or LEAF's JSON"
+                  .formatted(spec));
+        });
+  }
+
+  /**
+   * Partitions the training set of {@code data}, by its sites if the split asks for that.
+   *
+   * @throws DataException if there are more learners than samples, or not one learner per site
+   */
+  public Partitions partition(DataSplit data, int learners, long seed) {
+    Sites sites = data.sites();
+    if (!Partitioners.isBySite(spec) || sites.names().isEmpty()) {
+      return partition(data.train(), learners, seed);
+    }
+    if (learners != sites.names().size()) {
+      throw new DataException(
+          "split '%s' makes one learner for each of %d sites, but run.learners is %d; remove --learners, or choose another --split"
+              .formatted(spec, sites.names().size(), learners));
+    }
+    int[][] rows = IntStream.range(0, learners).mapToObj(sites::trainRows).toArray(int[][]::new);
+    return new Partitions(data.train(), 0, rows, sites.names());
   }
 
   /**

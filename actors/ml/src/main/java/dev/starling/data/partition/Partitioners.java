@@ -15,6 +15,8 @@ import java.util.List;
  *                   similar inputs
  * quantity:ALPHA    Dirichlet sizes, random samples: quantity skew
  * copies:Q:SPLIT    SPLIT, and each learner also gets the partitions of the next Q − 1 learners
+ * by:COLUMN         one learner per value of a column, the natural partition
+ * sites             one learner per file, subfolder or LEAF user of the data source
  * </pre>
  */
 public final class Partitioners {
@@ -26,9 +28,12 @@ public final class Partitioners {
           "sorted",
           "ranges",
           "quantity:ALPHA",
-          "copies:Q:SPLIT");
+          "copies:Q:SPLIT",
+          "by:COLUMN",
+          "sites");
   private static final List<String> KINDS =
-      List.of("iid", "dirichlet", "shards", "sorted", "ranges", "quantity", "copies");
+      List.of(
+          "iid", "dirichlet", "shards", "sorted", "ranges", "quantity", "copies", "by", "sites");
 
   private Partitioners() {}
 
@@ -54,6 +59,14 @@ public final class Partitioners {
       case "quantity" -> new Partitioner(spec, new QuantitySkewPartitioner(alpha(spec, argument)));
       case "shards" -> new Partitioner(spec, ShardPartitioner.shuffled(shards(spec, argument)));
       case "copies" -> copies(spec, argument);
+      case "sites" -> Partitioner.bySite(bare(spec, argument));
+      case "by" -> {
+        if (argument.isBlank()) {
+          throw new IllegalArgumentException(
+              "split '" + spec + "' needs a column after the colon, such as by:hospital");
+        }
+        yield Partitioner.bySite(spec);
+      }
       default ->
           throw new IllegalArgumentException(
               "unknown split '"
@@ -65,11 +78,21 @@ public final class Partitioners {
     };
   }
 
+  /** Returns whether {@code spec} makes one learner per site. */
+  public static boolean isBySite(String spec) {
+    return spec.equals("sites") || !siteColumn(spec).isEmpty();
+  }
+
+  /** Returns the column of {@code by:COLUMN}; "" for any other split. */
+  public static String siteColumn(String spec) {
+    return spec.startsWith("by:") ? spec.substring("by:".length()).strip() : "";
+  }
+
   private static Partitioner copies(String spec, String argument) {
     int colon = argument.indexOf(':');
     try {
       int copies = colon < 0 ? 0 : Integer.parseInt(argument.substring(0, colon));
-      if (copies >= 1) {
+      if (copies >= 1 && !isBySite(argument.substring(colon + 1))) {
         return parse(argument.substring(colon + 1)).copied(spec, copies);
       }
     } catch (NumberFormatException e) {

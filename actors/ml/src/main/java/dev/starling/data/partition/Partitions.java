@@ -4,6 +4,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.Fnv;
 import dev.starling.data.Target;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The assignment of training rows to learners. Never modified after construction; any number of
@@ -15,6 +16,7 @@ public final class Partitions {
   private final DataSet train;
   private final int first;
   private final int[][] rows;
+  private final List<String> siteNames;
 
   /**
    * Takes ownership of {@code rows}: row indices into {@code train} per learner, at least one each.
@@ -22,6 +24,11 @@ public final class Partitions {
    * @param first index of the learner that owns {@code rows[0]}
    */
   Partitions(DataSet train, int first, int[][] rows) {
+    this(train, first, rows, List.of());
+  }
+
+  Partitions(DataSet train, int first, int[][] rows, List<String> siteNames) {
+    this.siteNames = siteNames;
     this.train = train;
     this.first = first;
     this.rows = rows;
@@ -30,6 +37,11 @@ public final class Partitions {
   /** Returns an empty assignment, for a node that holds no learner's data. */
   public static Partitions none(DataSet like) {
     return new Partitions(like, 0, new int[0][]);
+  }
+
+  /** Returns the name of each learner's site; empty unless the partitions are sites. */
+  public List<String> siteNames() {
+    return siteNames;
   }
 
   /** Returns the number of learners with a partition here. */

@@ -13,8 +13,8 @@ import java.util.Arrays;
  * set gets at least one sample.
  */
 public final class HoldOut {
-  private static final double VALIDATION_SHARE = 0.1;
-  private static final double TEST_SHARE = 0.2;
+  static final double VALIDATION_SHARE = 0.1;
+  static final double TEST_SHARE = 0.2;
   private static final double EVALUATION_VALIDATION_SHARE = 1.0 / 3;
 
   private HoldOut() {}
@@ -118,7 +118,7 @@ public final class HoldOut {
     return rows;
   }
 
-  private static int share(int size, double share) {
+  static int share(int size, double share) {
     return (int) Math.max(1, Math.round(size * share));
   }
 

@@ -2,6 +2,7 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import java.util.List;
 
 /** A file of samples that can be read in multiple passes. */
 public interface SampleFile {
@@ -20,6 +21,29 @@ public interface SampleFile {
    * @throws DataException if a cell is invalid
    */
   void forEach(Sink sink);
+
+  /** Returns each sample's target, in file order. */
+  default double[] targets() {
+    double[] targets = new double[size()];
+    int[] row = {0};
+    forEach((features, target) -> targets[row[0]++] = target);
+    return targets;
+  }
+
+  /** Returns whether {@link #cells} knows a column. */
+  default boolean hasColumn(String column) {
+    return false;
+  }
+
+  /**
+   * Returns each sample's text in a column, which need not be a feature, in file order.
+   *
+   * @param column a name, or a number from 1
+   * @throws DataException if there is no such column, or it is the target
+   */
+  default List<String> cells(String column) {
+    throw new DataException(name() + " has no column '" + column + "'; only tables have columns");
+  }
 
   /** Receives samples one at a time. */
   interface Sink {

@@ -60,21 +60,23 @@ public final class SampleReader {
    * @param notes preprocessing notes collected so far
    */
   public static DataSplit split(SampleFile file, long seed, boolean isScaled, List<String> notes) {
-    return split(file, seed, isScaled, null, null, notes);
+    return split(file, HoldOut.parts(file.name(), file.size(), seed), isScaled, null, null, notes);
   }
 
   /**
-   * Splits the samples when the validation or test set may come from a separate file. A set given
-   * as null is held out from {@code file}; the remaining samples form the training set.
+   * Splits the samples when the validation or test set may come from a separate file.
+   *
+   * @param partOf the set of each sample; see {@link StratifiedHoldOut}
+   * @param validation null if the set is part of {@code file}; likewise {@code test}
    */
   public static DataSplit split(
       SampleFile file,
-      long seed,
+      byte[] partOf,
       boolean isScaled,
       OtherPart validation,
       OtherPart test,
       List<String> notes) {
-    byte[] partOf = HoldOut.parts(file.name(), file.size(), seed, validation == null, test == null);
+
     SampleReader reader = new SampleReader(file, partOf, 3, 0, isScaled);
     return reader.parts(reader.read(reader.measured()), validation, test, notes);
   }
@@ -112,8 +114,8 @@ public final class SampleReader {
    * Splits the samples as {@link #split} does, but encodes them with the existing {@code schema}.
    */
   public static DataSplit splitLike(
-      SampleFile file, long seed, DataSchema schema, OtherPart validation, OtherPart test) {
-    byte[] partOf = HoldOut.parts(file.name(), file.size(), seed, validation == null, test == null);
+      SampleFile file, byte[] partOf, DataSchema schema, OtherPart validation, OtherPart test) {
+
     return like(file, partOf, 3, schema).parts(schema, validation, test, List.of());
   }
 

@@ -27,6 +27,7 @@ import java.util.Set;
  * digits                1,797 images of 8×8 in 10 classes, embedded
  * fashion-mnist         70,000 images of 28×28 in 10 classes, from an installed copy
  * my.csv, data/my.txt   a table or a LIBSVM file, gzipped or not, detected from its content
+ * DIR, GLOB, leaf.json  one table per site; see SiteFiles
  * DIR, idx:DIR          ?classes=K; the four files of the MNIST family, gzipped or not
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
@@ -142,7 +143,29 @@ public final class DataSources {
     SourceSpec source = SourceSpec.parse(spec);
     return source.kind().equals("csv")
         || source.kind().equals("libsvm")
-        || (!isNamed(source) && !Files.isDirectory(source.place()));
+        || (!isNamed(source)
+            && (!Files.isDirectory(source.place()) || SiteFiles.isOfSites(source.place())));
+  }
+
+  /** Returns whether {@code spec} is a folder or glob of tables, or LEAF's JSON. */
+  public static boolean hasFilesPerSite(String spec) {
+    SourceSpec source = SourceSpec.parse(spec);
+    return source.kind().equals("csv")
+        ? SiteFiles.isOfSites(source.path())
+        : !isNamed(source) && SiteFiles.isOfSites(source.place());
+  }
+
+  /**
+   * Returns whether {@code spec} is a delimited table of at most {@code bytes} on disk.
+   *
+   * @throws DataException if the file is unreadable
+   */
+  public static boolean isSmallTable(String spec, long bytes) {
+    SourceSpec source = SourceSpec.parse(spec);
+    Path file = source.kind().equals("csv") ? source.path() : source.place();
+    return Files.isRegularFile(file)
+        && file.toFile().length() <= bytes
+        && located(source, null).kind().equals("csv");
   }
 
   /**
@@ -208,6 +231,10 @@ public final class DataSources {
       return FILES.contains(source.kind()) && folder != null ? source.in(folder) : source;
     }
     SourceSpec file = source.asFile(folder);
+    Path place = file == null ? source.place() : file.path();
+    if (SiteFiles.isOfSites(place)) {
+      return new SourceSpec(source.text(), "csv", place.toString(), source.options());
+    }
     if (file == null) {
       throw unknown(source);
     }

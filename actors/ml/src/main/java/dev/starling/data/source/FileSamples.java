@@ -8,6 +8,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
+import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LibsvmSamples;
 import dev.starling.data.table.TableFile;
 import dev.starling.data.text.TextFile;
@@ -29,24 +30,12 @@ final class FileSamples {
 
   /** Reads a file and splits it, by default with 70 % for training. */
   static DataSplit split(SourceSpec source, boolean isTable, long seed) {
-    List<String> notes = new ArrayList<>();
-    SampleFile file = open(source, isTable, notes);
-    if (isFirstReading(source)) {
-      return Scaling.apply(source, SampleReader.split(file, seed, false, notes));
+    if (!isFirstReading(source)) {
+      return FileSplit.read(source, isTable, seed, null);
     }
-    return SampleReader.split(
-        file,
-        seed,
-        isScaled(source),
-        other(source, isTable, "validation"),
-        other(source, isTable, "test"),
-        notes);
-  }
-
-  /** Returns the validation or test file that an option of {@code source} names, or null. */
-  private static SampleReader.OtherPart other(SourceSpec source, boolean isTable, String part) {
-    SourceSpec beside = source.beside(part);
-    return beside == null ? null : schema -> like(beside, isTable, schema);
+    List<String> notes = new ArrayList<>();
+    return Scaling.apply(
+        source, SampleReader.split(open(source, isTable, notes), seed, false, notes));
   }
 
   /** Reads an evaluation-only file. The result's training set is the same as its validation set. */
@@ -66,12 +55,7 @@ final class FileSamples {
 
   /** Reads a file with an existing {@code schema} and splits it as {@link #split} does. */
   static DataSplit like(SourceSpec source, boolean isTable, DataSchema schema, long seed) {
-    return SampleReader.splitLike(
-        file(source, isTable, schema),
-        seed,
-        schema,
-        other(source, isTable, "validation"),
-        other(source, isTable, "test"));
+    return FileSplit.read(source, isTable, seed, schema);
   }
 
   /** Reads a file with an existing {@code schema} and splits it as {@link #evaluationSets} does. */
@@ -80,13 +64,17 @@ final class FileSamples {
     return SampleReader.evaluationSetsLike(file(source, isTable, schema), seed, schema);
   }
 
-  private static SampleFile file(SourceSpec source, boolean isTable, DataSchema schema) {
+  static SampleFile file(SourceSpec source, boolean isTable, DataSchema schema) {
     requireKnownOptions(source, isTable);
+    if (isTable && SiteFiles.isOfSites(source.path())) {
+      JoinedTable joined = SiteFiles.join(source);
+      return TableFile.like(joined.text(), joined.options(), schema);
+    }
     TextFile text = text(source.path(), source);
     return isTable ? TableFile.like(text, source, schema) : LibsvmSamples.like(text, schema);
   }
 
-  private static SampleFile open(SourceSpec source, boolean isTable, List<String> notes) {
+  static SampleFile open(SourceSpec source, boolean isTable, List<String> notes) {
     requireKnownOptions(source, isTable);
     isScaled(source);
     TextFile text = text(source.path(), source);
@@ -97,12 +85,12 @@ final class FileSamples {
     return LibsvmSamples.of(text, source);
   }
 
-  private static TextFile text(Path file, SourceSpec source) {
+  static TextFile text(Path file, SourceSpec source) {
     FileKind.requireText(file);
     return TextFile.of(file, Optional.ofNullable(source.options().get("encoding")).orElse(""));
   }
 
-  private static void requireKnownOptions(SourceSpec source, boolean isTable) {
+  static void requireKnownOptions(SourceSpec source, boolean isTable) {
     Set<String> known = new TreeSet<>(isTable ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
     known.add(Scaling.OPTION);
     known.add(ReadingVersion.OPTION);
@@ -113,7 +101,7 @@ final class FileSamples {
     return ReadingVersion.of(source) == ReadingVersion.V1;
   }
 
-  private static boolean isScaled(SourceSpec source) {
+  static boolean isScaled(SourceSpec source) {
     return Scaling.isEnabled(source, true);
   }
 }

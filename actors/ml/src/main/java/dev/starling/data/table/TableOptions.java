@@ -31,6 +31,8 @@ public record TableOptions(
               "target",
               "without",
               "keep",
+              "by",
+              "holdout-by",
               "header",
               "decimal",
               "missing",

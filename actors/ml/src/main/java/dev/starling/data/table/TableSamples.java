@@ -10,8 +10,12 @@ import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The samples of a delimited table. Rows without a target are skipped, and optionally rows with any
@@ -94,7 +98,48 @@ final class TableSamples implements SampleFile {
     forEach(sink, true);
   }
 
+  @Override
+  public double[] targets() {
+    double[] targets = new double[size];
+    int[] row = {0};
+    forEach((ignored, target) -> targets[row[0]++] = target, false);
+    return targets;
+  }
+
+  @Override
+  public boolean hasColumn(String column) {
+    return !column.isEmpty()
+        && IntStream.range(0, format.columns())
+            .anyMatch(
+                each ->
+                    column.equals(format.nameOf(each))
+                        || column.equals(Integer.toString(each + 1)));
+  }
+
+  @Override
+  public List<String> cells(String column) {
+    int index = format.columnOf(column, file.name());
+    if (index == targetColumn) {
+      throw new DataException(
+          "%s: %s is the target, so the rows cannot be split by it"
+              .formatted(file.name(), format.describe(index)));
+    }
+    List<String> cells = new ArrayList<>(size);
+    Map<String, String> distinct = new HashMap<>();
+    forEach(
+        (ignored, target) -> {},
+        false,
+        row ->
+            cells.add(
+                distinct.computeIfAbsent(index < row.size() ? row.cell(index) : "", cell -> cell)));
+    return cells;
+  }
+
   private void forEach(Sink sink, boolean isCoded) {
+    forEach(sink, isCoded, row -> {});
+  }
+
+  private void forEach(Sink sink, boolean isCoded, Consumer<Row> rowOfSample) {
     double[] coded = new double[features];
     TableSurvey.forEachRow(
         file,
@@ -108,6 +153,7 @@ final class TableSamples implements SampleFile {
           if (isCoded) {
             code(row, coded);
           }
+          rowOfSample.accept(row);
           sink.accept(coded, target);
         });
   }

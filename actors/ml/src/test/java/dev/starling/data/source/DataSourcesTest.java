@@ -106,10 +106,11 @@ class DataSourcesTest {
     assertThat(DataSources.open(sparse.toString(), SEED).train().features()).isEqualTo(3);
     assertThatThrownBy(() -> DataSources.open(workbook.toString(), SEED))
         .hasMessage(workbook + " is a workbook or an archive: export the sheet as CSV");
-    assertThatThrownBy(() -> DataSources.open("csv:" + folder, SEED))
-        .hasMessage(folder + " is a folder; expected a file");
-    assertThatThrownBy(() -> DataSources.open(folder.toString(), SEED))
-        .hasMessageStartingWith(folder + " lacks train-images-idx3-ubyte");
+    Path empty = Files.createDirectory(folder.resolve("empty"));
+    assertThatThrownBy(() -> DataSources.open("csv:" + empty, SEED))
+        .hasMessage(empty + " is a folder; expected a file");
+    assertThatThrownBy(() -> DataSources.open(empty.toString(), SEED))
+        .hasMessageStartingWith(empty + " lacks train-images-idx3-ubyte");
   }
 
   @Test

@@ -28,6 +28,7 @@ public enum TrainKeyOption {
   MISSING(Group.TRAINED, Keys.MISSING, "fill|drop|refuse"),
   VALIDATION(Group.TRAINED, Keys.VALIDATION, "FILE"),
   TEST(Group.TRAINED, Keys.TEST, "FILE"),
+  HOLDOUT_BY(Group.TRAINED, Keys.HOLDOUT_BY, "COLUMN"),
   CLASS_WEIGHTS(Group.TRAINED, Keys.CLASS_WEIGHTS, "balanced|none"),
   SPLIT(Group.TRAINED, Keys.SPLIT, "HOW", "--partition"),
   PLACEMENT(Group.TRAINED, Keys.PLACEMENT, "shared|local"),

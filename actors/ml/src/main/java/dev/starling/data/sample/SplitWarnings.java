@@ -1,0 +1,178 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.FeatureColumn;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Finds reasons why the scores on a split may mislead: a class that a set lacks, a column that
+ * identifies rows or persons, and a column that leaks the target. Stateless.
+ */
+public final class SplitWarnings {
+
+  private static final int MAX_LISTED = 5;
+
+  /** With fewer training samples, a column may match the target by chance. */
+  private static final int MIN_ROWS = 50;
+
+  private static final int MAX_ROWS = 2_000;
+  private static final int MAX_COLUMNS = 1_000;
+  private static final int MIN_GROUPS = 10;
+
+  /** A column leaks if it leaves at most this share of the errors of a constant prediction. */
+  private static final double LEAK_ERROR_SHARE = 0.01;
+
+  private static final Pattern IDENTIFIER =
+      Pattern.compile(
+          "(?i:(.*[ _.-])?(id|uuid|guid)|id[ _.-].*"
+              + "|(person|patient|subject|user|customer|participant)[ _.-]?(id|no|nr|number)?)"
+              + "|.*[a-z](Id|ID)");
+
+  private SplitWarnings() {}
+
+  /** Returns a line for each set that lacks a class. */
+  public static List<String> ofClasses(DataSplit data) {
+    List<String> warnings = new ArrayList<>();
+    List<String> names = data.schema().target().classes();
+    addMissing(data.train(), names, "training", "the model cannot learn them", warnings);
+    addMissing(data.validation(), names, "validation", "its scores say nothing of them", warnings);
+    addMissing(data.test(), names, "test", "its scores say nothing of them", warnings);
+    return warnings;
+  }
+
+  private static void addMissing(
+      DataSet set, List<String> names, String setName, String effect, List<String> warnings) {
+    if (names.isEmpty()) {
+      return;
+    }
+    BitSet present = new BitSet();
+    IntStream.range(0, set.size()).forEach(row -> present.set((int) set.target(row)));
+    List<String> missing =
+        IntStream.range(0, names.size())
+            .filter(label -> !present.get(label))
+            .mapToObj(label -> "'" + names.get(label) + "'")
+            .toList();
+    if (!missing.isEmpty()) {
+      warnings.add(
+          "warning: the %s set has no samples of class %s%s, so %s"
+              .formatted(
+                  setName,
+                  String.join(", ", missing.subList(0, Math.min(MAX_LISTED, missing.size()))),
+                  missing.size() > MAX_LISTED
+                      ? " and " + (missing.size() - MAX_LISTED) + " more"
+                      : "",
+                  effect));
+    }
+  }
+
+  /** Returns a line for each suspicious column of a table, from a sample of the training set. */
+  public static List<String> ofColumns(DataSplit data) {
+    DataSet train = data.train();
+    List<FeatureColumn> columns = data.schema().columns();
+    if (train.size() < MIN_ROWS || columns.size() > MAX_COLUMNS) {
+      return List.of();
+    }
+    int size = Math.min(train.size(), MAX_ROWS);
+    int[] rows =
+        IntStream.range(0, size).map(i -> (int) ((long) i * train.size() / size)).toArray();
+    double[] targets = Arrays.stream(rows).mapToDouble(train::target).toArray();
+    List<String> warnings = new ArrayList<>();
+    int first = 0;
+    for (FeatureColumn column : columns) {
+      double[] values = values(train, rows, first, column);
+      first += column.features();
+      if (leaks(values, targets, column.isCategorical(), train.classes())) {
+        warnings.add(
+            "warning: column '%s' alone predicts the target almost perfectly; if it is derived from the target, exclude it with --without"
+                .formatted(column.name()));
+      } else if (IDENTIFIER.matcher(column.name()).matches()) {
+        identifier(column.name(), values).ifPresent(warnings::add);
+      }
+    }
+    return warnings.subList(0, Math.min(MAX_LISTED, warnings.size()));
+  }
+
+  /** Returns a numeric column's first feature, or the index of a categorical column's category. */
+  private static double[] values(DataSet set, int[] rows, int first, FeatureColumn column) {
+    float[] features = set.featureArray();
+    double[] values = new double[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      int at = rows[i] * set.features() + first;
+      int largest = 0;
+      for (int feature = 1; feature < column.features(); feature++) {
+        largest = features[at + feature] > features[at + largest] ? feature : largest;
+      }
+      values[i] = column.isCategorical() ? (double) largest : features[at];
+    }
+    return values;
+  }
+
+  private static Optional<String> identifier(String name, double[] values) {
+    long distinct = Arrays.stream(values).distinct().count();
+    if (distinct < MIN_GROUPS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        distinct == values.length
+            ? "warning: column '%s' seems to identify rows; exclude it with --without"
+                .formatted(name)
+            : "warning: column '%s' seems to identify persons or groups, whose rows are in both the training and the test set; keep them apart with --holdout-by"
+                .formatted(name));
+  }
+
+  private static boolean leaks(double[] values, double[] targets, boolean isCategory, int classes) {
+    if (classes == 0) {
+      return !isCategory && 1 - squaredCorrelation(values, targets) <= LEAK_ERROR_SHARE;
+    }
+    Map<Double, Map<Double, Integer>> counts = new TreeMap<>();
+    Map<Double, Integer> totals = new HashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      counts
+          .computeIfAbsent(values[i], value -> new TreeMap<>())
+          .merge(targets[i], 1, Integer::sum);
+      totals.merge(targets[i], 1, Integer::sum);
+    }
+    // Predict each value's majority class. Numbers must form one interval per class, and a category
+    // that occurs once proves nothing.
+    int errors = 0;
+    int intervals = 0;
+    double previous = -1;
+    for (Map<Double, Integer> ofValue : counts.values()) {
+      Map.Entry<Double, Integer> majority =
+          Collections.max(ofValue.entrySet(), Map.Entry.comparingByValue());
+      int samples = ofValue.values().stream().mapToInt(count -> count).sum();
+      errors += isCategory && samples == 1 ? 1 : samples - majority.getValue();
+      intervals += majority.getKey() == previous ? 0 : 1;
+      previous = majority.getKey();
+    }
+    errors += isCategory ? 0 : Math.max(0, intervals - totals.size());
+    int constantErrors = values.length - Collections.max(totals.values());
+    return constantErrors >= MIN_GROUPS && errors <= LEAK_ERROR_SHARE * constantErrors;
+  }
+
+  /** Returns Pearson's r²; NaN if either side is constant. */
+  private static double squaredCorrelation(double[] x, double[] y) {
+    double meanX = Arrays.stream(x).average().orElseThrow();
+    double meanY = Arrays.stream(y).average().orElseThrow();
+    double xy = 0;
+    double xx = 0;
+    double yy = 0;
+    for (int i = 0; i < x.length; i++) {
+      xy += (x[i] - meanX) * (y[i] - meanY);
+      xx += (x[i] - meanX) * (x[i] - meanX);
+      yy += (y[i] - meanY) * (y[i] - meanY);
+    }
+    return xy * xy / (xx * yy);
+  }
+}

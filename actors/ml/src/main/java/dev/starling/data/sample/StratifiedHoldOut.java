@@ -1,0 +1,167 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataException;
+import dev.starling.random.RandomStream;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Hold-out sets that respect the structure of the data: stratified by site and class, grouped, or
+ * ordered by time. They correspond to scikit-learn's {@code train_test_split(stratify=…)}, {@code
+ * GroupShuffleSplit} and {@code TimeSeriesSplit}, with the shares of {@link HoldOut}. Each method
+ * returns the set of each sample: {@link #TRAIN}, {@link #VALIDATION} or {@link #TEST}.
+ *
+ * @param name names the data in errors
+ * @param validates false if the validation set comes from elsewhere
+ * @param tests false if the test set comes from elsewhere
+ */
+public record StratifiedHoldOut(String name, long seed, boolean validates, boolean tests) {
+
+  public static final byte TRAIN = 0;
+  public static final byte VALIDATION = 1;
+  public static final byte TEST = 2;
+
+  /** Returns a random split without strata, as versions 1 and 2 of the reading have. */
+  public byte[] random(int size) {
+    return HoldOut.parts(name, size, seed, validates, tests);
+  }
+
+  /**
+   * Holds out the same share of each site, and of each class within a site, by systematic sampling.
+   * Every site and every class keeps a training sample. Data too small for that are split at
+   * random.
+   *
+   * @param sites an id of each sample's site; all equal without sites
+   * @param classes each sample's class; all equal for regression
+   */
+  public byte[] stratified(int[] sites, int[] classes) {
+    int size = sites.length;
+    RandomStream random = RandomStream.named(seed, "split", 0);
+    int[] shuffled = IntStream.range(0, size).toArray();
+    random.shuffle(shuffled);
+    List<Integer> order =
+        Arrays.stream(shuffled)
+            .boxed()
+            .sorted(
+                Comparator.<Integer>comparingInt(row -> sites[row])
+                    .thenComparingInt(row -> classes[row]))
+            .toList();
+    BitSet kept = new BitSet();
+    keepOneOfEach(sites, shuffled, kept);
+    keepOneOfEach(classes, shuffled, kept);
+    byte[] parts = new byte[size];
+    boolean isComplete =
+        !tests || take(order, HoldOut.share(size, HoldOut.TEST_SHARE), kept, random, parts, TEST);
+    List<Integer> rest = order.stream().filter(row -> parts[row] == TRAIN).toList();
+    int validation = HoldOut.share(size, HoldOut.VALIDATION_SHARE);
+    isComplete &= !validates || take(rest, validation, kept, random, parts, VALIDATION);
+    return isComplete ? parts : random(size);
+  }
+
+  /** Reserves a sample of each id for training, unless the id has a reserved sample already. */
+  private static void keepOneOfEach(int[] ids, int[] shuffled, BitSet kept) {
+    Set<Integer> seen = new HashSet<>();
+    kept.stream().forEach(row -> seen.add(ids[row]));
+    for (int row : shuffled) {
+      if (seen.add(ids[row])) {
+        kept.set(row);
+      }
+    }
+  }
+
+  /**
+   * Marks {@code count} evenly spaced rows, from a random offset. The nearest free row stands in
+   * for a reserved one.
+   *
+   * @return whether any row was marked
+   */
+  private static boolean take(
+      List<Integer> rows, int count, BitSet kept, RandomStream random, byte[] parts, byte part) {
+    double offset = random.nextDouble();
+    int taken = 0;
+    for (int i = 0; i < rows.size(); i++) {
+      int due = (int) ((i + 1.0) * count / rows.size() + offset);
+      if (taken < due && !kept.get(rows.get(i))) {
+        parts[rows.get(i)] = part;
+        taken++;
+      }
+    }
+    for (int i = rows.size() - 1; i >= 0 && taken < count; i--) {
+      if (parts[rows.get(i)] == TRAIN && !kept.get(rows.get(i))) {
+        parts[rows.get(i)] = part;
+        taken++;
+      }
+    }
+    return taken > 0;
+  }
+
+  /**
+   * Holds out whole groups. The shares count groups, and a group is stratified by the site and the
+   * class of its first sample.
+   *
+   * @param groups each sample's group, numbered from 0 without gaps
+   * @param column names the groups in errors
+   */
+  public byte[] grouped(int[] groups, int[] sites, int[] classes, String column) {
+    int count = Arrays.stream(groups).max().orElse(-1) + 1;
+    requireValues(count, column);
+    int[] siteOfGroup = new int[count];
+    int[] classOfGroup = new int[count];
+    for (int row = groups.length - 1; row >= 0; row--) {
+      siteOfGroup[groups[row]] = sites[row];
+      classOfGroup[groups[row]] = classes[row];
+    }
+    // If the groups are the sites, whole sites are held out, and cannot also be strata.
+    boolean areSites = Arrays.stream(siteOfGroup).distinct().count() == count;
+    byte[] ofGroup = stratified(areSites ? new int[count] : siteOfGroup, classOfGroup);
+    byte[] parts = new byte[groups.length];
+    for (int row = 0; row < parts.length; row++) {
+      parts[row] = ofGroup[groups[row]];
+    }
+    return parts;
+  }
+
+  /**
+   * Tests on the latest samples, and validates on those before them. Samples of equal time stay in
+   * one set.
+   *
+   * @param column names the times in errors
+   */
+  public byte[] latest(double[] times, String column) {
+    double[] sorted = Arrays.stream(times).sorted().toArray();
+    double[] distinct = Arrays.stream(sorted).distinct().toArray();
+    requireValues(distinct.length, column);
+    int size = times.length;
+    int testStart = size - (tests ? HoldOut.share(size, HoldOut.TEST_SHARE) : 0);
+    int validationStart = testStart - HoldOut.share(size, HoldOut.VALIDATION_SHARE);
+    int firstTest =
+        tests
+            ? Math.max(validates ? 2 : 1, Arrays.binarySearch(distinct, sorted[testStart]))
+            : distinct.length;
+    int firstValidation =
+        validates
+            ? Math.max(
+                1, Math.min(firstTest - 1, Arrays.binarySearch(distinct, sorted[validationStart])))
+            : firstTest;
+    byte[] parts = new byte[size];
+    for (int row = 0; row < size; row++) {
+      int rank = Arrays.binarySearch(distinct, times[row]);
+      parts[row] = rank >= firstTest ? TEST : rank >= firstValidation ? VALIDATION : TRAIN;
+    }
+    return parts;
+  }
+
+  private void requireValues(int count, String column) {
+    int needed = 1 + (validates ? 1 : 0) + (tests ? 1 : 0);
+    if (count < needed) {
+      throw new DataException(
+          "%s: --holdout-by needs at least %d different values in column '%s', one for each set, but there are %d"
+              .formatted(name, needed, column, count));
+    }
+  }
+}

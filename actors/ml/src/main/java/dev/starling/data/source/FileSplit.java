@@ -1,0 +1,242 @@
+package dev.starling.data.source;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSplit;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.Sites;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.SampleReader;
+import dev.starling.data.sample.SplitWarnings;
+import dev.starling.data.sample.StratifiedHoldOut;
+import dev.starling.data.table.JoinedTable;
+import dev.starling.data.table.TableFile;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Reads a file, or the files of several sites, into training, validation and test sets. Decides
+ * which rows are held out, and records the site of each row. Used once, by one thread.
+ */
+final class FileSplit {
+
+  /** The source option that names the column of sites. */
+  static final String BY = "by";
+
+  /** The source option that names the column by which rows are held out. */
+  static final String HOLDOUT_BY = "holdout-by";
+
+  private final SourceSpec source;
+  private final boolean isTable;
+  private final long seed;
+
+  /** The preprocessing to apply; null to fit one. */
+  private final DataSchema known;
+
+  /** Null unless the source has files per site. */
+  private final JoinedTable joined;
+
+  private final List<String> notes = new ArrayList<>();
+  private SampleFile file;
+  private List<String> testSites = List.of();
+
+  private FileSplit(SourceSpec source, boolean isTable, long seed, DataSchema known) {
+    this.source = source;
+    this.isTable = isTable;
+    this.seed = seed;
+    this.known = known;
+    FileSamples.requireKnownOptions(source, isTable);
+    joined = isTable && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
+  }
+
+  /**
+   * Reads and splits {@code source}.
+   *
+   * @param known the preprocessing to apply; null to fit one on the training set
+   */
+  static DataSplit read(SourceSpec source, boolean isTable, long seed, DataSchema known) {
+    FileSplit split = new FileSplit(source, isTable, seed, known);
+    try {
+      return split.read();
+    } catch (DataException error) {
+      boolean isOfJoined =
+          split.joined != null && error.getMessage().startsWith(source.path() + ":");
+      throw isOfJoined
+          ? new DataException(split.joined.withOwnRows(error.getMessage()), error)
+          : error;
+    }
+  }
+
+  private DataSplit read() {
+    HoldOutColumn heldBy = HoldOutColumn.parse(option(HOLDOUT_BY));
+    open(heldBy.name());
+    Optional<double[]> times =
+        heldBy.name().isEmpty()
+            ? Optional.empty()
+            : heldBy.times(file.name(), file.cells(heldBy.name()));
+    if (times.isPresent()) {
+      // Unlike the id of a group, a time is a useful feature of unseen rows.
+      open("");
+    }
+    List<String> sites =
+        siteColumn().isEmpty() ? List.of() : filledCells(siteColumn(), "--split by");
+    byte[] parts = parts(sites, heldBy, times);
+    SampleReader.OtherPart validation = other("validation");
+    SampleReader.OtherPart test = other("test");
+    testSites = select(sites, parts, StratifiedHoldOut.TEST);
+    DataSplit data =
+        known == null
+            ? SampleReader.split(file, parts, FileSamples.isScaled(source), validation, test, notes)
+            : SampleReader.splitLike(file, parts, known, validation, test);
+    return annotated(data, Sites.of(select(sites, parts, StratifiedHoldOut.TRAIN), testSites));
+  }
+
+  private String option(String name) {
+    return source.options().getOrDefault(name, "");
+  }
+
+  /** Returns the column of sites; "" if there is none. */
+  private String siteColumn() {
+    return option(BY).isEmpty() && joined != null ? joined.siteColumn() : option(BY);
+  }
+
+  /** Opens the samples, without the column of sites and {@code excluded} among the features. */
+  private void open(String excluded) {
+    notes.clear();
+    SourceSpec spec =
+        (joined == null ? source : joined.options()).excluding(option(BY)).excluding(excluded);
+    if (joined != null) {
+      file =
+          known == null
+              ? TableFile.open(joined.text(), spec, notes)
+              : TableFile.like(joined.text(), spec, known);
+      notes.replaceAll(joined::withOwnRows);
+    } else {
+      file =
+          known == null
+              ? FileSamples.open(spec, isTable, notes)
+              : FileSamples.file(spec, isTable, known);
+    }
+  }
+
+  private List<String> filledCells(String column, String purpose) {
+    List<String> cells = file.cells(column);
+    long empty = cells.stream().filter(String::isEmpty).count();
+    if (empty > 0) {
+      throw new DataException(
+          "%s: column '%s' is empty in %,d of %,d rows, but %s needs a value in each"
+              .formatted(file.name(), column, empty, cells.size(), purpose));
+    }
+    return cells;
+  }
+
+  /** Returns the set of each sample. Test rows that the sites' files supply stay test rows. */
+  private byte[] parts(List<String> sites, HoldOutColumn heldBy, Optional<double[]> times) {
+    List<String> sets = joined == null ? List.of() : file.cells(joined.setColumn());
+    int[] free =
+        IntStream.range(0, file.size())
+            .filter(row -> sets.isEmpty() || !sets.get(row).equals(JoinedTable.TEST))
+            .toArray();
+    boolean hasTestRows = free.length < file.size();
+    if (hasTestRows && !option("test").isEmpty()) {
+      throw new DataException(file.name() + " has test files of its own; remove --test");
+    }
+    StratifiedHoldOut holdOut =
+        new StratifiedHoldOut(
+            file.name(),
+            seed,
+            option("validation").isEmpty(),
+            option("test").isEmpty() && !hasTestRows);
+    byte[] ofFree;
+    if (times.isPresent()) {
+      double[] all = times.get();
+      ofFree =
+          holdOut.latest(Arrays.stream(free).mapToDouble(row -> all[row]).toArray(), heldBy.name());
+      notes.add("the latest rows by column '%s' are held out".formatted(heldBy.name()));
+    } else if (!heldBy.name().isEmpty()) {
+      int[] groups = ids(filledCells(heldBy.name(), "--holdout-by"), free);
+      ofFree = holdOut.grouped(groups, ids(sites, free), classes(free), heldBy.name());
+      notes.add(
+          "rows with the same value in column '%s' are held out together; the column is not a feature"
+              .formatted(heldBy.name()));
+    } else if (isStratified() && !(sites.isEmpty() && file.schema().target().isNumber())) {
+      ofFree = holdOut.stratified(ids(sites, free), classes(free));
+    } else {
+      ofFree = holdOut.random(free.length);
+    }
+    byte[] parts = new byte[file.size()];
+    Arrays.fill(parts, StratifiedHoldOut.TEST);
+    for (int i = 0; i < free.length; i++) {
+      parts[free[i]] = ofFree[i];
+    }
+    return parts;
+  }
+
+  private boolean isStratified() {
+    return ReadingVersion.of(source).isAtLeast(ReadingVersion.V3);
+  }
+
+  /** Numbers the values of {@code rows} from 0 in order of appearance; all 0 without cells. */
+  private static int[] ids(List<String> cells, int[] rows) {
+    Map<String, Integer> ids = new HashMap<>();
+    return Arrays.stream(rows)
+        .map(row -> cells.isEmpty() ? 0 : ids.computeIfAbsent(cells.get(row), cell -> ids.size()))
+        .toArray();
+  }
+
+  private int[] classes(int[] rows) {
+    if (file.schema().target().isNumber()) {
+      return new int[rows.length];
+    }
+    double[] targets = file.targets();
+    return Arrays.stream(rows).map(row -> (int) targets[row]).toArray();
+  }
+
+  private static List<String> select(List<String> cells, byte[] parts, byte part) {
+    return IntStream.range(0, cells.size())
+        .filter(row -> parts[row] == part)
+        .mapToObj(cells::get)
+        .toList();
+  }
+
+  /** Returns the validation or test set that an option names, or null. */
+  private SampleReader.OtherPart other(String part) {
+    SourceSpec beside = source.beside(part);
+    if (beside == null) {
+      return null;
+    }
+    return schema -> {
+      FileSplit other = new FileSplit(beside, isTable, seed, schema);
+      other.open("");
+      if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
+        testSites = other.file.cells(other.siteColumn());
+      }
+      return SampleReader.all(other.file, schema);
+    };
+  }
+
+  /** Adds the sites, and warnings about the split. */
+  private DataSplit annotated(DataSplit data, Sites sites) {
+    List<String> all = new ArrayList<>(data.notes());
+    Set<String> trained = new HashSet<>(sites.names());
+    long untrained = testSites.stream().distinct().filter(site -> !trained.contains(site)).count();
+    if (!trained.isEmpty() && testSites.isEmpty()) {
+      all.add("the test set does not name its sites, so there are no scores per site");
+    } else if (!trained.isEmpty() && untrained > 0) {
+      all.add("sites with test rows only, which get no learner: %,d".formatted(untrained));
+    }
+    if (known == null && isStratified()) {
+      all.addAll(SplitWarnings.ofClasses(data));
+      all.addAll(isTable ? SplitWarnings.ofColumns(data) : List.of());
+    }
+    return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, sites);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.starling.data.source;
+
+import dev.starling.data.DataException;
+import dev.starling.data.text.NumberText;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The value of {@code --holdout-by}: {@code COLUMN}, {@code time:COLUMN} or {@code group:COLUMN}.
+ * Without a prefix, a column of dates or timestamps is a time, and any other column a group.
+ */
+record HoldOutColumn(String name, Kind kind) {
+
+  enum Kind {
+    AUTO,
+    TIME,
+    GROUP
+  }
+
+  static HoldOutColumn parse(String text) {
+    for (Kind kind : List.of(Kind.TIME, Kind.GROUP)) {
+      String prefix = kind.name().toLowerCase(Locale.ROOT) + ":";
+      if (text.startsWith(prefix)) {
+        return new HoldOutColumn(text.substring(prefix.length()), kind);
+      }
+    }
+    return new HoldOutColumn(text, Kind.AUTO);
+  }
+
+  /**
+   * Returns the cells as times, in any unit; empty if the column holds groups.
+   *
+   * @throws DataException if a cell of a time column is not a time
+   */
+  Optional<double[]> times(String file, List<String> cells) {
+    if (kind == Kind.GROUP) {
+      return Optional.empty();
+    }
+    double[] dates = cells.stream().mapToDouble(HoldOutColumn::epochSeconds).toArray();
+    boolean areDates = Arrays.stream(dates).filter(Double::isNaN).count() * 2 < dates.length;
+    if (kind == Kind.AUTO && !areDates) {
+      return Optional.empty();
+    }
+    NumberText numbers = new NumberText(false);
+    double[] times = areDates ? dates : cells.stream().mapToDouble(numbers::of).toArray();
+    for (int row = 0; row < times.length; row++) {
+      if (Double.isNaN(times[row])) {
+        throw new DataException(
+            "%s: column '%s' contains '%s', but --holdout-by needs %s in every row"
+                .formatted(file, name, cells.get(row), areDates ? "a date" : "a date or a number"));
+      }
+    }
+    return Optional.of(times);
+  }
+
+  private static double epochSeconds(String cell) {
+    try {
+      return LocalDate.parse(cell).toEpochDay() * 86_400.0;
+    } catch (DateTimeParseException notADate) {
+      return Double.NaN;
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.starling.data.source;
+
+import dev.starling.data.DataException;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.table.JoinedTable;
+import dev.starling.data.table.LeafJson;
+import dev.starling.data.text.DataFile;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Finds the files of a data source that has one part per site. Stateless.
+ *
+ * <pre>
+ * DIR/SITE.csv                          one table per site
+ * DIR/SITE/train.csv, DIR/SITE/test.csv one subfolder per site; test.csv is optional
+ * DIR/train/…, DIR/test/…               tables named by their sites, or LEAF's JSON files
+ * FILE.json                             LEAF's JSON, with one site per user
+ * a glob, such as DIR/clinic-*.csv      any of the above files or subfolders
+ * </pre>
+ */
+final class SiteFiles {
+
+  private static final String TRAIN = "train";
+  private static final String TEST = "test";
+  private static final Pattern GLOB = Pattern.compile("[*?\\[{]");
+  private static final Pattern EXTENSION =
+      Pattern.compile("(?i)\\.(csv|tsv|data|arff|json|jsonl)(\\.(gz|bz2|xz))?$");
+
+  /**
+   * A file with training or test rows.
+   *
+   * @param site ignored for LEAF's JSON, which names its users itself
+   */
+  record SiteFile(Path path, String site, boolean isTest) {}
+
+  private SiteFiles() {}
+
+  /** Returns whether {@code path} is a folder of tables, a glob with a match, or LEAF's JSON. */
+  static boolean isOfSites(Path path) {
+    if (Files.isDirectory(path)) {
+      return !IdxFolder.isPresent(path) && !IdxFolder.isTestAlone(path) && !find(path).isEmpty();
+    }
+    return Files.exists(path) ? LeafJson.isLeaf(path) : isGlob(path) && !find(path).isEmpty();
+  }
+
+  private static boolean isGlob(Path path) {
+    return GLOB.matcher(path.toString()).find();
+  }
+
+  /**
+   * Returns the files, in the same order on every machine.
+   *
+   * @throws DataException if the files do not name their sites unambiguously
+   */
+  static List<SiteFile> of(Path path) {
+    List<SiteFile> files = find(path);
+    if (files.size() > 1 && files.stream().anyMatch(file -> file.site().equals(TEST))) {
+      throw new DataException(
+          "%s has one table per site, but one of them is called test; for a test set, use --data train.csv --test test.csv"
+              .formatted(path));
+    }
+    Map<SiteFile, Path> seen = new HashMap<>();
+    for (SiteFile file : files) {
+      Path other = seen.put(new SiteFile(path, file.site(), file.isTest()), file.path());
+      if (other != null) {
+        throw new DataException(
+            "%s and %s are both site '%s'; rename or remove one"
+                .formatted(other, file.path(), file.site()));
+      }
+    }
+    return files;
+  }
+
+  private static List<SiteFile> find(Path path) {
+    if (Files.isRegularFile(path)) {
+      return List.of(new SiteFile(path, stem(path), false));
+    }
+    List<Path> entries = Files.isDirectory(path) ? list(path, "*") : matches(path);
+    List<Path> tables = entries.stream().filter(SiteFiles::isTable).toList();
+    // Files of one name, as in the matches of */data.csv, are told apart by their folders.
+    boolean isByFolder =
+        tables.stream().map(Path::getParent).distinct().count() > 1
+            && tables.stream().map(SiteFiles::stem).distinct().count() < tables.size();
+    List<SiteFile> inFolders = new ArrayList<>();
+    entries.stream().filter(Files::isDirectory).forEach(folder -> addFolder(folder, inFolders));
+    List<SiteFile> files = new ArrayList<>(inFolders);
+    for (Path table : tables) {
+      files.add(
+          isByFolder
+              ? new SiteFile(table, folderOf(table), stem(table).equals(TEST))
+              : new SiteFile(table, stem(table), false));
+    }
+    return files;
+  }
+
+  private static void addFolder(Path folder, List<SiteFile> files) {
+    String name = folder.getFileName().toString();
+    List<Path> tables = list(folder, "*").stream().filter(SiteFiles::isTable).toList();
+    for (Path table : tables) {
+      if (name.equals(TRAIN) || name.equals(TEST)) {
+        files.add(new SiteFile(table, stem(table), name.equals(TEST)));
+      } else if (stem(table).equals(TRAIN) || stem(table).equals(TEST)) {
+        files.add(new SiteFile(table, name, stem(table).equals(TEST)));
+      }
+    }
+  }
+
+  /** Leaves out JSON other than LEAF's, such as the metadata of a data set. */
+  private static boolean isTable(Path file) {
+    Matcher extension = EXTENSION.matcher(file.getFileName().toString());
+    return Files.isRegularFile(file)
+        && extension.find()
+        && (!extension.group(1).equalsIgnoreCase("json") || LeafJson.isLeaf(file));
+  }
+
+  private static String stem(Path file) {
+    return EXTENSION.matcher(file.getFileName().toString()).replaceFirst("");
+  }
+
+  private static String folderOf(Path file) {
+    return String.valueOf(file.toAbsolutePath().normalize().getParent().getFileName());
+  }
+
+  private static List<Path> matches(Path glob) {
+    List<Path> found = List.of(glob.isAbsolute() ? glob.getRoot() : Path.of(""));
+    for (Path segment : glob) {
+      List<Path> next = new ArrayList<>();
+      for (Path folder : found) {
+        if (Files.exists(folder.resolve(segment))) {
+          next.add(folder.resolve(segment));
+        } else if (isGlob(segment) && Files.isDirectory(folder)) {
+          next.addAll(list(folder, segment.toString()));
+        }
+      }
+      found = next;
+    }
+    return found;
+  }
+
+  /** Lists the matching entries that are not hidden. */
+  private static List<Path> list(Path folder, String glob) {
+    List<Path> entries = new ArrayList<>();
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder, glob)) {
+      stream.forEach(entries::add);
+    } catch (PatternSyntaxException error) {
+      throw new DataException(
+          "'%s' is neither a file nor a valid glob: %s".formatted(glob, error.getDescription()),
+          error);
+    } catch (IOException error) {
+      throw DataFile.unreadable(folder.toString(), error);
+    }
+    return entries.stream()
+        .filter(entry -> !entry.getFileName().toString().startsWith("."))
+        .sorted()
+        .toList();
+  }
+
+  /** Reads and joins the files of {@code source}. */
+  static JoinedTable join(SourceSpec source) {
+    JoinedTable table = new JoinedTable(source.path().toString(), source);
+    for (SiteFile file : of(source.path())) {
+      if (LeafJson.isLeaf(file.path())) {
+        table.addLeaf(file.path(), file.isTest());
+      } else {
+        table.addTable(
+            file.path(), FileSamples.text(file.path(), source), file.site(), file.isTest());
+      }
+    }
+    return table;
+  }
+}

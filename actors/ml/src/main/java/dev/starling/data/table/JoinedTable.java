@@ -1,0 +1,223 @@
+package dev.starling.data.table;
+
+import dev.starling.data.DataException;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextFile;
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Joins the files of several sites into one table in memory, so that column types, categories and
+ * classes are inferred from all of them. Each file may have its own delimiter, encoding and column
+ * order. Two columns are appended: the site, and whether the row is a test row. Not thread-safe.
+ */
+public final class JoinedTable {
+
+  /** The value of {@link #setColumn} in a test row. */
+  public static final String TEST = "test";
+
+  private static final Pattern ROW = Pattern.compile("\\brow (\\d{1,9})\\b");
+
+  private final String name;
+  private final SourceSpec source;
+  private final List<byte[]> texts = new ArrayList<>();
+  private final StringBuilder text = new StringBuilder();
+
+  /** The origin of each row, by its line in the joined text, unless it follows the previous row. */
+  private final NavigableMap<Long, Origin> origins = new TreeMap<>();
+
+  private List<String> columns;
+  private Path firstFile;
+  private boolean hasHeader;
+
+  /** The last line written; line 1 is the header. */
+  private long line = 1;
+
+  private record Origin(Path file, long row) {}
+
+  /**
+   * @param source its options apply to every file
+   */
+  public JoinedTable(String name, SourceSpec source) {
+    this.name = name;
+    this.source = source;
+  }
+
+  /** Appends the rows of one site's table. */
+  public void addTable(Path path, TextFile file, String site, boolean isTest) {
+    SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
+    TableFormat format = TableFormatGuess.of(file, TableOptions.of(spec));
+    int width = format.hasHeader() ? format.columns() : format.lastColumn() + 1;
+    List<String> own = IntStream.range(0, width).mapToObj(format::nameOf).toList();
+    if (columns == null) {
+      hasHeader = format.hasHeader();
+    }
+    int[] places = places(path, own);
+    NumberText numbers = new NumberText(true);
+    TableSurvey.forEachRow(
+        file,
+        format,
+        row -> {
+          if (row.size() <= format.lastColumn()
+              || IntStream.range(width, row.size()).anyMatch(column -> !row.isEmpty(column))) {
+            throw new DataException(
+                "%s: row %d has %d columns where most have %d"
+                    .formatted(path, row.line(), row.size(), width));
+          }
+          List<String> cells = new ArrayList<>();
+          for (int place : places) {
+            String cell = place < row.size() ? row.cell(place) : "";
+            double number = format.decimalComma() ? numbers.of(cell) : Double.NaN;
+            cells.add(Double.isNaN(number) ? cell : Labels.nameOf(number));
+          }
+          addRow(new Origin(path, row.line()), cells, site, isTest);
+        });
+    flush();
+  }
+
+  /** Appends the samples of all users in a file of {@link LeafJson}. */
+  public void addLeaf(Path path, boolean isTest) {
+    long[] sample = {0};
+    LeafJson.forEachSample(
+        path,
+        (user, cells) -> {
+          if (columns == null) {
+            places(
+                path, IntStream.rangeClosed(1, cells.size()).mapToObj(i -> "column " + i).toList());
+          }
+          if (cells.size() != columns.size()) {
+            throw new DataException(
+                "%s: user '%s' has a sample of %d features, but the first sample has %d"
+                    .formatted(path, user, cells.size() - 1, columns.size() - 1));
+          }
+          addRow(new Origin(path, ++sample[0]), cells, user, isTest);
+        });
+    flush();
+  }
+
+  /** Returns where a file has each column of the first file. */
+  private int[] places(Path path, List<String> own) {
+    if (columns == null) {
+      columns = own;
+      firstFile = path;
+    }
+    if (own.equals(columns)) {
+      return IntStream.range(0, own.size()).toArray();
+    }
+    int[] places = columns.stream().mapToInt(own::indexOf).toArray();
+    for (int column = 0; column < places.length; column++) {
+      if (places[column] < 0) {
+        throw mismatch(path, columns.get(column), firstFile);
+      }
+    }
+    Optional<String> extra = own.stream().filter(each -> !columns.contains(each)).findFirst();
+    if (extra.isPresent()) {
+      throw mismatch(firstFile, extra.get(), path);
+    }
+    return places;
+  }
+
+  private static DataException mismatch(Path lacking, String column, Path having) {
+    return new DataException(
+        "%s lacks the column '%s' of %s; all sites need the same columns"
+            .formatted(lacking, column, having));
+  }
+
+  private void addRow(Origin origin, List<String> cells, String site, boolean isTest) {
+    if (!origin.equals(originOf(line + 1))) {
+      origins.put(line + 1, origin);
+    }
+    int start = text.length();
+    append(cells, site, isTest ? TEST : "train", text);
+    line += text.substring(start).lines().count();
+  }
+
+  private static void append(List<String> cells, String site, String set, StringBuilder to) {
+    for (String cell : cells) {
+      boolean isPlain = cell.chars().allMatch(c -> c > ' ' && ",;|\"#".indexOf(c) < 0);
+      to.append(isPlain ? cell : quoted(cell)).append(',');
+    }
+    to.append(quoted(site)).append(',').append(quoted(set)).append('\n');
+  }
+
+  private static String quoted(String cell) {
+    return '"' + cell.replace("\"", "\"\"") + '"';
+  }
+
+  private void flush() {
+    texts.add(text.toString().getBytes(StandardCharsets.UTF_8));
+    text.setLength(0);
+  }
+
+  private Origin originOf(long joinedLine) {
+    Map.Entry<Long, Origin> before = origins.floorEntry(joinedLine);
+    return before == null
+        ? null
+        : new Origin(
+            before.getValue().file(), before.getValue().row() + joinedLine - before.getKey());
+  }
+
+  /** Returns the name of the column of sites: {@code site}, unless the files have such a column. */
+  public String siteColumn() {
+    return columns.contains("site") ? "site (of the file)" : "site";
+  }
+
+  /** Returns the name of the column that marks test rows. */
+  public String setColumn() {
+    return "set (of the file)";
+  }
+
+  /**
+   * Returns the joined table.
+   *
+   * @throws DataException if no file had a row
+   */
+  public TextFile text() {
+    if (origins.isEmpty()) {
+      throw new DataException(name + " has no samples; at least one site with rows is needed");
+    }
+    StringBuilder header = new StringBuilder();
+    append(columns, siteColumn(), setColumn(), header);
+    List<byte[]> all = new ArrayList<>(texts);
+    all.add(0, header.toString().getBytes(StandardCharsets.UTF_8));
+    return TextFile.of(
+        name,
+        () ->
+            new SequenceInputStream(
+                Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
+        "UTF-8");
+  }
+
+  /** Returns the options with which {@link #text} must be read. */
+  public SourceSpec options() {
+    return source
+        .with("header", "yes")
+        .with("decimal", "point")
+        .excluding(siteColumn())
+        .excluding(setColumn());
+  }
+
+  /** Replaces the joined table's row numbers in a message by the rows of the sites' files. */
+  public String withOwnRows(String message) {
+    return ROW.matcher(message)
+        .replaceAll(
+            match -> {
+              Origin origin = originOf(Long.parseLong(match.group(1)));
+              return Matcher.quoteReplacement(
+                  origin == null ? match.group() : "row " + origin.row() + " of " + origin.file());
+            });
+  }
+}

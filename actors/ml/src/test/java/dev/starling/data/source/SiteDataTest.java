@@ -1,0 +1,252 @@
+package dev.starling.data.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.data.DataFingerprint;
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.partition.Partitioners;
+import dev.starling.data.partition.Partitions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SiteDataTest {
+
+  private static final long SEED = 7;
+
+  @TempDir Path folder;
+
+  private Path write(String name, String header, int rows, IntFunction<String> row)
+      throws IOException {
+    Path file = folder.resolve(name);
+    Files.createDirectories(file.getParent());
+    return Files.writeString(
+        file,
+        header + "\n" + IntStream.range(0, rows).mapToObj(row).collect(Collectors.joining("\n")));
+  }
+
+  private static String patient(int row) {
+    return (20 + row * 7 % 50) + "," + (row % 3 == 0 ? "ill" : "well");
+  }
+
+  private Path site(String name, int rows) throws IOException {
+    return write(name, "age,state", rows, SiteDataTest::patient);
+  }
+
+  private static List<Integer> sizes(DataSplit data) {
+    Partitions partitions =
+        Partitioners.parse("sites").partition(data, data.sites().names().size(), SEED);
+    return IntStream.range(0, partitions.learners()).mapToObj(partitions::size).toList();
+  }
+
+  private static List<String> columns(DataSplit data) {
+    return data.schema().columns().stream().map(FeatureColumn::name).toList();
+  }
+
+  /** Returns the distinct values of the first feature. */
+  private static Set<Float> firstFeature(DataSet set) {
+    return IntStream.range(0, set.size())
+        .mapToObj(row -> set.featureArray()[row * set.features()])
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void shouldMakeOnePartitionPerValueOfAColumnThatIsNoFeature() throws IOException {
+    Path file =
+        write(
+            "all.csv",
+            "site,age,state",
+            240,
+            i -> (i < 150 ? "north," : i < 210 ? "east," : "west,") + patient(i));
+
+    DataSplit data = DataSources.open(file + "?by=site", SEED);
+
+    assertThat(data.sites().names()).containsExactly("east", "north", "west");
+    assertThat(sizes(data)).containsExactly(42, 105, 21);
+    assertThat(data.sites().testRows(0)).hasSize(12);
+    assertThat(columns(data)).containsExactly("age");
+    assertThat(
+            Partitioners.parse("by:site")
+                .partition(data, 3, SEED)
+                .toTable(data.schema().target(), 80))
+        .contains("north       1     105");
+    assertThatThrownBy(() -> Partitioners.parse("by:site").partition(data, 4, SEED))
+        .hasMessageContaining("each of 3 sites, but run.learners is 4");
+  }
+
+  @Test
+  void shouldJoinAFolderOrGlobOfTablesWhateverTheirDialects() throws IOException {
+    write("clinic-a.csv", "age,state", 60, i -> "1.5," + (i % 2 == 0 ? "ill" : "well"));
+    write("clinic-b.csv", "state;age", 30, i -> (i % 2 == 0 ? "ill" : "well") + ";2,5");
+    site("other.csv", 10);
+
+    assertThat(sizes(DataSources.open(folder.toString(), SEED))).containsExactly(42, 21, 7);
+    DataSplit data = DataSources.open(folder + "/clinic-*.csv?scale=none", SEED);
+    assertThat(data.sites().names()).containsExactly("clinic-a", "clinic-b");
+    assertThat(firstFeature(data.train().subset(data.sites().trainRows(1)))).containsExactly(2.5f);
+  }
+
+  @Test
+  void shouldTestOnExactlyTheTestFilesOfSubfolders() throws IOException {
+    site("a/train.csv", 40);
+    site("a/test.csv", 5);
+    site("b/train.csv", 20);
+    site("b/test.csv", 9);
+
+    DataSplit data = DataSources.open(folder.toString(), SEED);
+
+    assertThat(sizes(data)).containsExactly(36, 18);
+    assertThat(data.sites().testRows(0)).hasSize(5);
+    assertThat(data.sites().testRows(1)).hasSize(9);
+    assertThat(
+            DataFingerprint.of(
+                DataSources.like(folder.toString(), SEED, null, data.schema()), true))
+        .isEqualTo(DataFingerprint.of(data, true));
+  }
+
+  @Test
+  void shouldFindTheSitesOfASeparateTestFile() throws IOException {
+    Path train = write("all.csv", "site,age,state", 40, i -> "s" + i % 2 + "," + patient(i));
+    Path test = write("new.csv", "age,state,site", 6, i -> patient(i) + ",s" + (1 + i / 4));
+
+    DataSplit data = DataSources.open(train + "?by=site&test=" + test, SEED);
+
+    assertThat(data.sites().testRows(0)).isEmpty();
+    assertThat(data.sites().testRows(1)).containsExactly(0, 1, 2, 3);
+    assertThat(data.notes()).contains("sites with test rows only, which get no learner: 1");
+  }
+
+  @Test
+  void shouldMakeOnePartitionPerUserOfLeaf() throws IOException {
+    String user =
+        "{\"x\": ["
+            + "[1.5, 2], [3, 4.5], ".repeat(4)
+            + "[0, 1], [2, 2]], \"y\": [0,1,0,1,0,1,0,1,0,1]}";
+    Path file =
+        Files.writeString(
+            folder.resolve("leaf.json"),
+            "{\"users\": [\"u0\", \"u1\"], \"user_data\": {\"u0\": "
+                + user
+                + ", \"u1\": "
+                + user
+                + "}}");
+
+    DataSplit data = DataSources.open(file.toString(), SEED);
+
+    assertThat(data.sites().names()).containsExactly("u0", "u1");
+    assertThat(sizes(data)).containsExactly(7, 7);
+    assertThat(data.train().features()).isEqualTo(2);
+    Files.writeString(file, "{\"user_data\": {\"u0\": {\"x\": [\"to be\"], \"y\": [\"o\"]}}}");
+    assertThatThrownBy(() -> DataSources.open(file.toString(), SEED))
+        .hasMessageContaining("sample 1 of user 'u0' must have numbers in x");
+  }
+
+  @Test
+  void shouldNameTheFileOfASiteThatDoesNotFit() throws IOException {
+    site("a.csv", 20);
+    write("b.csv", "age,state", 20, i -> i == 4 ? "?,ill" : patient(i));
+    assertThatThrownBy(() -> DataSources.open(folder + "?missing=refuse", SEED))
+        .hasMessageContaining("row 6 of " + folder.resolve("b.csv"));
+
+    write("b.csv", "years,state", 20, SiteDataTest::patient);
+    assertThatThrownBy(() -> DataSources.open(folder.toString(), SEED))
+        .hasMessageContaining("b.csv lacks the column 'age'");
+
+    site("test.csv", 20);
+    assertThatThrownBy(() -> DataSources.open(folder.toString(), SEED))
+        .hasMessageContaining("--test test.csv");
+  }
+
+  @Test
+  void shouldStratifyByClassAndKeepEverySiteInTraining() throws IOException {
+    Path rare = write("rare.csv", "age,state", 200, i -> i % 9 + (i < 10 ? ",ill" : ",well"));
+    Path tiny =
+        write("tiny.csv", "site,age,state", 40, i -> "s" + Math.min(i, 12) + "," + patient(i));
+
+    for (long seed = 0; seed < 10; seed++) {
+      DataSet test = DataSources.open(rare.toString(), seed).test();
+      assertThat(IntStream.range(0, test.size()).filter(row -> test.target(row) == 0))
+          .as("seed %d", seed)
+          .hasSize(2);
+      assertThat(DataSources.open(tiny + "?by=site", seed).sites().names())
+          .as("seed %d", seed)
+          .hasSize(13);
+    }
+  }
+
+  @Test
+  void shouldKeepTheRowsOfAPersonInOneSet() throws IOException {
+    Path file =
+        write(
+            "visits.csv",
+            "person,height,state",
+            400,
+            i -> (100 + i / 8) + "," + i / 8 + ".5," + (i / 8 % 2 == 0 ? "ill" : "well"));
+
+    DataSplit data = DataSources.open(file + "?holdout-by=person", SEED);
+
+    assertThat(columns(data)).containsExactly("height");
+    assertThat(firstFeature(data.test()))
+        .hasSize(10)
+        .doesNotContainAnyElementsOf(firstFeature(data.train()));
+    assertThat(firstFeature(data.validation()))
+        .hasSize(5)
+        .doesNotContainAnyElementsOf(firstFeature(data.train()));
+    assertThat(DataSources.open(file.toString(), SEED).notes())
+        .anyMatch(note -> note.contains("'person' seems to identify persons"));
+    assertThatThrownBy(() -> DataSources.open(file + "?target=state&holdout-by=state", SEED))
+        .hasMessageContaining("is the target");
+  }
+
+  @Test
+  void shouldHoldOutTheLatestRowsOfATimeColumn() throws IOException {
+    Path file =
+        write(
+            "days.csv",
+            "day,date,sales",
+            20,
+            i ->
+                (19 - i)
+                    + ".5,"
+                    + LocalDate.of(2024, 2, 20).plusDays(19 - i)
+                    + ","
+                    + i % 7
+                    + ".25");
+
+    for (String column : List.of("date", "time:day")) {
+      DataSplit data = DataSources.open(file + "?scale=none&holdout-by=" + column, SEED);
+
+      assertThat(firstFeature(data.test())).containsOnly(16.5f, 17.5f, 18.5f, 19.5f);
+      assertThat(firstFeature(data.validation())).containsOnly(14.5f, 15.5f);
+    }
+  }
+
+  @Test
+  void shouldWarnOfLeaksIdentifiersAndMissingClasses() throws IOException {
+    Path file =
+        write(
+            "leak.csv",
+            "order_id,paid,age,state",
+            120,
+            i -> (5000 + i * 37 % 1009) + "," + (i % 3 == 0 ? "no," : "yes,") + patient(i));
+    Path test = write("new.csv", "order_id,paid,age,state", 4, i -> i + ",yes,30,well");
+
+    assertThat(DataSources.open(file + "?test=" + test, SEED).notes())
+        .filteredOn(note -> note.startsWith("warning"))
+        .satisfiesExactly(
+            note -> assertThat(note).contains("test set has no samples of class 'ill'"),
+            note -> assertThat(note).contains("'order_id' seems to identify rows"),
+            note -> assertThat(note).contains("'paid' alone predicts the target"));
+  }
+}
