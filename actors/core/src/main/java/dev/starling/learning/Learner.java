@@ -60,6 +60,10 @@ public final class Learner implements AutoCloseable {
   private final GossipProtocol protocol;
 
   private final Optional<MicroBatchScheduler> passes;
+
+  /** Null if the current model is evaluated. */
+  private final ModelAverage average;
+
   private LearnerState state = LearnerState.CREATED;
 
   /** Whether a completed update is waiting for its round to be mixed. */
@@ -114,6 +118,7 @@ public final class Learner implements AutoCloseable {
     peers = parts.peers();
     silence = parts.silence();
     protocol = parts.protocol();
+    average = ModelAverage.of(this.settings, currentModel());
   }
 
   /** Starts both clocks. */
@@ -138,6 +143,7 @@ public final class Learner implements AutoCloseable {
     requireCreated();
     parts.restore(saved, nowNs);
     updates.onRestored(theta);
+    resetAverage();
 
     state = activeState();
     protocol.onStart(state == LearnerState.FINISHED, nowNs, effects);
@@ -203,6 +209,9 @@ public final class Learner implements AutoCloseable {
     }
     if (!protocol.mayStep(isFinished, nowNs, effects) || isFinished) {
       return;
+    }
+    if (average != null) {
+      average.beforeStep(currentModel());
     }
     check.forget();
     double loss = updates.step(theta, nowNs, effects);
@@ -334,11 +343,21 @@ public final class Learner implements AutoCloseable {
   }
 
   /**
-   * Returns the model to evaluate and save: the anchor under anchored gossip, otherwise θ. Owned
-   * like {@link #parameters()}.
+   * Returns the model to evaluate and save: the anchor under anchored gossip, otherwise θ, or its
+   * {@link ModelAverage} if one is configured. Owned like {@link #parameters()}.
    */
   public ParameterVector model() {
+    return average == null ? currentModel() : average.model();
+  }
+
+  private ParameterVector currentModel() {
     return parts.anchor().isPresent() ? parts.anchor().get().model() : theta;
+  }
+
+  private void resetAverage() {
+    if (average != null) {
+      average.resetTo(currentModel());
+    }
   }
 
   /** Returns the anchor, for measurements; empty unless the algorithm is anchored gossip. */
@@ -425,6 +444,9 @@ public final class Learner implements AutoCloseable {
   /** Frees θ and all other native memory. Idempotent. */
   @Override
   public void close() {
+    if (average != null && state != LearnerState.CLOSED) {
+      average.close();
+    }
     state = LearnerState.CLOSED;
     parts.close();
   }
@@ -521,6 +543,9 @@ public final class Learner implements AutoCloseable {
 
   private void nextUpdate(long nowNs, LearnerEffects effects) {
     updates.onMixed(theta);
+    if (average != null) {
+      average.onUpdate(currentModel(), counters.get(LearnerCounter.EXCHANGES_COMPLETED));
+    }
     state = activeState();
     if (state == LearnerState.RUNNING) {
       updates.next(protocol.isSending(), protocol.nextUpdateNs(nowNs), nowNs, effects);
@@ -554,6 +579,7 @@ public final class Learner implements AutoCloseable {
     countHeard();
     updates.reset();
     parts.anchor().ifPresent(anchor -> anchor.resetTo(theta));
+    resetAverage();
     resume(nowNs, effects);
   }
 

@@ -81,7 +81,11 @@ final class DescriptionReader {
         new VersionSettings(settings.get(Keys.FULL_UP_TO), settings.get(Keys.TRACKED)),
         divergence(),
         new RunDescription.Measuring(
-            settings.get(Keys.EVALUATION), settings.get(Keys.GRID), settings.get(Keys.WINDOW)),
+            settings.get(Keys.EVALUATION),
+            settings.get(Keys.GRID),
+            settings.get(Keys.WINDOW),
+            settings.get(Keys.EMA_DECAY),
+            settings.get(Keys.AFTER_MIXING)),
         faults(),
         churn(),
         new Checkpoints(settings.get(Keys.CHECKPOINT_DIR), settings.get(Keys.CHECKPOINT_INTERVAL)),

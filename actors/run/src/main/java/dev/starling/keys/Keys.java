@@ -504,6 +504,18 @@ public final class Keys {
                   + " a churn event.",
               "A short window mistakes noise for change; a long one detects settling late.");
 
+  public static final Key<Double> EMA_DECAY =
+      number("measuring.ema-decay", "0", "[0, 1)")
+          .help(
+              "Evaluates and saves an exponential moving average of each learner's own model, with this decay per update; 0 for none.",
+              "0.98 averages about 50 updates. Training does not change. The average takes the memory of one model, and starts again after a return from a checkpoint.");
+
+  public static final Key<Boolean> AFTER_MIXING =
+      flag("measuring.after-mixing", false)
+          .help(
+              "Evaluates and saves a synchronous learner's model as its last mixing left it, without later local steps.",
+              "Experiments that measure the time to a target accuracy always do so. Other algorithms ignore it.");
+
   // faults
 
   public static final Key<Boolean> FAULTS_ENABLED =

@@ -29,6 +29,7 @@ final class LearnerPlan {
         .withOptimizer(run.steps().optimizer())
         .withObjective(new Objective(run.steps().pooled(), meanSamples, scaleCap))
         .withGossip(gossip(run.gossip(), run.faults().attacks().of(learner)))
+        .withEvaluation(run.measuring().evaluatedModel())
         .withMixing(run.gossip().mixing())
         .withCapacity(capacity(run.gossip()))
         .withDivergence(run.divergence())

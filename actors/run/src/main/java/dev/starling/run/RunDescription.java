@@ -8,6 +8,7 @@ import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.learning.settings.EvaluationSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
@@ -78,6 +79,10 @@ public record RunDescription(
     stageNodes = List.copyOf(stageNodes);
     StageRules.requireNodes(stages, learners, stageNodes);
     if (stages > 1) {
+      if (!measuring.evaluatedModel().equals(EvaluationSettings.CURRENT)) {
+        throw new IllegalArgumentException(
+            "measuring.ema-decay and measuring.after-mixing need run.stages = 1, was " + stages);
+      }
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
     churn.requireFits(learners, limits.seconds());
@@ -499,19 +504,31 @@ public record RunDescription(
    * @param evaluationSeconds time between two evaluations on the validation set
    * @param gridSeconds time between two samples of the exact staleness
    * @param windowSeconds window over which staleness is averaged to decide whether it has settled
+   * @param emaDecay see {@link EvaluationSettings}
+   * @param afterMixing see {@link EvaluationSettings}
    */
-  public record Measuring(double evaluationSeconds, double gridSeconds, double windowSeconds) {
+  public record Measuring(
+      double evaluationSeconds,
+      double gridSeconds,
+      double windowSeconds,
+      double emaDecay,
+      boolean afterMixing) {
     private static final double DEFAULT_WINDOW_SECONDS = 5;
 
     public Measuring {
       Keys.EVALUATION.require(evaluationSeconds);
       Keys.GRID.require(gridSeconds);
       Keys.WINDOW.require(windowSeconds);
+      Keys.EMA_DECAY.require(emaDecay);
     }
 
     /** Uses the default window. */
     public Measuring(double evaluationSeconds, double gridSeconds) {
-      this(evaluationSeconds, gridSeconds, DEFAULT_WINDOW_SECONDS);
+      this(evaluationSeconds, gridSeconds, DEFAULT_WINDOW_SECONDS, 0, false);
+    }
+
+    EvaluationSettings evaluatedModel() {
+      return new EvaluationSettings(emaDecay, afterMixing);
     }
   }
 

@@ -137,7 +137,11 @@ public final class VirtualTrials implements TrialHost {
   private record Measured(double[] figures, double validationLoss) {}
 
   private static Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
-    RunConfig config = EqualWork.config(plan, seed);
+    // At most instants some synchronous learner has stepped and not yet mixed, and would be the
+    // worst.
+    boolean needsTarget = plan.figures().stream().anyMatch(LearnerFigure::needsTarget);
+    RunConfig config =
+        EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
     RunAssembly assembly = RunAssembly.open(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
     try (TrialObserver observer =

@@ -29,7 +29,8 @@ public record LearnerSettings(
     DivergenceSettings divergence,
     VersionSettings versions,
     boolean commonInit,
-    int slotCount)
+    int slotCount,
+    EvaluationSettings evaluation)
     implements LearnerSettingsBuilder.With {
   private static final int DEFAULT_SLOTS = 16;
 
@@ -57,7 +58,8 @@ public record LearnerSettings(
         DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
         new VersionSettings(VersionSettings.DEFAULT_FULL_UP_TO, VersionSettings.DEFAULT_TRACKED),
         true,
-        DEFAULT_SLOTS);
+        DEFAULT_SLOTS,
+        EvaluationSettings.CURRENT);
   }
 
   public LearnerSettings withPace(UpdatePace changed) {
