@@ -819,15 +819,20 @@ public final class Keys {
               "Name that all nodes of a cluster share: letters, digits, - and _, beginning"
                   + " with a letter.");
 
+  /** The default of {@link #CLUSTER_HOST}. */
+  public static final String LOOPBACK_HOST = "127.0.0.1";
+
   public static final Key<String> CLUSTER_HOST =
-      text("cluster.host", "127.0.0.1")
+      text("cluster.host", LOOPBACK_HOST)
           .help(
               "Address at which other nodes reach this node; 127.0.0.1 serves a single"
-                  + " machine.");
+                  + " machine.",
+              "With train --cluster, the address at which the nodes reach the submitter; 127.0.0.1 then selects the interface that leads to them.");
 
   public static final Key<Integer> CLUSTER_PORT =
       integer("cluster.port", "0", "[0, 65535]")
-          .help("Port of the control plane; 0 picks a free port.");
+          .help(
+              "Port of the control plane, also of the submitter with train --cluster; 0 picks a free port.");
 
   public static final Key<Integer> LANES =
       integer("cluster.lanes", "auto", "[1, inf)")

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * its node.
  */
 public final class DataPlane implements AutoCloseable {
-  /** The payload of one packet on a local network, less the overhead of a tunnel. */
+  /** Aeron's default, for an interface whose MTU is unknown; see {@link UdpMtu#ofInterface}. */
   public static final int DEFAULT_UDP_MTU_BYTES = 1408;
 
   /**

@@ -9,7 +9,7 @@ public final class DataPlaneException extends RuntimeException {
   /** The JVM's error text for an access to a memory-mapped file that has no storage behind it. */
   private static final String NO_MEMORY_BEHIND = "unsafe memory access";
 
-  DataPlaneException(String message, Throwable cause) {
+  public DataPlaneException(String message, Throwable cause) {
     super(message, cause);
   }
 

@@ -146,7 +146,7 @@ public final class DriverProcess {
         : null;
   }
 
-  private static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
+  static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
       throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();
     // Aeron caps both windows at half the term length of each stream.

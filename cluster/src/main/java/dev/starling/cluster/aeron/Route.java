@@ -4,7 +4,7 @@ package dev.starling.cluster.aeron;
  * The data-plane endpoint at which a node receives frames.
  *
  * @param node name of the node
- * @param host address of the node's machine
+ * @param host address to which the node is bound
  * @param driver distinguishes the node's media driver from those of other users or containers on
  *     that host; nodes with equal host and driver reach each other over IPC
  * @param port UDP port for frames from other machines, or {@link #NO_PORT}
@@ -13,6 +13,9 @@ package dev.starling.cluster.aeron;
  * @param lanes the node's number of lanes
  * @param availableBytes space for the media driver's files when the node started; senders size
  *     their streams by it, see {@link TransportBudget}
+ * @param advertisedHost address to which other machines send; {@code host} without port forwarding
+ * @param advertisedPort UDP port to which they send; {@code port} without port forwarding
+ * @param mtuBytes largest UDP payload that the node accepts
  */
 public record Route(
     String node,
@@ -21,7 +24,10 @@ public record Route(
     int port,
     int streamBase,
     int lanes,
-    long availableBytes) {
+    long availableBytes,
+    String advertisedHost,
+    int advertisedPort,
+    int mtuBytes) {
   /** Exclusive upper bound of stream bases; leaves room above it for the ids of all lanes. */
   public static final int STREAM_BASES = 1 << 30;
 
@@ -46,6 +52,18 @@ public record Route(
     if (lanes < 1) {
       throw new IllegalArgumentException("a node has at least 1 lane, not " + lanes);
     }
+  }
+
+  /** Creates the route of a node without port forwarding that accepts packets of any size. */
+  public Route(
+      String node,
+      String host,
+      String driver,
+      int port,
+      int streamBase,
+      int lanes,
+      long availableBytes) {
+    this(node, host, driver, port, streamBase, lanes, availableBytes, host, port, UdpMtu.MAX_BYTES);
   }
 
   /** Creates the route of a node whose space sets no limit to the term length. */
@@ -75,11 +93,18 @@ public record Route(
 
   /** Returns whether both nodes use the same media driver, and so reach each other over IPC. */
   boolean sharesDriverWith(Route other) {
-    return host.equals(other.host) && driver.equals(other.driver);
+    // Machines behind different routers may have the same private address.
+    return host.equals(other.host)
+        && advertisedHost.equals(other.advertisedHost)
+        && driver.equals(other.driver);
   }
 
   /** Returns the UDP channel on which the node listens. Requires {@link #hasUdp()}. */
   String udpChannel() {
+    return udpChannel(host, port);
+  }
+
+  static String udpChannel(String host, int port) {
     // An IPv6 literal contains colons, so a URI needs brackets around it.
     String address = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
     return "aeron:udp?endpoint=" + address + ":" + port;
@@ -88,7 +113,8 @@ public record Route(
   /**
    * Returns the channel on which {@code sender} reaches this node.
    *
-   * @param udpMtuBytes largest fragment over UDP, including Aeron's header
+   * @param udpMtuBytes the sender's largest fragment over UDP, including Aeron's header; the
+   *     smaller MTU of the two nodes applies
    * @param termBytes term length of the stream; short terms also limit the size of a fragment
    * @throws DataPlaneException if the node uses another driver and does not listen on UDP
    */
@@ -108,10 +134,12 @@ public record Route(
               + " if it runs on this machine",
           null);
     }
-    return udpChannel() + "|" + sizes(udpMtuBytes, termBytes);
+    return udpChannel(advertisedHost, advertisedPort)
+        + "|"
+        + sizes(Math.min(udpMtuBytes, mtuBytes), termBytes);
   }
 
-  private static String sizes(int mtuBytes, int termBytes) {
+  static String sizes(int mtuBytes, int termBytes) {
     return "mtu=" + TransportBudget.mtuBytes(mtuBytes, termBytes) + "|term-length=" + termBytes;
   }
 }

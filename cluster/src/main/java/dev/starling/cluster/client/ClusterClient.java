@@ -28,12 +28,6 @@ import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTable;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -91,6 +85,22 @@ public final class ClusterClient implements AutoCloseable {
    */
   public static ClusterClient connect(
       String cluster, HostPort node, Optional<TlsSettings> tls, Config overrides) {
+    return connect(cluster, node, ClientAddress.ANY, tls, overrides);
+  }
+
+  /**
+   * Connects like {@link #connect(String, HostPort, Optional, Config)}, from a chosen address.
+   *
+   * @param own the address at which the nodes connect back to this client
+   */
+  public static ClusterClient connect(
+      String cluster,
+      HostPort node,
+      ClientAddress own,
+      Optional<TlsSettings> tls,
+      Config overrides) {
+    Optional<HostPort> forwarded = own.forwarded();
+    own.requireFreePort(node);
     // Start in parallel: the probe waits, and an actor system takes a second to load its classes.
     CompletableFuture<ActorSystem<Void>> starting =
         CompletableFuture.supplyAsync(
@@ -98,7 +108,9 @@ public final class ClusterClient implements AutoCloseable {
                 ActorSystem.create(
                     Behaviors.empty(),
                     cluster,
-                    AkkaSettings.ofClient(addressTowards(node), tls, overrides)));
+                    AkkaSettings.forwarded(
+                        AkkaSettings.ofClient(own.boundHost(node), own.port(), tls, overrides),
+                        forwarded)));
     HostPort reached;
     try {
       reached = JoinProbe.require(node, tls, PROBE_MILLIS);
@@ -344,19 +356,6 @@ public final class ClusterClient implements AutoCloseable {
             fault);
       }
       throw fault;
-    }
-  }
-
-  /** Returns the local address from which packets to {@code node} are sent. */
-  private static String addressTowards(HostPort node) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      // Connecting a UDP socket sends nothing; it only looks up the route.
-      socket.connect(new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
-      return socket.getLocalAddress().getHostAddress();
-    } catch (UnknownHostException fault) {
-      throw new NodeException("unknown host " + node.host() + ": check its name", fault);
-    } catch (SocketException | UncheckedIOException fault) {
-      throw new NodeException("no route to " + node.host() + ": " + fault.getMessage(), fault);
     }
   }
 

@@ -57,7 +57,10 @@ public final class FrameReceiver implements FragmentHandler {
     handler = run == null ? this : run.watch().before(this);
     boolean isSealed = run != null && run.seal().isOn();
     outerHandler = isSealed ? new SealedFrames(run, handler, log) : handler;
-    int udpBytes = plane.maxUdpPayloadBytes() - (isSealed ? FrameSealer.OVERHEAD_BYTES : 0);
+    // A node with jumbo frames may have peers that send packets of the usual size.
+    int udpBytes =
+        Math.min(plane.maxUdpPayloadBytes(), DataPlane.DEFAULT_UDP_MTU_BYTES)
+            - (isSealed ? FrameSealer.OVERHEAD_BYTES : 0);
     maxIpcFragments = MAX_PUSHES_PER_POLL * framesPerPush(NodeDriver.MAX_PAYLOAD_BYTES);
     maxUdpFragments = MAX_PUSHES_PER_POLL * framesPerPush(udpBytes);
   }

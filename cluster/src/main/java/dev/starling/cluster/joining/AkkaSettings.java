@@ -3,6 +3,7 @@ package dev.starling.cluster.joining;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.TlsSettings;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeoutException;
 public final class AkkaSettings {
   private static final String HOST = "akka.remote.artery.canonical.hostname";
   private static final String PORT = "akka.remote.artery.canonical.port";
+  private static final String BOUND_HOST = "akka.remote.artery.bind.hostname";
+  private static final String BOUND_PORT = "akka.remote.artery.bind.port";
 
   private AkkaSettings() {}
 
@@ -22,7 +25,35 @@ public final class AkkaSettings {
    * Returns the configuration of a client that is not a member: remoting only, on any free port.
    */
   public static Config ofClient(String host, Optional<TlsSettings> tls, Config overrides) {
-    return of(host, 0, Map.of("akka.actor.provider", "remote"), tls, overrides);
+    return ofClient(host, 0, tls, overrides);
+  }
+
+  /** Returns the configuration of a client that listens on {@code port}. */
+  public static Config ofClient(
+      String host, int port, Optional<TlsSettings> tls, Config overrides) {
+    return of(host, port, Map.of("akka.actor.provider", "remote"), tls, overrides);
+  }
+
+  /**
+   * Returns a configuration that binds the address of {@code direct}, but is known to other actor
+   * systems as {@code advertised}, if present.
+   */
+  public static Config forwarded(Config direct, Optional<HostPort> advertised) {
+    return advertised
+        .map(
+            outside ->
+                ConfigFactory.parseMap(
+                        Map.of(
+                            HOST,
+                            outside.host(),
+                            PORT,
+                            outside.port(),
+                            BOUND_HOST,
+                            direct.getString(HOST),
+                            BOUND_PORT,
+                            direct.getInt(PORT)))
+                    .withFallback(direct))
+        .orElse(direct);
   }
 
   /**

@@ -101,7 +101,11 @@ public final class BuildGreeter extends AbstractActor {
               + node
               + " did not report its build within "
               + timeout.toMillis() / 1000.0
-              + " s: it may still be starting, its cluster may not be named "
+              + " s: it may be unable to connect back to TCP port "
+              + system.address().getPort().orElse(0)
+              + " of "
+              + system.address().getHost().orElse("this machine")
+              + ", it may still be starting, its cluster may not be named "
               + system.name()
               + " (--cluster-name), it may be shutting down, or it may be bound to an"
               + " address other than "

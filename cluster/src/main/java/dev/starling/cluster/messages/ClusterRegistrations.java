@@ -5,6 +5,7 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.UdpProbe;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
 import dev.starling.cluster.churn.MembershipEvents;
@@ -79,6 +80,17 @@ public final class ClusterRegistrations implements KryoRegistrations {
     registerReporter(registry);
     registerEvents(registry);
     registerStaleness(registry);
+    registerProbes(registry);
+  }
+
+  private static void registerProbes(Registry registry) {
+    registry
+        .record(420, ProbeMessage.GetTicket.class)
+        .record(421, ProbeMessage.Receive.class)
+        .record(422, ProbeMessage.Send.class)
+        .record(423, ProbeMessage.Ticket.class)
+        .record(424, ProbeMessage.Result.class)
+        .record(425, UdpProbe.Reception.class);
   }
 
   private static void registerLearners(Registry registry) {

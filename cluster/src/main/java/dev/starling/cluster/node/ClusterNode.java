@@ -237,7 +237,7 @@ public final class ClusterNode implements AutoCloseable {
   /** Returns this node's UDP data-plane address as {@code HOST:PORT}. */
   public String dataAddress() {
     Route route = transport.route();
-    return new HostPort(route.host(), route.port()).toString();
+    return new HostPort(route.advertisedHost(), route.advertisedPort()).toString();
   }
 
   /**

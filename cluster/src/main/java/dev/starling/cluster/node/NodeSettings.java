@@ -1,6 +1,7 @@
 package dev.starling.cluster.node;
 
 import com.typesafe.config.Config;
+import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
@@ -17,7 +18,7 @@ import java.util.Optional;
  *
  * @param cluster name that all nodes of a cluster share
  * @param name name of the node, unique in the cluster
- * @param host address at which other nodes reach this one
+ * @param host address to bind; other nodes reach this one there, unless it advertises another
  * @param port TCP port of the control plane; 0 picks a free port
  * @param dataPort UDP port for frames from other machines; 0 picks a free port
  * @param lanes number of worker threads that run learners; by default the cores minus one, or fewer
@@ -36,6 +37,7 @@ import java.util.Optional;
  * @param overrides the user's Akka settings, which take precedence over Starling's
  * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
  *     own log; other machines then get the kind of problem and a reference into that log
+ * @param advertised the public address of a node behind port forwarding; empty for none
  */
 public record NodeSettings(
     String cluster,
@@ -52,7 +54,8 @@ public record NodeSettings(
     OnSplit onSplit,
     Optional<TlsSettings> tls,
     Config overrides,
-    boolean redactsErrors) {
+    boolean redactsErrors,
+    Optional<AdvertisedAddress> advertised) {
   public static final String DEFAULT_CLUSTER = "starling";
 
   public static final int MAX_LANES = 256;
@@ -61,12 +64,7 @@ public record NodeSettings(
   private static final String NAME = "[a-zA-Z][a-zA-Z0-9_-]*";
 
   public NodeSettings {
-    if (!cluster.matches(NAME)) {
-      throw new IllegalArgumentException(
-          "cluster.name must be letters, digits, - and _, and begin with a letter, was '"
-              + cluster
-              + "'");
-    }
+    requireClusterName(cluster);
     if (!name.matches("[a-zA-Z0-9._:\\[\\]-]+")) {
       throw new IllegalArgumentException(
           "the name of a node must be letters, digits, '.', ':', - and _, was '" + name + "'");
@@ -111,7 +109,8 @@ public record NodeSettings(
         onSplit,
         tls,
         overrides,
-        true);
+        true,
+        Optional.empty());
   }
 
   /** Creates the settings of a single node for one run of its own user, who gets full errors. */
@@ -132,12 +131,20 @@ public record NodeSettings(
         OnSplit.STOP,
         Optional.empty(),
         overrides,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */
   public boolean mayBeListed() {
-    return port != 0 && SeedList.DNS.mayContain(joins, new HostPort(host, port));
+    return address().filter(self -> SeedList.DNS.mayContain(joins, self)).isPresent();
+  }
+
+  /** Returns the TCP address at which other nodes reach this one; empty for any free port. */
+  public Optional<HostPort> address() {
+    return advertised
+        .map(AdvertisedAddress::control)
+        .or(() -> port == 0 ? Optional.empty() : Optional.of(new HostPort(host, port)));
   }
 
   /** Returns a copy with other seed nodes. */
@@ -157,7 +164,8 @@ public record NodeSettings(
         onSplit,
         tls,
         overrides,
-        redactsErrors);
+        redactsErrors,
+        advertised);
   }
 
   /** Returns a copy that sends full error messages to other machines if {@code isFull}. */
@@ -177,7 +185,39 @@ public record NodeSettings(
         onSplit,
         tls,
         overrides,
-        !isFull);
+        !isFull,
+        advertised);
+  }
+
+  /** Returns a copy that other nodes reach at {@code address}, if present. */
+  public NodeSettings advertising(Optional<AdvertisedAddress> address) {
+    return new NodeSettings(
+        cluster,
+        name,
+        host,
+        port,
+        dataPort,
+        lanes,
+        data,
+        aeronDirectory,
+        mtu,
+        standing,
+        joins,
+        onSplit,
+        tls,
+        overrides,
+        redactsErrors,
+        address);
+  }
+
+  /** Throws an {@link IllegalArgumentException} unless {@code cluster} is a valid name. */
+  public static void requireClusterName(String cluster) {
+    if (!cluster.matches(NAME)) {
+      throw new IllegalArgumentException(
+          "cluster.name must be letters, digits, - and _, and begin with a letter, was '"
+              + cluster
+              + "'");
+    }
   }
 
   private static void requireFolder(Path data) {

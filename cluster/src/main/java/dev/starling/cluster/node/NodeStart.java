@@ -13,6 +13,7 @@ import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.SingletonActor;
 import akka.cluster.typed.Subscribe;
 import com.typesafe.config.Config;
+import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.Directory;
@@ -33,6 +34,7 @@ import dev.starling.cluster.membership.PortAnswer;
 import dev.starling.cluster.membership.SplitHealer;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.placement.LearnerPlacement;
+import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.run.InputLogs;
@@ -96,8 +98,10 @@ final class NodeStart {
       // ClusterEntry decides how long to wait.
       own.put("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", "off");
     }
-    return AkkaSettings.of(
-        settings.host(), settings.port(), own, settings.tls(), settings.overrides());
+    return AkkaSettings.forwarded(
+        AkkaSettings.of(
+            settings.host(), settings.port(), own, settings.tls(), settings.overrides()),
+        settings.advertised().map(AdvertisedAddress::control));
   }
 
   /** Joins or forms the cluster, and blocks until the node is a member. */
@@ -174,6 +178,11 @@ final class NodeStart {
               "standstill");
           if (settings.standing()) {
             context.spawn(SplitHealer.create(membership, others::partAround), "reunion");
+          }
+          if (transport.route().hasUdp()) {
+            context.spawn(
+                ProbeResponder.create(transport.route(), transport.aeronDirectory(), parts.clock()),
+                ProbeResponder.NAME);
           }
           coordinator.complete(singleton);
           return Behaviors.empty();

@@ -1,5 +1,7 @@
 package dev.starling.cluster.node;
 
+import dev.starling.cluster.AdvertisedAddress;
+import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
@@ -53,14 +55,23 @@ final class NodeTransport implements AutoCloseable {
     int streamBase = 1 + new SecureRandom().nextInt(Route.STREAM_BASES - 1);
     if (driver instanceof SharedDriver shared) {
       long availableBytes = shared.requireBudget().availableBytes();
+      int dataPort = dataPort(settings);
+      HostPort outside =
+          settings
+              .advertised()
+              .map(AdvertisedAddress::data)
+              .orElseGet(() -> new HostPort(settings.host(), dataPort));
       return new Route(
           settings.name(),
           settings.host(),
           shared.key(),
-          dataPort(settings),
+          dataPort,
           streamBase,
           settings.lanes(),
-          availableBytes);
+          availableBytes,
+          outside.host(),
+          outside.port(),
+          settings.mtu());
     }
     return Route.local(settings.name(), settings.host(), streamBase, settings.lanes());
   }

@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.typed.Cluster;
+import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.PreparedRun;
@@ -231,22 +232,49 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         openingRoutes.run(() -> node.openRoutes(connect)),
         done -> {
           expect(learners.live());
-          awaitConnection(connection, connect.routes());
+          awaitConnection(connection, connect.routes(), node.clock().nanoTime());
         });
   }
 
   /**
    * Polls until the streams are open. A later Connect supersedes the wait, as after a departure.
    */
-  private void awaitConnection(int connection, List<Route> routes) {
+  private void awaitConnection(int connection, List<Route> routes, long sinceNs) {
     if (connection != connections) {
       return;
     }
     if (node.plane().isConnectedTo(routes)) {
       coordinator.tell(new CoordinatorMessage.NodeConnected(tasks.runId(), node.name()));
       tellIfFinished();
-    } else {
-      tasks.later(() -> awaitConnection(connection, routes), CONNECT_CHECK);
+      return;
+    }
+    long nowNs = node.clock().nanoTime();
+    // During an outage of the own media driver, the network is not to blame.
+    boolean isOverdue = nowNs - sinceNs > UnansweredRoutes.TIMEOUT.toNanos();
+    boolean isDown = node.plane().isDown();
+    if (isOverdue && !isDown) {
+      reportUnanswered(routes);
+    }
+    long nextSinceNs = isOverdue || isDown ? nowNs : sinceNs;
+    tasks.later(() -> awaitConnection(connection, routes, nextSinceNs), CONNECT_CHECK);
+  }
+
+  /** Gives up a run that has not begun here. A running node only warns: the peer is a newcomer. */
+  private void reportUnanswered(List<Route> routes) {
+    List<Route> silent =
+        routes.stream()
+            .filter(
+                route -> !route.equals(node.route()) && !node.plane().isConnectedTo(List.of(route)))
+            .toList();
+    if (silent.isEmpty()) {
+      return;
+    }
+    String line = UnansweredRoutes.describe(silent, routes.size() - 1);
+    if (running) {
+      log.warn("run {}: {}", tasks.runId(), line);
+    } else if (end == null) {
+      connections++;
+      giveUp(new DataPlaneException(line, null));
     }
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which channel leads to a node. */
 class RouteTest {
@@ -49,6 +51,33 @@ class RouteTest {
   @Test
   void shouldGiveEachLaneAStream() {
     assertThat(node.streamOf(node.laneOf(6))).isEqualTo(7002);
+  }
+
+  // Ethernet, jumbo frames, loopback, WireGuard and Tailscale, less 28 or 48 bytes of headers.
+  @ParameterizedTest
+  @CsvSource({
+    "1500, 1472, 1440",
+    "9000, 8960, 8928",
+    "65536, 8960, 8928",
+    "1420, 1376, 1344",
+    "1280, 1248, 1216",
+    "296, 512, 512"
+  })
+  void shouldFitTheMtuIntoOneIpPacket(int linkBytes, int ipv4Bytes, int ipv6Bytes) {
+    assertThat(UdpMtu.ofLink(linkBytes, false)).isEqualTo(ipv4Bytes);
+    assertThat(UdpMtu.ofLink(linkBytes, true)).isEqualTo(ipv6Bytes);
+  }
+
+  @Test
+  void shouldSendToTheAdvertisedAddressWithTheSmallerMtu() {
+    Route forwarded =
+        new Route(
+            "node", "10.1.2.3", "shm/ada", 40_001, 7000, 4, 1L << 30, "203.0.113.7", 31_000, 1248);
+    assertThat(forwarded.udpChannel()).isEqualTo("aeron:udp?endpoint=10.1.2.3:40001");
+    // The sender has the same private address and driver, but is behind another router.
+    assertThat(forwarded.channelFrom(node, 8960, 1 << 20))
+        .startsWith("aeron:udp?endpoint=203.0.113.7:31000|mtu=1248|");
+    assertThat(forwarded.channelFrom(node, 512, 1 << 20)).contains("|mtu=512|");
   }
 
   @Test

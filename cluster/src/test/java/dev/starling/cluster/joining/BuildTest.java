@@ -97,10 +97,11 @@ class BuildTest {
                       new HostPort("127.0.0.1", silent.port()),
                       OURS,
                       Duration.ofMillis(300)))
-          .withMessage(
-              ("the node at 127.0.0.1:%d did not report its build within 0.3 s: it may"
-                          + " still be")
-                      .formatted(silent.port())
+          .withMessageStartingWith(
+              "the node at 127.0.0.1:%d did not report its build within 0.3 s: it may be unable to connect back to TCP port ",
+              silent.port())
+          .withMessageEndingWith(
+              " of 127.0.0.1, it may still be"
                   + " starting, its cluster may not be named starling (--cluster-name), it"
                   + " may be shutting down, or it may be bound to an address other than"
                   + " 127.0.0.1");

@@ -4,8 +4,8 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.ClusterNode;
@@ -144,7 +144,7 @@ public final class StarlingNode implements AutoCloseable {
             options.lanes(),
             Optional.empty(),
             EmbeddedDriver.defaultParent(),
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
+            UdpMtu.ofInterface(options.host()),
             !joins.isEmpty(),
             joins,
             OnSplit.STOP,

@@ -124,6 +124,52 @@ final class Lan implements AutoCloseable {
     run(List.of("tc", "-n", namespace(machine), "qdisc", "del", "dev", WIRE, "root"));
   }
 
+  void setMtu(int machine, int bytes) {
+    ip("-n", namespace(machine), "link", "set", WIRE, "mtu", String.valueOf(bytes));
+    ip("-n", bridge(), "link", "set", port(machine), "mtu", String.valueOf(bytes));
+  }
+
+  /** Replaces the machine's nftables rules at a hook, such as {@code input}. */
+  void filter(int machine, String hook, String... rules) {
+    nft(
+        machine,
+        "add table ip lan; add chain ip lan %1$s { type filter hook %1$s priority 0; }; flush chain ip lan %1$s"
+            .formatted(hook));
+    for (String rule : rules) {
+      nft(machine, "add rule ip lan " + hook + " " + rule);
+    }
+  }
+
+  /** Gives the machine a private address behind NAT, and forwards two ports to a node's there. */
+  void forward(int machine, String privateAddress, int tcpPort, int udpPort) {
+    ip("-n", namespace(machine), "addr", "add", privateAddress + "/32", "dev", WIRE);
+    nft(
+        machine,
+        "add table ip nat; add chain ip nat in { type nat hook prerouting priority -100; }");
+    nft(
+        machine,
+        "add rule ip nat in tcp dport %d dnat to %s:25520".formatted(tcpPort, privateAddress));
+    nft(
+        machine,
+        "add rule ip nat in udp dport %d dnat to %s:25521".formatted(udpPort, privateAddress));
+    nft(machine, "add chain ip nat out { type nat hook postrouting priority 100; }");
+    nft(
+        machine,
+        "add rule ip nat out ip saddr %s oif %s snat to %s"
+            .formatted(privateAddress, WIRE, address(machine)));
+  }
+
+  private void nft(int machine, String commands) {
+    need("nftables", on(machine, List.of("nft", commands)).toArray(String[]::new));
+  }
+
+  /** Returns a counter of the machine's network stack, by its name in {@code nstat}. */
+  long counter(int machine, String name) {
+    String table =
+        need("nstat", on(machine, List.of("nstat", "-asz", name)).toArray(String[]::new));
+    return Long.parseLong(table.substring(table.indexOf(name)).split("\\s+", -1)[1]);
+  }
+
   /** Ends all that runs on the machines, and removes them. */
   @Override
   public void close() {

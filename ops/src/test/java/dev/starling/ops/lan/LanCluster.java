@@ -89,10 +89,16 @@ final class LanCluster implements AutoCloseable {
 
   /** Starts a node on {@code machine}, and returns once it is a member. */
   private LanJvm start(int machine) {
+    return start(machine, lan.address(machine));
+  }
+
+  /** Starts a node that binds {@code address}, with further options. */
+  LanJvm start(int machine, String address, String... options) {
     long beganNs = SystemNanoClock.INSTANCE.nanoTime();
     List<String> arguments =
         new ArrayList<>(List.of("node", "--name", nodeName(machine), "--cluster-name", name));
-    arguments.addAll(List.of("--bind", lan.address(machine), "--lanes", "1"));
+    arguments.addAll(List.of("--bind", address, "--lanes", "1"));
+    arguments.addAll(List.of(options));
     arguments.addAll(List.of("--aeron-directory", shared.toString()));
     nodes.keySet().forEach(other -> arguments.addAll(List.of("--join", lan.address(other))));
     LanJvm node = jvm(machine, "node", arguments);
@@ -220,6 +226,15 @@ final class LanCluster implements AutoCloseable {
             List.of("status", "--cluster", lan.address(machine), "--cluster-name", name));
     assertThat(status.awaitEnd(ASK_SECONDS)).as(status.log()).isZero();
     return status.log();
+  }
+
+  /** Returns the output of {@code starling doctor} on one machine, for the node of another. */
+  String doctor(int machine, int peer) {
+    List<String> words = new ArrayList<>(List.of("doctor", "--bind", lan.address(machine)));
+    words.addAll(List.of("--join", lan.address(peer), "--cluster-name", name));
+    LanJvm doctor = jvm(machine, "doctor", words);
+    doctor.awaitEnd(START_SECONDS);
+    return doctor.log();
   }
 
   /** Ends the run, not the cluster. */

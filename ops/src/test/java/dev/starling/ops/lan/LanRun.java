@@ -53,6 +53,13 @@ final class LanRun {
     return RunDirectory.open(directory).readSummary();
   }
 
+  /** Waits for the end, which must be a failure, and returns the submitter's output. */
+  String awaitFailure(long seconds) {
+    int code = submitter.awaitEnd(seconds);
+    assertThat(code).as(submitter.log()).isNotZero();
+    return submitter.log();
+  }
+
   /** Returns the submitter's output. */
   String printed() {
     return submitter.log();

@@ -3,25 +3,36 @@ package dev.starling.ops.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.cluster.AdvertisedAddress;
+import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.probe.PeerProber;
 import dev.starling.ops.doctor.Finding;
 import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineReader;
+import dev.starling.ops.doctor.PeerChecks;
 import dev.starling.ops.doctor.PlannedNode;
 import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.nodes.LocalAddress;
+import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
+import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code starling doctor}: checks whether this machine can run a node. */
@@ -35,15 +46,19 @@ import picocli.CommandLine.Option;
           + " nothing. Exits with code 4 if there is a fault.",
       ""
     },
+    abbreviateSynopsis = true,
     mixinStandardHelpOptions = true,
     versionProvider = VersionLines.class,
     footer = {
       "",
       "Examples:",
       "  starling doctor",
-      "  starling doctor --bind 192.168.1.10 --port 25520"
+      "  starling doctor --bind 192.168.1.10 --port 25520",
+      "  starling doctor --bind 192.168.1.10 --join 192.168.1.11,192.168.1.12"
     })
 public final class DoctorCommand implements Callable<Integer> {
+  private static final int MAX_PORT = 65_535;
+
   private final Console console;
 
   @Option(
@@ -56,12 +71,41 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "N",
-      description =
-          "TCP port of the control plane; the data plane uses the next port, over UDP."
-              + " Default: "
-              + NodePorts.DEFAULT_CONTROL,
+      description = "TCP port of the control plane. Default: " + NodePorts.DEFAULT_CONTROL,
       defaultValue = "" + NodePorts.DEFAULT_CONTROL)
   private int port;
+
+  @Option(
+      names = "--data-port",
+      paramLabel = "N",
+      description = "UDP port of the data plane. Default: the port after --port")
+  private Integer dataPort;
+
+  @Option(
+      names = "--join",
+      paramLabel = "HOST[:PORT]",
+      split = ",",
+      description =
+          "Comma-separated running nodes. Tests TCP and UDP to and from each, on the ports of the planned node, and measures the rate. Skips this machine's own entry")
+  private List<String> joins = List.of();
+
+  @Option(
+      names = "--cluster-name",
+      paramLabel = "NAME",
+      defaultValue = ClusterOption.DEFAULT_NAME,
+      description = "Name that all nodes of the cluster share. Default: ${DEFAULT-VALUE}")
+  private String cluster;
+
+  @Option(
+      names = "--mtu",
+      paramLabel = "BYTES",
+      description =
+          "Maximum UDP payload in the test of --join. Default: what fits the MTU of the interface")
+  private Integer mtu;
+
+  @Mixin private AdvertiseOptions advertise;
+
+  @Mixin private TlsOptions tls;
 
   @Option(
       names = "--lanes",
@@ -98,14 +142,47 @@ public final class DoctorCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--lanes must lie in [1, " + NodeSettings.MAX_LANES + "], was " + lanes);
     }
+    int udpPort = dataPort == null ? NodePorts.data(port) : dataPort;
+    if (udpPort < 1 || udpPort > MAX_PORT) {
+      throw new IllegalArgumentException("--data-port must lie in [1, 65535], was " + udpPort);
+    }
+    NodeSettings.requireClusterName(cluster);
+    if (mtu != null) {
+      UdpMtu.require(mtu);
+    }
+    Optional<AdvertisedAddress> advertised = advertise.address(port, udpPort);
+    List<HostPort> listed =
+        joins.stream()
+            .map(text -> HostPort.parse(text.strip(), NodePorts.DEFAULT_CONTROL))
+            .distinct()
+            .toList();
     OptionalInt threads = lanes == null ? OptionalInt.empty() : OptionalInt.of(lanes);
     Path parent = driverParent == null ? EmbeddedDriver.defaultParent() : driverParent;
-    List<Finding> findings =
-        MachineReader.examine(
-            new PlannedNode(
-                ClusterOption.DEFAULT_NAME, Optional.ofNullable(bind), port, threads, parent));
+    PlannedNode planned =
+        new PlannedNode(cluster, Optional.ofNullable(bind), port, udpPort, threads, parent);
+    List<Finding> findings = new ArrayList<>(MachineReader.examine(planned));
+    if (!listed.isEmpty()) {
+      findings.addAll(examinePeers(planned, advertised, listed));
+    }
     console.result().println(format == OutputFormat.JSON ? json(findings) : text(findings));
     return count(findings, Level.FAULT) == 0 ? ExitCode.OK.number() : ExitCode.ENVIRONMENT.number();
+  }
+
+  private List<Finding> examinePeers(
+      PlannedNode planned, Optional<AdvertisedAddress> advertised, List<HostPort> listed) {
+    // The same default as that of a node, so that the test takes the node's path.
+    HostPort control = new HostPort(planned.bind().orElseGet(LocalAddress::outward), port);
+    HostPort self = advertised.map(AdvertisedAddress::control).orElse(control);
+    return PeerChecks.examine(
+        new PeerProber.Settings(
+            cluster,
+            control,
+            planned.dataPort(),
+            advertised,
+            mtu == null ? UdpMtu.ofInterface(control.host()) : mtu,
+            planned.driverParent(),
+            tls.settings()),
+        listed.stream().filter(entry -> !SeedList.DNS.isSelf(entry, self)).toList());
   }
 
   static String text(List<Finding> findings) {

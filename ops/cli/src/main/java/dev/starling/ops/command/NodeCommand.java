@@ -1,10 +1,11 @@
 package dev.starling.ops.command;
 
 import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
@@ -16,6 +17,7 @@ import dev.starling.ops.nodes.LaneCount;
 import dev.starling.ops.nodes.LocalAddress;
 import dev.starling.ops.nodes.LongRunningNode;
 import dev.starling.ops.nodes.NearbyNodes;
+import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TimelineOption;
 import dev.starling.ops.options.TlsOptions;
@@ -56,6 +58,7 @@ import picocli.CommandLine.Option;
       "  starling node --bind 10.0.0.1",
       "  starling node --bind 10.0.0.2 --join 10.0.0.1",
       "  starling node --bind 10.0.0.3 --join 10.0.0.1 --name ward-3 --data /srv/ward-3",
+      "  starling node --bind 192.168.1.5 --advertise 203.0.113.7 --join 203.0.113.9",
       "  starling node --discover lab",
       "  starling status --cluster 10.0.0.1",
       "",
@@ -70,7 +73,7 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--bind",
       paramLabel = "HOST[:PORT]",
       description =
-          "Address at which other nodes reach this machine, optionally with the port of"
+          "Address of this machine at which the node listens, optionally with the port of"
               + " --port. Default: the address that this machine uses to reach others.")
   private String bind;
 
@@ -154,12 +157,9 @@ public final class NodeCommand implements Callable<Integer> {
   @Option(
       names = "--mtu",
       paramLabel = "BYTES",
-      defaultValue = "" + DataPlane.DEFAULT_UDP_MTU_BYTES,
       description =
-          "Maximum size of a UDP packet to another machine, from 512 to 65504. Larger"
-              + " packets are faster if the network supports them (8192 with jumbo frames)."
-              + " Default: ${DEFAULT-VALUE}.")
-  private int mtu;
+          "Maximum UDP payload to or from another machine, a multiple of 32 from 512 to 65504. Two nodes use the smaller of their values. Default: what fits the MTU of the interface of --bind.")
+  private Integer mtu;
 
   @Option(
       names = "--aeron-directory",
@@ -175,6 +175,8 @@ public final class NodeCommand implements Callable<Integer> {
           "Discovers, by multicast DNS, the nodes on the local network that were"
               + " started with the same NAME. NAME is also the cluster name.")
   private String discover;
+
+  @Mixin private AdvertiseOptions advertise;
 
   @Mixin private TlsOptions tls;
 
@@ -208,6 +210,10 @@ public final class NodeCommand implements Callable<Integer> {
     }
     if (port == 0) {
       throw new IllegalArgumentException("--discover needs a fixed --port to announce, not 0");
+    }
+    if (advertised().isPresent()) {
+      throw new IllegalArgumentException(
+          "--discover finds nodes on the local network only: with --advertise, use --join");
     }
     try (NearbyNodes nearby = NearbyNodes.find(discover, new HostPort(host(), port), console)) {
       return run(settings(discover, nearby.seeds()));
@@ -278,26 +284,41 @@ public final class NodeCommand implements Callable<Integer> {
     return count.lanes();
   }
 
+  private int dataPort() {
+    return Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port));
+  }
+
+  private Optional<AdvertisedAddress> advertised() {
+    return advertise.address(port, dataPort());
+  }
+
   private NodeSettings settings(String clusterName, List<HostPort> found) {
     String host = host();
-    List<HostPort> ways = new ArrayList<>(JoinList.parse(joins, host, port));
+    Optional<HostPort> outside = advertised().map(AdvertisedAddress::control);
+    List<HostPort> ways =
+        new ArrayList<>(
+            JoinList.parse(
+                joins,
+                outside.map(HostPort::host).orElse(host),
+                outside.map(HostPort::port).orElse(port)));
     ways.addAll(found);
     return new NodeSettings(
             clusterName,
             Optional.ofNullable(name)
-                .orElseGet(() -> new HostPort(host, Math.max(1, port)).toString()),
+                .orElseGet(() -> outside.orElse(new HostPort(host, Math.max(1, port))).toString()),
             host,
             port,
-            Optional.ofNullable(dataPort).orElseGet(() -> port == 0 ? 0 : NodePorts.data(port)),
+            dataPort(),
             lanes == null ? defaultLanes(clusterName, host) : lanes,
             Optional.ofNullable(data),
             driverParent(),
-            mtu,
+            mtu == null ? UdpMtu.ofInterface(host) : mtu,
             true,
             ways,
             onSplit,
             tls.settings(),
             ConfigFactory.empty())
-        .withFullErrors(fullErrors);
+        .withFullErrors(fullErrors)
+        .advertising(advertised());
   }
 }

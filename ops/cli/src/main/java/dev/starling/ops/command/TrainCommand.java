@@ -2,11 +2,13 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.config.RunConfig;
+import dev.starling.keys.Keys;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TlsOptions;
@@ -116,9 +118,14 @@ public final class TrainCommand implements Callable<Integer> {
             "--seal on needs a cluster with TLS certificates: specify --tls-key,"
                 + " --tls-certificate and --tls-authority");
       }
+      // The default of cluster.host, the loopback address, is of no use to another machine.
+      ClientAddress own =
+          new ClientAddress(
+              Optional.of(config.clusterHost()).filter(host -> !host.equals(Keys.LOOPBACK_HOST)),
+              config.clusterPort());
       ClusterClient client =
           ClusterClient.connect(
-              name, HostPort.parse(node, NodePorts.DEFAULT_CONTROL), identity, config.akka());
+              name, HostPort.parse(node, NodePorts.DEFAULT_CONTROL), own, identity, config.akka());
       if (seal == Seal.OFF) {
         client.leaveFramesOpen();
       }

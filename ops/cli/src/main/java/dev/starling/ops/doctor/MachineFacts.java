@@ -91,6 +91,7 @@ record MachineFacts(
       boolean bindIsLoopback,
       List<Address> addresses,
       int controlPort,
+      int dataPort,
       String controlPortProblem,
       String dataPortProblem,
       OptionalLong maxReceive,

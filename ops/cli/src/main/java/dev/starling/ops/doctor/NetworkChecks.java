@@ -1,6 +1,5 @@
 package dev.starling.ops.doctor;
 
-import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.DriverNeeds;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
@@ -22,9 +21,9 @@ final class NetworkChecks {
         buffer("net.core.rmem_max", network.maxReceive(), DriverNeeds.RECEIVE_WINDOW_BYTES),
         buffer("net.core.wmem_max", network.maxSend(), DriverNeeds.MTU_BYTES),
         port("control port", "tcp", network.controlPort(), network.controlPortProblem()),
-        port("data port", "udp", NodePorts.data(network.controlPort()), network.dataPortProblem()),
+        port("data port", "udp", network.dataPort(), network.dataPortProblem()),
         address(network),
-        firewall(network.firewall(), network.controlPort()));
+        firewall(network.firewall(), network.controlPort(), network.dataPort()));
   }
 
   private static Finding buffer(String key, OptionalLong max, long needed) {
@@ -50,10 +49,9 @@ final class NetworkChecks {
     return Finding.fault(
         subject,
         "%s %d is not available: %s".formatted(protocol, port, problem),
-        ("choose another with --port (the data plane uses the next port); to find its"
-                    + " owner: ss -lnp%s 'sport =")
-                .formatted(protocol.charAt(0))
-            + " :%d'".formatted(port));
+        "choose another with %s; to find its owner: ss -lnp%s 'sport = :%d'"
+            .formatted(
+                protocol.equals("tcp") ? "--port" : "--data-port", protocol.charAt(0), port));
   }
 
   private static Finding address(Network network) {
@@ -91,14 +89,20 @@ final class NetworkChecks {
     if (network.bindIsLoopback()) {
       return Finding.fault(subject, name + " cannot be reached by other machines", others);
     }
+    if (bound.matches("[0.:]+")) {
+      return new Finding(
+          Finding.Level.OK,
+          subject,
+          name + " listens on all addresses",
+          "tell other nodes which one to use with --advertise");
+    }
     boolean here = network.addresses().stream().anyMatch(each -> each.text().equals(bound));
     return here
         ? Finding.ok(subject, name + " is an address of this machine")
         : Finding.fault(subject, name + " is not an address of this machine", others);
   }
 
-  private static Finding firewall(Optional<Firewall> firewall, int controlPort) {
-    int dataPort = NodePorts.data(controlPort);
+  private static Finding firewall(Optional<Firewall> firewall, int controlPort, int dataPort) {
     if (firewall.isEmpty()) {
       return new Finding(
           Finding.Level.OK,

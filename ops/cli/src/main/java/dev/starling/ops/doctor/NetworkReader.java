@@ -1,6 +1,6 @@
 package dev.starling.ops.doctor;
 
-import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.HostPort;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
@@ -34,11 +34,19 @@ final class NetworkReader {
         bound.map(InetAddress::isLoopbackAddress).orElse(false),
         addresses(),
         control,
+        wanted.dataPort(),
         tcpProblem(bound, control),
-        udpProblem(bound, NodePorts.data(control)),
+        udpProblem(bound, wanted.dataPort()),
         SystemFiles.number(CORE.resolve("rmem_max")),
         SystemFiles.number(CORE.resolve("wmem_max")),
         firewall());
+  }
+
+  /** Returns why one of a node's two ports cannot be bound; empty if both can. */
+  static String portProblem(HostPort control, int dataPort) {
+    Optional<InetAddress> bound = resolve(control.host());
+    String tcp = tcpProblem(bound, control.port());
+    return tcp.isEmpty() ? udpProblem(bound, dataPort) : tcp;
   }
 
   private static Optional<InetAddress> resolve(String name) {

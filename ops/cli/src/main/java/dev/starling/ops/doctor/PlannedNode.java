@@ -9,9 +9,15 @@ import java.util.OptionalInt;
  *
  * @param cluster the cluster name
  * @param bind the node's address or host name; empty if not chosen yet
- * @param controlPort TCP port of the control plane, at least 1; frames use the next port, over UDP
+ * @param controlPort TCP port of the control plane, at least 1
+ * @param dataPort UDP port for frames, at least 1
  * @param lanes number of worker threads that run learners; empty for the default
  * @param driverParent directory in which the media driver keeps its files
  */
 public record PlannedNode(
-    String cluster, Optional<String> bind, int controlPort, OptionalInt lanes, Path driverParent) {}
+    String cluster,
+    Optional<String> bind,
+    int controlPort,
+    int dataPort,
+    OptionalInt lanes,
+    Path driverParent) {}

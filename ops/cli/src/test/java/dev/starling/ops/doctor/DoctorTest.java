@@ -230,6 +230,7 @@ class DoctorTest {
         loopback,
         ADDRESSES,
         25_520,
+        25_521,
         controlProblem,
         dataProblem,
         OptionalLong.of(4 * MIB),
@@ -240,13 +241,23 @@ class DoctorTest {
   private static Network buffers(OptionalLong receive, OptionalLong send) {
     Optional<String> bind = Optional.empty();
     return new Network(
-        bind, bind, false, ADDRESSES, 25_520, "", "", receive, send, Optional.empty());
+        bind, bind, false, ADDRESSES, 25_520, 25_521, "", "", receive, send, Optional.empty());
   }
 
   private static Network firewall(Firewall firewall) {
     Optional<String> bind = Optional.empty();
     OptionalLong enough = OptionalLong.of(4 * MIB);
     return new Network(
-        bind, bind, false, ADDRESSES, 25_520, "", "", enough, enough, Optional.of(firewall));
+        bind,
+        bind,
+        false,
+        ADDRESSES,
+        25_520,
+        25_521,
+        "",
+        "",
+        enough,
+        enough,
+        Optional.of(firewall));
   }
 }

@@ -69,11 +69,7 @@ public final class LongRunningNode {
     this.settings = settings;
     this.console = console;
     this.interruption = interruption;
-    Optional<HostPort> self =
-        settings.port() == 0
-            ? Optional.empty()
-            : Optional.of(new HostPort(settings.host(), settings.port()));
-    rejoinList = new RejoinList(SeedList.DNS, settings.joins(), self);
+    rejoinList = new RejoinList(SeedList.DNS, settings.joins(), settings.address());
   }
 
   /** Blocks until the node has stopped and will not restart. */

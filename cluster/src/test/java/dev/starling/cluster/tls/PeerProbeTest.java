@@ -1,0 +1,149 @@
+package dev.starling.cluster.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.UdpPort;
+import dev.starling.cluster.joining.AkkaSettings;
+import dev.starling.cluster.membership.OnSplit;
+import dev.starling.cluster.messages.ProbeMessage;
+import dev.starling.cluster.node.ClusterNode;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.probe.PeerProber;
+import dev.starling.cluster.probe.ProbeResponder;
+import dev.starling.cluster.probe.UdpPath;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may make a node take part in a probe. */
+class PeerProbeTest {
+  private static final String HERE = "127.0.0.1";
+  private static final String CLUSTER = "probed-" + ProcessHandle.current().pid();
+
+  @TempDir Path folder;
+
+  @Test
+  @Tag("system")
+  void shouldProbeOnlyWithTheHolderOfACertificate() throws Exception {
+    CertificatesForTests certificates =
+        CertificatesForTests.in(folder).authority("ours").authority("theirs");
+    Optional<TlsSettings> ours = Optional.of(certificates.node("member", "ours", "starling"));
+    TlsSettings foreign = certificates.node("stranger", "theirs", "starling");
+    TlsSettings stranger =
+        new TlsSettings(
+            foreign.key(),
+            foreign.certificate(),
+            certificates.concatenate("both.pem", "ours", "theirs"));
+    try (ClusterNode node = ClusterNode.start(node(ours), fault -> {})) {
+      HostPort address = HostPort.parse(node.address(), 0);
+      assertRefused(address, Optional.empty(), "uses TLS");
+      assertRefused(address, Optional.of(stranger), "rejected this node's certificate");
+      try (PeerProber prober = prober(ours)) {
+        PeerProber.Peer peer = prober.connect(address);
+        assertThat(List.of(prober.sendTo(peer), prober.receiveFrom(peer)))
+            .allSatisfy(
+                path -> {
+                  assertThat(path.state()).isEqualTo(UdpPath.State.OPEN);
+                  assertThat(path.mtuBytes()).isEqualTo(1216);
+                });
+      }
+    }
+  }
+
+  @Test
+  void shouldAcceptOnlyATicketThatItIssuedAndOnlyOnce() {
+    Route route = new Route("n1", HERE, "", 1, 1, 1);
+    ActorSystem<ProbeMessage> responder =
+        ActorSystem.create(
+            ProbeResponder.create(route, folder.toString(), SystemNanoClock.INSTANCE),
+            CLUSTER,
+            AkkaSettings.ofClient(HERE, Optional.empty(), ConfigFactory.empty()));
+    try {
+      long issued =
+          PeerProbeTest.<ProbeMessage.Ticket>ask(responder, ProbeMessage.GetTicket::new).number();
+      assertThat(send(responder, issued + 1)).isEqualTo("the ticket is unknown or used");
+      // The ticket is accepted; the probe then finds no media driver in the folder.
+      assertThat(send(responder, issued)).startsWith("the probe failed");
+      assertThat(send(responder, issued)).isEqualTo("the ticket is unknown or used");
+    } finally {
+      responder.terminate();
+      responder.getWhenTerminated().toCompletableFuture().join();
+    }
+  }
+
+  private static String send(ActorSystem<ProbeMessage> responder, long ticket) {
+    int port = UdpPort.choose(HERE, UdpPort.ANY);
+    return PeerProbeTest.<ProbeMessage.Result>ask(
+            responder, replyTo -> new ProbeMessage.Send(ticket, port, 1408, replyTo))
+        .refusal();
+  }
+
+  private static <A> A ask(
+      ActorSystem<ProbeMessage> responder, Function<ActorRef<A>, ProbeMessage> request) {
+    return AskPattern.<ProbeMessage, A>ask(
+            responder, request::apply, Duration.ofMinutes(1), responder.scheduler())
+        .toCompletableFuture()
+        .join();
+  }
+
+  private void assertRefused(HostPort node, Optional<TlsSettings> tls, String reason)
+      throws IOException {
+    try (PeerProber prober = prober(tls)) {
+      assertThatExceptionOfType(NodeException.class)
+          .isThrownBy(() -> prober.connect(node))
+          .withMessageContaining(reason);
+    }
+  }
+
+  private static NodeSettings node(Optional<TlsSettings> tls) {
+    return new NodeSettings(
+        CLUSTER,
+        "n1",
+        HERE,
+        0,
+        0,
+        1,
+        Optional.empty(),
+        EmbeddedDriver.defaultParent(),
+        1216,
+        true,
+        List.of(),
+        OnSplit.STOP,
+        tls,
+        ConfigFactory.empty());
+  }
+
+  private PeerProber prober(Optional<TlsSettings> tls) throws IOException {
+    int port;
+    try (ServerSocket free = new ServerSocket(0)) {
+      port = free.getLocalPort();
+    }
+    return new PeerProber(
+        new PeerProber.Settings(
+            CLUSTER,
+            new HostPort(HERE, port),
+            UdpPort.choose(HERE, UdpPort.ANY),
+            Optional.empty(),
+            1472,
+            folder,
+            tls),
+        SystemNanoClock.INSTANCE);
+  }
+}
