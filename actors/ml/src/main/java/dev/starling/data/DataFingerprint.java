@@ -52,6 +52,9 @@ public final class DataFingerprint {
     for (int row = 0; row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));
     }
+    for (int row = 0; part.weights() != null && row < part.size(); row++) {
+      hash = Fnv.add(hash, Float.floatToRawIntBits(part.weight(row)));
+    }
     return hash;
   }
 }

@@ -57,12 +57,7 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     int first = 0;
     for (FeatureColumn column : columns) {
       int end = first + column.features();
-      scaled.add(
-          new FeatureColumn(
-              column.name(),
-              column.categories(),
-              column.imputedValue(),
-              scales.subList(first, end)));
+      scaled.add(column.withScales(scales.subList(first, end)));
       first = end;
     }
     return new DataSchema(scaled, new Target(target.name(), target.classes(), ofTarget));
@@ -77,8 +72,7 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
     int at = 0;
     for (FeatureColumn column : columns) {
       double imputedValue = column.isCategorical() ? 0 : imputedValues[at];
-      imputed.add(
-          new FeatureColumn(column.name(), column.categories(), imputedValue, column.scales()));
+      imputed.add(column.withImputedValue(imputedValue));
       at += column.features();
     }
     return new DataSchema(imputed, target);

@@ -20,6 +20,7 @@ public final class DataSet {
   private final int classes;
   private final float[] featureArray;
   private final float[] targets;
+  private final float[] weights;
 
   /**
    * Takes ownership of both arrays: the caller must not modify them afterwards.
@@ -40,6 +41,39 @@ public final class DataSet {
     this.classes = classes;
     this.featureArray = featureArray;
     this.targets = targets;
+    weights = null;
+  }
+
+  private DataSet(DataSet samples, float[] weights) {
+    name = samples.name;
+    features = samples.features;
+    classes = samples.classes;
+    featureArray = samples.featureArray;
+    targets = samples.targets;
+    this.weights = weights;
+  }
+
+  /**
+   * Returns the same samples with weights in the training loss, and takes ownership of the array.
+   *
+   * @param newWeights one per sample, at least 0; null for uniform weights
+   */
+  public DataSet withWeights(float[] newWeights) {
+    if (newWeights != null && newWeights.length != size()) {
+      throw new IllegalArgumentException(
+          name + " has " + size() + " samples, but " + newWeights.length + " weights");
+    }
+    return new DataSet(this, newWeights);
+  }
+
+  /** Returns the shared array of sample weights, which must not be modified; null if uniform. */
+  public float[] weights() {
+    return weights;
+  }
+
+  /** Returns the weight of sample {@code row} in the training loss. */
+  public float weight(int row) {
+    return weights == null ? 1 : weights[row];
   }
 
   /** Returns the display name, including the split: "digits train". */
@@ -99,7 +133,19 @@ public final class DataSet {
       System.arraycopy(featureArray, rows[i] * features, chosen, i * features, features);
       chosenTargets[i] = targets[rows[i]];
     }
-    return new DataSet(newName, features, classes, chosen, chosenTargets);
+    return new DataSet(newName, features, classes, chosen, chosenTargets)
+        .withWeights(weightsOf(rows));
+  }
+
+  private float[] weightsOf(int[] rows) {
+    if (weights == null) {
+      return null;
+    }
+    float[] chosen = new float[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      chosen[i] = weights[rows[i]];
+    }
+    return chosen;
   }
 
   @Override

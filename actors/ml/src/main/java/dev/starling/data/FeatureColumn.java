@@ -4,19 +4,26 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The encoding of a table column as model features: one feature for a numeric column, or a one-hot
- * vector for a categorical column. Every feature has a scale.
+ * The encoding of a table column as model features: one feature for a numeric column, a one-hot
+ * vector for a categorical column, or {@link TimeFeatures}. Every feature has a scale.
  *
  * @param name the name in the table's header, or a generated one such as "column 3"
- * @param categories the categories in feature order; empty for a numeric column. {@link #MISSING}
- *     is the category of missing values, if training saw any. An unknown category is encoded as all
- *     zeros.
- * @param imputedValue the value imputed for a missing number, in the column's unit; unused for a
- *     categorical column
+ * @param categories the categories in feature order; empty unless the column is categorical. {@link
+ *     #MISSING} is the category of missing values, if training saw any.
+ * @param imputedValue the value imputed for a missing number or time, in the column's unit; unused
+ *     for a categorical column
  * @param scales one per feature, in order
+ * @param isPooled whether one more feature, the last, stands for all values that are not among the
+ *     categories; otherwise such a value is encoded as all zeros
+ * @param time null unless the column holds dates or timestamps
  */
 public record FeatureColumn(
-    String name, List<String> categories, double imputedValue, List<Scale> scales) {
+    String name,
+    List<String> categories,
+    double imputedValue,
+    List<Scale> scales,
+    boolean isPooled,
+    TimeFeatures time) {
   /** The category of missing values. */
   public static final String MISSING = "";
 
@@ -24,16 +31,34 @@ public record FeatureColumn(
     Objects.requireNonNull(name, "name");
     categories = List.copyOf(categories);
     scales = List.copyOf(scales);
-    int wanted = categories.isEmpty() ? 1 : categories.size();
+    if (categories.isEmpty() ? isPooled : time != null) {
+      throw new IllegalArgumentException(
+          "column '" + name + "' must be either numeric, categorical or a time");
+    }
+    int wanted = time != null ? time.size() : Math.max(1, categories.size()) + (isPooled ? 1 : 0);
     if (scales.size() != wanted) {
       throw new IllegalArgumentException(
           "column '" + name + "' has " + wanted + " features and " + scales.size() + " scales");
     }
   }
 
+  /** Creates a numeric column, or a categorical one without pooling. */
+  public FeatureColumn(
+      String name, List<String> categories, double imputedValue, List<Scale> scales) {
+    this(name, categories, imputedValue, scales, false, null);
+  }
+
   /** Creates a numeric column. */
   public static FeatureColumn ofNumbers(String name, double imputedValue, Scale scale) {
     return new FeatureColumn(name, List.of(), imputedValue, List.of(scale));
+  }
+
+  public FeatureColumn withScales(List<Scale> newScales) {
+    return new FeatureColumn(name, categories, imputedValue, newScales, isPooled, time);
+  }
+
+  public FeatureColumn withImputedValue(double value) {
+    return new FeatureColumn(name, categories, value, scales, isPooled, time);
   }
 
   /** Returns the number of features that encode this column. */
@@ -43,5 +68,9 @@ public record FeatureColumn(
 
   public boolean isCategorical() {
     return !categories.isEmpty();
+  }
+
+  public boolean isTime() {
+    return time != null;
   }
 }

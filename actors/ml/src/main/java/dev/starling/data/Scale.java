@@ -1,13 +1,15 @@
 package dev.starling.data;
 
 /**
- * The standardization of one feature or target: {@code (x − mean) / deviation}.
+ * The standardization of one feature or target: {@code (x − mean) / deviation}, where x is the
+ * value, or the result of {@code asinh} if there is one.
  *
- * @param mean in the unit of the data
- * @param deviation in the unit of the data, at least 0; 0 marks a value that was constant in the
- *     training set, carries no information, and is always scaled to 0
+ * @param mean in the unit of x
+ * @param deviation in the unit of x, at least 0; 0 marks a value that was constant in the training
+ *     set, carries no information, and is always scaled to 0
+ * @param asinh the transform that precedes the standardization; null for none
  */
-public record Scale(double mean, double deviation) {
+public record Scale(double mean, double deviation, AsinhTransform asinh) {
   /** The identity transform. */
   public static final Scale NONE = new Scale(0, 1);
 
@@ -21,13 +23,24 @@ public record Scale(double mean, double deviation) {
     }
   }
 
-  /** Returns the scaled value that the model sees. */
-  public float apply(double value) {
-    return deviation == 0 ? 0 : (float) ((value - mean) / deviation);
+  /** Creates a linear scale. */
+  public Scale(double mean, double deviation) {
+    this(mean, deviation, null);
   }
 
-  /** Converts a model output back to the unit of the data. */
+  public boolean isLinear() {
+    return asinh == null;
+  }
+
+  /** Returns the scaled value that the model sees. */
+  public float apply(double value) {
+    double x = asinh == null ? value : asinh.apply(value);
+    return deviation == 0 ? 0 : (float) ((x - mean) / deviation);
+  }
+
+  /** Converts a scaled value back to the unit of the data. */
   public double undo(double scaled) {
-    return mean + scaled * deviation;
+    double x = mean + scaled * deviation;
+    return asinh == null ? x : asinh.undo(x);
   }
 }

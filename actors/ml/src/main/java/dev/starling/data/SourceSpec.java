@@ -128,7 +128,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     Path named = home(name);
     Path beside = path().resolveSibling(named.getFileName());
     Map<String, String> others = new LinkedHashMap<>(options);
-    others.keySet().removeAll(List.of("validation", "test"));
+    others.keySet().removeAll(List.of("validation", "test", "sample-weights"));
     return new SourceSpec(text, kind, (Files.exists(named) ? named : beside).toString(), others);
   }
 

@@ -2,6 +2,7 @@ package dev.starling.model;
 
 import dev.starling.data.DataSet;
 import dev.starling.params.ParameterVector;
+import java.util.Arrays;
 
 /**
  * A reusable mini-batch: features as an off-heap row-major matrix that BLAS reads directly, and one
@@ -12,6 +13,7 @@ public final class Batch implements AutoCloseable {
   private final int width;
   private final ParameterVector features;
   private final float[] targets;
+  private final float[] sampleWeights;
   private int rows;
   private float[] classWeights;
 
@@ -20,6 +22,8 @@ public final class Batch implements AutoCloseable {
     this.width = width;
     this.features = ParameterVector.allocate(Math.multiplyExact(capacity, width));
     this.targets = new float[capacity];
+    this.sampleWeights = new float[capacity];
+    Arrays.fill(sampleWeights, 1);
   }
 
   /**
@@ -49,9 +53,12 @@ public final class Batch implements AutoCloseable {
     classWeights = weights;
   }
 
-  /** Returns the weight of {@code row} in the training loss. */
+  /**
+   * Returns the weight of {@code row} in the training loss: its sample weight times its class
+   * weight.
+   */
   public float weight(int row) {
-    return classWeights == null ? 1 : classWeights[label(row)];
+    return sampleWeights[row] * (classWeights == null ? 1 : classWeights[label(row)]);
   }
 
   /** Removes all rows. */
@@ -68,6 +75,7 @@ public final class Batch implements AutoCloseable {
     for (int i = from; i < from + count; i++) {
       int index = indices[i];
       features.copyFrom(rows * width, source, index * width, width);
+      sampleWeights[rows] = data.weight(index);
       targets[rows++] = data.target(index);
     }
   }
@@ -77,6 +85,7 @@ public final class Batch implements AutoCloseable {
     requireRoom(data, count);
     features.copyFrom(rows * width, data.featureArray(), first * width, count * width);
     for (int i = 0; i < count; i++) {
+      sampleWeights[rows] = data.weight(first + i);
       targets[rows++] = data.target(first + i);
     }
   }

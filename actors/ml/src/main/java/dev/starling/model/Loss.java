@@ -15,8 +15,9 @@ enum Loss {
       double sum = 0;
       for (int row = 0; row < rows; row++) {
         float error = outputs[row] - batch.target(row);
-        sum += 0.5 * error * error;
-        deltas[row] = error * share;
+        float weight = batch.weight(row);
+        sum += 0.5 * weight * error * error;
+        deltas[row] = error * share * weight;
       }
       return sum / rows;
     }

@@ -1,10 +1,13 @@
 package dev.starling.saved;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
+import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.data.TimeFeatures;
 import dev.starling.model.Layer;
 import java.util.List;
 import java.util.Locale;
@@ -82,11 +85,19 @@ record ModelDocument(
    * (imputed value).
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ColumnEntry(String name, List<String> words, Double filling, List<ScaleEntry> scales) {
+  record ColumnEntry(
+      String name,
+      List<String> words,
+      Boolean pooled,
+      TimeEntry time,
+      Double filling,
+      List<ScaleEntry> scales) {
     static ColumnEntry of(FeatureColumn column) {
       return new ColumnEntry(
           column.name(),
           column.isCategorical() ? column.categories() : null,
+          column.isPooled() ? Boolean.TRUE : null,
+          column.isTime() ? TimeEntry.of(column.time()) : null,
           column.isCategorical() ? null : column.imputedValue(),
           column.scales().stream().map(ScaleEntry::of).toList());
     }
@@ -96,18 +107,40 @@ record ModelDocument(
           present("name", name),
           words == null ? List.of() : whole("words", words),
           words == null ? present("filling", filling) : 0,
-          whole("scales", scales).stream().map(ScaleEntry::scale).toList());
+          whole("scales", scales).stream().map(ScaleEntry::scale).toList(),
+          pooled != null && pooled,
+          time == null ? null : time.features());
     }
   }
 
+  /** The periods are in seconds. */
+  record TimeEntry(String order, List<Double> periods) {
+    static TimeEntry of(TimeFeatures time) {
+      return new TimeEntry(time.order().text(), time.periodsSeconds());
+    }
+
+    TimeFeatures features() {
+      return new TimeFeatures(DateOrder.parse(present("order", order)), whole("periods", periods));
+    }
+  }
+
+  record AsinhEntry(double median, double spread) {}
+
   /** (x − mean) / deviation; 0 where the deviation is 0. */
-  record ScaleEntry(double mean, double deviation) {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record ScaleEntry(AsinhEntry asinh, double mean, double deviation) {
     static ScaleEntry of(Scale scale) {
-      return new ScaleEntry(scale.mean(), scale.deviation());
+      return new ScaleEntry(
+          scale.isLinear() ? null : new AsinhEntry(scale.asinh().median(), scale.asinh().spread()),
+          scale.mean(),
+          scale.deviation());
     }
 
     Scale scale() {
-      return new Scale(mean, deviation);
+      return new Scale(
+          mean,
+          deviation,
+          asinh == null ? null : new AsinhTransform(asinh.median(), asinh.spread()));
     }
   }
 

@@ -8,12 +8,17 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.data.Scale;
 import java.io.IOException;
 
 /** Serializes a {@link ModelDescription} to and from {@code model.json}. Stateless. */
 public final class ModelJson {
-  /** Format version; increment it when a reader of the previous version would misread the file. */
-  static final int FORMAT = 1;
+  /**
+   * The newest format version; increment it when a reader of the previous version would misread the
+   * file. Format 2 adds time columns, pooled categories and asinh, and is written only for a model
+   * that has one of them.
+   */
+  static final int FORMAT = 2;
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -33,10 +38,17 @@ public final class ModelJson {
   /** Returns JSON with one line per layer and column, and a trailing newline. */
   public static String write(ModelDescription model) {
     try {
-      return WRITER.writeValueAsString(ModelDocument.of(FORMAT, model)) + "\n";
+      return WRITER.writeValueAsString(ModelDocument.of(formatOf(model), model)) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write the model as JSON: " + model.model(), e);
     }
+  }
+
+  private static int formatOf(ModelDescription model) {
+    boolean fitsFirst =
+        model.data().columns().stream().noneMatch(column -> column.isTime() || column.isPooled())
+            && model.data().scales().stream().allMatch(Scale::isLinear);
+    return fitsFirst ? 1 : FORMAT;
   }
 
   /**
@@ -58,12 +70,11 @@ public final class ModelJson {
 
   private static void requireKnown(JsonNode format, String writer) {
     if (!format.isInt()) {
-      throw new IllegalArgumentException(
-          "not a model description: it has no format number where " + FORMAT + " is expected");
+      throw new IllegalArgumentException("not a model description: it has no format number");
     }
-    if (format.intValue() != FORMAT) {
+    if (format.intValue() < 1 || format.intValue() > FORMAT) {
       throw new IllegalArgumentException(
-          "format %d, written by Starling %s; this version reads format %d"
+          "format %d, written by Starling %s; this version reads formats 1 to %d"
               .formatted(format.intValue(), writer, FORMAT));
     }
   }

@@ -51,10 +51,10 @@ class ModelJsonTest {
 
   @Test
   void shouldNameAFormatThatItDoesNotKnow() {
-    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 2");
+    String later = ModelJson.write(MODEL).replace("\"format\" : 1", "\"format\" : 3");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ModelJson.read(later))
-        .withMessage("format 2, written by Starling 1.2; this version reads format 1");
+        .withMessage("format 3, written by Starling 1.2; this version reads formats 1 to 2");
   }
 
   @Test

@@ -21,6 +21,8 @@ final class TableKeys {
       List.of(
           "target",
           "without",
+          "categorical",
+          "sample-weights",
           "task",
           "header",
           "encoding",

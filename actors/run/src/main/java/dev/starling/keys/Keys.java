@@ -148,6 +148,13 @@ public final class Keys {
       text("data.without", "")
           .help("Columns of a table to drop, by name or number, separated by commas.");
 
+  public static final Key<String> CATEGORICAL =
+      text("data.categorical", "")
+          .help(
+              "Columns of a table that are categorical although they hold numbers or more than"
+                  + " 100 different values, by name or number, separated by commas.",
+              "Rare values are pooled in one feature.");
+
   public static final Key<String> TASK =
       text("data.task", "")
           .help(
@@ -195,6 +202,13 @@ public final class Keys {
           .help(
               "balanced gives each class the same weight in the loss, however rare; none"
                   + " gives each sample the same weight.");
+
+  public static final Key<String> SAMPLE_WEIGHTS =
+      text("data.sample-weights", "")
+          .help(
+              "Column of a table that holds each row's weight in the training loss, by name or"
+                  + " number.",
+              "The column is not a feature. Scores are not weighted.");
 
   public static final Key<Integer> READING =
       integer("data.reading", "3", "[1, 3]")

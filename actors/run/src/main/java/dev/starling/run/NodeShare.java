@@ -8,6 +8,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitioner;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
+import dev.starling.data.preprocessing.RobustScaling;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.data.source.OwnData;
@@ -51,6 +52,7 @@ record NodeShare(DataSplit data, Partitions partitions, double meanSamples) {
       return plain;
     }
     List<String> notes = new ArrayList<>(plain.data.notes());
+    notes.removeAll(RobustScaling.notes(plain.data.schema()));
     notes.add("the data are scaled by the normalizer that was saved with the network");
     // Converting the first reading would lose the columns that are constant in the training set.
     NodeShare scaled = of(run, node, schema);

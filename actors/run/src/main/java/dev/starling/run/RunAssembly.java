@@ -77,6 +77,10 @@ public final class RunAssembly {
     // Class weights must agree on all nodes, so they cannot come from node-local data.
     boolean isLocal = description.data().placement().isLocal();
     classWeights = ClassWeights.of(description, isLocal ? data.validation() : data.train());
+    if (data.train().weights() != null && description.isStaged()) {
+      throw new IllegalArgumentException(
+          "sample weights cannot be used with run.stages, because stages exchange only targets");
+    }
   }
 
   /**

@@ -223,6 +223,7 @@ class RunConfigTest {
               source = "fashion-mini"
               target = ""
               without = ""
+              categorical = ""
               task = ""
               header = "auto"
               encoding = ""
@@ -231,6 +232,7 @@ class RunConfigTest {
               test = ""
               holdout-by = ""
               class-weights = "none"
+              sample-weights = ""
               reading = 3
               split = "dirichlet:0.1"
               placement = "shared"

@@ -78,9 +78,10 @@ public final class TrainedModel {
   /**
    * Predicts the target of a sample.
    *
-   * @param cells values by column name: a {@link Number}, or text for a categorical column; an
-   *     absent column is a missing value
-   * @throws IllegalArgumentException for an unknown column, or text in a numeric column
+   * @param cells values by column name: a {@link Number}, or text, which is read like a cell of a
+   *     file. A column of dates also takes the types of {@code java.time}, or a number of seconds
+   *     since 1970. An absent column is a missing value.
+   * @throws IllegalArgumentException for an unknown column, or a value that does not fit its column
    */
   public Prediction predict(Map<String, ?> cells) {
     float[] features = SampleFeatures.of(saved.description().data(), cells);

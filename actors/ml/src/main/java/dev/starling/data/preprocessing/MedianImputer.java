@@ -73,7 +73,8 @@ public final class MedianImputer {
    */
   private static double unscaleAndRound(Scale scale, float scaled) {
     BigDecimal exact = BigDecimal.valueOf(scale.undo(scaled));
-    double tolerance = MEDIAN_TOLERANCE * scale.deviation();
+    double tolerance =
+        MEDIAN_TOLERANCE * scale.deviation() * (scale.isLinear() ? 1 : scale.asinh().spread());
     for (int decimals = 0; decimals < exact.scale(); decimals++) {
       BigDecimal shorter = exact.setScale(decimals, RoundingMode.HALF_EVEN);
       if (shorter.subtract(exact).abs().doubleValue() <= tolerance) {

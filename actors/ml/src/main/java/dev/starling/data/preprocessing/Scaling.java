@@ -3,6 +3,7 @@ package dev.starling.data.preprocessing;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Optional;
 public final class Scaling {
   public static final String OPTION = "scale";
   private static final String STANDARD = "standard";
+  private static final String ROBUST = "robust";
   private static final String NONE = "none";
   private static final double LARGEST_DEVIATION = 0.25;
 
@@ -108,11 +110,19 @@ public final class Scaling {
    */
   public static boolean isEnabled(SourceSpec spec, boolean byDefault) {
     String wanted = spec.options().getOrDefault(OPTION, byDefault ? STANDARD : NONE);
-    if (!wanted.equals(STANDARD) && !wanted.equals(NONE)) {
+    boolean mayBeRobust = spec.kind().equals("csv");
+    if (!wanted.equals(STANDARD) && !wanted.equals(NONE) && !(mayBeRobust && isRobust(spec))) {
       throw new DataException(
-          "data '" + spec.text() + "': scale must be standard or none, was '" + wanted + "'");
+          "data '%s': scale must be %sstandard or none, was '%s'"
+              .formatted(spec.text(), mayBeRobust ? "robust, " : "", wanted));
     }
-    return wanted.equals(STANDARD);
+    return !wanted.equals(NONE);
+  }
+
+  /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
+  public static boolean isRobust(SourceSpec spec) {
+    boolean byDefault = ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3);
+    return spec.options().getOrDefault(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
   }
 
   /** Returns a scaled copy of {@code part}. */
@@ -127,7 +137,8 @@ public final class Scaling {
       }
       targets[row] = (float) ((part.target(row) - targetMean) * targetFactor);
     }
-    return new DataSet(part.name(), features, part.classes(), to, targets);
+    return new DataSet(part.name(), features, part.classes(), to, targets)
+        .withWeights(part.weights());
   }
 
   /** Mean and standard deviation of one column. */

@@ -15,6 +15,20 @@ public interface SampleFile {
   /** Returns the unfitted schema: columns and target, without scales or imputation values. */
   DataSchema schema();
 
+  /** Returns whether columns with outliers or heavy tails are to be compressed before scaling. */
+  default boolean hasRobustScaling() {
+    return false;
+  }
+
+  /**
+   * Returns each sample's weight in the training loss, in file order; null if the file has none.
+   *
+   * @throws DataException if a weight is not a number of at least 0
+   */
+  default double[] weights() {
+    return null;
+  }
+
   /**
    * Passes every sample to {@code sink}, in file order.
    *

@@ -10,9 +10,12 @@ import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.preprocessing.MedianImputer;
 import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.preprocessing.RobustScaling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjDoubleConsumer;
+import java.util.stream.Stream;
 
 /**
  * Loads a file's samples directly into scaled training, validation and test sets. The file is read
@@ -84,11 +87,23 @@ public final class SampleReader {
   private DataSplit parts(
       DataSchema schema, OtherPart validation, OtherPart test, List<String> notes) {
     return new DataSplit(
-        part(0, " train", schema),
+        weighted(part(0, " train", schema)),
         validation == null ? part(1, " validation", schema) : validation.read(schema),
         test == null ? part(2, " test", schema) : test.read(schema),
         schema,
-        notes);
+        withScalingNotes(notes, schema));
+  }
+
+  private static List<String> withScalingNotes(List<String> notes, DataSchema schema) {
+    return Stream.concat(notes.stream(), RobustScaling.notes(schema).stream()).toList();
+  }
+
+  /** Adds the file's sample weights to the first split. */
+  private DataSet weighted(DataSet first) {
+    double[] weights = file.weights();
+    return weights == null
+        ? first
+        : first.withWeights(SampleWeights.normalized(file.name(), weights, partOf, 0));
   }
 
   /** A validation or test set in a separate file. */
@@ -107,7 +122,12 @@ public final class SampleReader {
     SampleReader reader = new SampleReader(file, partOf, 2, ALL, isScaled);
     DataSchema schema = reader.read(reader.measured());
     DataSet validation = reader.part(0, " validation", schema);
-    return new DataSplit(validation, validation, reader.part(1, " test", schema), schema, notes);
+    return new DataSplit(
+        validation,
+        validation,
+        reader.part(1, " test", schema),
+        schema,
+        withScalingNotes(notes, schema));
   }
 
   /**
@@ -144,7 +164,8 @@ public final class SampleReader {
           new DataException(file.name() + " contains no sample with a target"),
           "no row has a target; at least one is needed");
     }
-    return like(file, new byte[file.size()], 1, schema).part(0, "", schema);
+    SampleReader reader = like(file, new byte[file.size()], 1, schema);
+    return reader.weighted(reader.part(0, "", schema));
   }
 
   private DataSet part(int part, String suffix, DataSchema schema) {
@@ -169,18 +190,30 @@ public final class SampleReader {
     Moments[] moments = new Moments[plain.features()];
     Arrays.setAll(moments, i -> new Moments());
     Moments ofTargets = new Moments();
+    forEachFitted(
+        (values, target) -> {
+          for (int i = 0; i < moments.length; i++) {
+            moments[i].add(values[i]);
+          }
+          ofTargets.add(target);
+        });
+    DataSchema standardized =
+        plain.scaled(
+            scales(plain, moments), plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
+    int rows = fittedPart == ALL ? partOf.length : sizes[fittedPart];
+    return file.hasRobustScaling()
+        ? RobustScaling.fit(standardized, rows, this::forEachFitted)
+        : standardized;
+  }
+
+  private void forEachFitted(ObjDoubleConsumer<double[]> action) {
     int[] row = {0};
     file.forEach(
         (values, target) -> {
           if (isFitted(partOf[row[0]++])) {
-            for (int i = 0; i < moments.length; i++) {
-              moments[i].add(values[i]);
-            }
-            ofTargets.add(target);
+            action.accept(values, target);
           }
         });
-    return plain.scaled(
-        scales(plain, moments), plain.target().isNumber() ? ofTargets.scale() : Scale.NONE);
   }
 
   /**
@@ -194,6 +227,8 @@ public final class SampleReader {
         scales.addAll(column.scales());
       } else {
         scales.add(moments[scales.size()].scale());
+        // The Fourier terms of a time are already between −1 and 1.
+        scales.addAll(column.scales().subList(1, column.features()));
       }
     }
     return scales;

@@ -31,7 +31,9 @@ import java.util.Set;
  * DIR, idx:DIR          ?classes=K; the four files of the MNIST family, gzipped or not
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
- *                       &amp;missing=fill|drop|refuse &amp;keep=COLUMN &amp;scale=standard|none
+ *                       &amp;missing=fill|drop|refuse &amp;keep=COLUMN &amp;scale=robust|standard|none
+ *                       &amp;categorical=COLUMN,COLUMN &amp;max-categories=N
+ *                       &amp;dates=day-first|month-first &amp;sample-weights=COLUMN
  * libsvm:FILE           ?task=… &amp;classes=K &amp;features=N &amp;encoding=NAME &amp;scale=…
  * synthetic:linear      ?samples=N &amp;features=N &amp;noise=SD &amp;scale=…
  * synthetic:sine        ?samples=N &amp;noise=SD

@@ -36,7 +36,7 @@ public final class OwnData {
 
   /** Options of the held-out data that also apply to every node's own data. */
   private static final Set<String> SHARED_OPTIONS =
-      Set.of("target", "without", "missing", ReadingVersion.OPTION);
+      Set.of("target", "without", "missing", "sample-weights", ReadingVersion.OPTION);
 
   private static final List<String> TABLES = List.of(".csv", ".tsv", ".data");
 

@@ -4,7 +4,6 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ShareableText;
-import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +111,10 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
 
   private static List<ColumnEncoder> encoders(
       DataSchema schema, List<Integer> places, TableFormat format) {
-    NumberText numbers = new NumberText(format.decimalComma());
+    NumberText numbers = NumberText.withAnyMinus(format.decimalComma());
     List<ColumnEncoder> encoders = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
-      FeatureColumn column = schema.columns().get(i);
-      CategoryIndex categories =
-          column.isCategorical() ? CategoryIndex.of(column.categories()) : null;
-      encoders.add(new ColumnEncoder(places.get(i), column.name(), categories, numbers));
+      encoders.add(ColumnEncoder.of(places.get(i), schema.columns().get(i), numbers));
     }
     return encoders;
   }

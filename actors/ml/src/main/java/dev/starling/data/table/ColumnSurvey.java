@@ -1,16 +1,25 @@
 package dev.starling.data.table;
 
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 
 /** Statistics of one column for type inference, collected in the first pass over a table. */
 final class ColumnSurvey {
+  /** More distinct numbers than this are measurements rather than categories. */
+  private static final int FEW_NUMBERS = 12;
+
   private final NumberText numbers;
+  private final boolean isVersion3;
+  private final TimeColumnGuess times = new TimeColumnGuess();
   private final CategoryIndex texts;
   private long rows;
   private long missingValues;
   private long missingNumbers;
+  private long wordsForMissing;
   private long numeric;
+  private long distinctNumbers;
+  private long leadingZeros;
   private long booleans;
   private long firstTextLine;
   private String firstText = "";
@@ -21,7 +30,8 @@ final class ColumnSurvey {
   /**
    * @param maxDistinct maximum number of distinct cell values to count
    */
-  ColumnSurvey(NumberText numbers, int maxDistinct) {
+  ColumnSurvey(NumberText numbers, int maxDistinct, ReadingVersion reading) {
+    isVersion3 = reading.isAtLeast(ReadingVersion.V3);
     this.numbers = numbers;
     this.texts = new CategoryIndex(maxDistinct);
   }
@@ -33,8 +43,15 @@ final class ColumnSurvey {
       counting = false;
       return;
     }
-    if (!texts.hasOverflowed()) {
+    int distinct = texts.size();
+    // Only a column that is declared categorical needs exact counts after an overflow.
+    if (!texts.hasOverflowed() || texts.size() == FrequentCategories.MAX_COUNTED) {
       texts.add(text, from, to, line);
+    }
+    if (isVersion3
+        && !NumberText.isMissingNumber(text, from, to)
+        && !NumberText.isWordForMissing(text, from, to)) {
+      times.add(text, from, to, line);
     }
     double value = numbers.of(text, from, to);
     if (Double.isNaN(value)) {
@@ -42,6 +59,8 @@ final class ColumnSurvey {
       return;
     }
     numeric++;
+    distinctNumbers += texts.size() - distinct;
+    leadingZeros += to - from > 2 && text[from] == '0' && value >= 1 ? 1 : 0;
     whole &= value == Math.rint(value);
     counting &= rows == 1 ? value == 0 || value == 1 : value == previous + 1;
     previous = value;
@@ -53,6 +72,8 @@ final class ColumnSurvey {
       booleans++;
     } else if (NumberText.isMissingNumber(text, from, to)) {
       missingNumbers++;
+    } else if (isVersion3 && NumberText.isWordForMissing(text, from, to)) {
+      wordsForMissing++;
     } else if (firstText.isEmpty()) {
       firstText = new String(text, from, to - from);
       firstTextLine = line;
@@ -67,10 +88,6 @@ final class ColumnSurvey {
     return missingValues == rows;
   }
 
-  boolean hasMissingValues() {
-    return missingValues > 0 || (holdsNumbers() && missingNumbers > 0);
-  }
-
   /** Returns the number of cells that are missing whatever the column's type. */
   long emptyCells() {
     return missingValues;
@@ -81,24 +98,51 @@ final class ColumnSurvey {
     return missingNumbers;
   }
 
-  /** Returns the total number of missing values. */
-  long missingValues() {
-    return holdsNumbers() ? missingValues + missingNumbers : missingValues;
+  /** Returns the number of missing values, if the column is read as numbers or as times. */
+  long missingUnlessCategorical() {
+    return missingValues + missingNumbers + wordsForMissing;
   }
 
   /** Returns whether all non-missing cells are numbers or booleans. */
   boolean holdsNumbers() {
-    return firstText.isEmpty() && numeric + booleans > 0;
+    // Among a few repeating values, a frequent "unknown" is a category like the others.
+    return firstText.isEmpty()
+        && numeric + booleans > 0
+        && (distinctNumbers > FEW_NUMBERS || 10 * wordsForMissing <= numeric + booleans);
   }
 
   /**
    * Returns whether the column is mostly numeric, so that its few text cells are probably typos.
    */
   boolean hasStrayText() {
-    long textCells = rows - missingValues - missingNumbers - booleans - numeric;
+    long textCells = textCells();
+    if (isVersion3 && textCells > 0 && textCells <= 2 && 50 * textCells <= numeric) {
+      return true;
+    }
+    if (isVersion3 && textCells > 0 && distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric) {
+      return true;
+    }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.
     boolean differ = texts.hasOverflowed() || 2L * texts.size() > rows - missingValues;
     return textCells > 0 && differ && (texts.hasOverflowed() ? 10 : 5) * textCells <= numeric;
+  }
+
+  private long textCells() {
+    return rows - missingUnlessCategorical() - booleans - numeric;
+  }
+
+  /** Returns whether the column has text, but more numbers. */
+  boolean isMostlyNumeric() {
+    return textCells() > 0 && numeric > textCells();
+  }
+
+  /** Returns whether the column holds integers of which some, like 01234, start with a zero. */
+  boolean looksLikeCodes() {
+    return whole && leadingZeros > 0;
+  }
+
+  TimeColumnGuess times() {
+    return times;
   }
 
   /** Returns whether the column is a row index: 0, 1, 2 … or 1, 2, 3 … */

@@ -2,25 +2,33 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.text.NumberText;
 import java.util.Arrays;
 
 /**
  * Parser for one line of LIBSVM's text format, {@code label index:value index:value …}. {@code #}
- * starts a comment and {@code qid:N} is ignored. The buffers are reused for the next line. Used by
- * one thread.
+ * starts a comment and {@code qid:N} is ignored. The label may be followed by a sample weight,
+ * {@code label:weight}, as in XGBoost. The buffers are reused for the next line. Used by one
+ * thread.
  */
 final class LibsvmLine {
   private static final String QUERY = "qid";
 
   private final String file;
+  private final boolean hasWeights;
   private final NumberText numbers = new NumberText(false);
   private int[] indices = new int[64];
   private double[] values = new double[64];
   private int size;
   private String label = "";
+  private double weight;
 
-  LibsvmLine(String file) {
+  /**
+   * @param hasWeights false to take {@code 1:0.5} for a label, as before reading version 3
+   */
+  LibsvmLine(String file, boolean hasWeights) {
+    this.hasWeights = hasWeights;
     this.file = file;
   }
 
@@ -37,7 +45,7 @@ final class LibsvmLine {
       return false;
     }
     String[] tokens = content.strip().split("\\s+", -1);
-    label = tokens[0];
+    readLabel(tokens[0], number);
     size = 0;
     for (int i = 1; i < tokens.length; i++) {
       if (!tokens[i].startsWith(QUERY + ":")) {
@@ -45,6 +53,20 @@ final class LibsvmLine {
       }
     }
     return true;
+  }
+
+  private void readLabel(String token, long line) {
+    int colon = hasWeights ? token.lastIndexOf(':') : -1;
+    String text = token.substring(colon + 1);
+    double number = colon < 1 ? Double.NaN : numbers.of(text);
+    boolean isWeighted = !Double.isNaN(number);
+    label = isWeighted ? token.substring(0, colon) : token;
+    weight = isWeighted ? SampleWeights.checked(number, text, file, line) : Double.NaN;
+  }
+
+  /** Returns the sample weight; NaN if the line has none. */
+  double weight() {
+    return weight;
   }
 
   private void add(String token, long line) {

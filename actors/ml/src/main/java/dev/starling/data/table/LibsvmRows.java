@@ -17,10 +17,12 @@ public final class LibsvmRows implements PredictionInput {
   private final NumberText numbers = new NumberText(false);
   private final double[] features;
   private final int first;
+  private final boolean takesWeights;
 
   public LibsvmRows(TextFile file, DataSchema schema) {
     this.file = file;
     first = LibsvmSamples.firstIndex(file, schema);
+    takesWeights = LibsvmSamples.takesWeights(schema);
     scaler = new RowScaler(file.name(), schema);
     features = new double[schema.features()];
   }
@@ -37,7 +39,7 @@ public final class LibsvmRows implements PredictionInput {
 
   @Override
   public void forEach(Sink sink) {
-    LibsvmLine line = new LibsvmLine(file.name());
+    LibsvmLine line = new LibsvmLine(file.name(), takesWeights);
     long number = 0;
     try (BufferedReader lines = file.open()) {
       for (String text = lines.readLine(); text != null; text = lines.readLine()) {

@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -38,12 +40,16 @@ public final class LibsvmSamples implements SampleFile {
   private int first = Integer.MAX_VALUE;
   private int last;
   private int size;
+  private final boolean takesWeights;
+  private boolean hasWeights;
 
-  private LibsvmSamples(TextFile file) {
+  private LibsvmSamples(TextFile file, boolean takesWeights) {
+    this.takesWeights = takesWeights;
     this.file = file;
     forEachLine(
         (line, number) -> {
           size = Math.addExact(size, 1);
+          hasWeights |= !Double.isNaN(line.weight());
           labelTexts.add(line.label().toCharArray(), 0, line.label().length(), number);
           if (line.size() > 0) {
             first = Math.min(first, line.index(0));
@@ -58,7 +64,8 @@ public final class LibsvmSamples implements SampleFile {
 
   /** Opens a file and infers its schema. */
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
-    LibsvmSamples samples = new LibsvmSamples(file);
+    LibsvmSamples samples =
+        new LibsvmSamples(file, ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3));
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw new DataException(
@@ -83,7 +90,7 @@ public final class LibsvmSamples implements SampleFile {
    * @throws DataException if the schema does not come from a LIBSVM file
    */
   public static LibsvmSamples like(TextFile file, DataSchema schema) {
-    LibsvmSamples samples = new LibsvmSamples(file);
+    LibsvmSamples samples = new LibsvmSamples(file, takesWeights(schema));
     samples.first = firstIndex(file, schema);
     samples.last = samples.first + schema.features() - 1;
     samples.labels =
@@ -93,6 +100,11 @@ public final class LibsvmSamples implements SampleFile {
                 file.name(), "the label", schema.target().classes(), new NumberText(false));
     samples.schema = schema;
     return samples;
+  }
+
+  /** Returns false for a model whose class names have a colon, which then starts no weight. */
+  static boolean takesWeights(DataSchema schema) {
+    return schema.target().classes().stream().noneMatch(name -> name.contains(":"));
   }
 
   /**
@@ -155,12 +167,22 @@ public final class LibsvmSamples implements SampleFile {
         });
   }
 
+  @Override
+  public double[] weights() {
+    if (!hasWeights) {
+      return null;
+    }
+    DoubleStream.Builder weights = DoubleStream.builder();
+    forEachLine((line, number) -> weights.add(Double.isNaN(line.weight()) ? 1 : line.weight()));
+    return weights.build().toArray();
+  }
+
   private interface LineSink {
     void accept(LibsvmLine line, long number);
   }
 
   private void forEachLine(LineSink sink) {
-    LibsvmLine line = new LibsvmLine(file.name());
+    LibsvmLine line = new LibsvmLine(file.name(), takesWeights);
     long number = 0;
     try (BufferedReader lines = file.open()) {
       for (String text = lines.readLine(); text != null; text = lines.readLine()) {

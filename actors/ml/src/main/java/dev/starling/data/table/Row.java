@@ -81,6 +81,13 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return c <= ' ' || c == '\u00A0';
   }
 
+  /** Returns {@code cell} as a row holds it: trimmed, and with its accents composed. */
+  public static String normalized(String cell) {
+    Row row = new Row();
+    row.handleField(0, cell.toCharArray(), 0, cell.length(), false);
+    return row.cell(0);
+  }
+
   @Override
   protected Row buildRecord() {
     return this;

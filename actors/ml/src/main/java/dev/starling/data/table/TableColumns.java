@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Selects and encodes a table's feature columns: numeric columns as they are, categorical ones
- * one-hot. Empty columns and row indices are dropped with a note.
+ * one-hot, and dates as time features. Empty columns and row indices are dropped with a note.
  */
 final class TableColumns {
   /** Maximum number of categories in a one-hot encoded column. */
@@ -39,6 +39,7 @@ final class TableColumns {
   private final int target;
   private final Set<Integer> without = new HashSet<>();
   private final Set<Integer> kept = new HashSet<>();
+  private final Set<Integer> categorical = new HashSet<>();
   private final List<ColumnEncoder> encoders = new ArrayList<>();
   private final List<Integer> rowNumbers = new ArrayList<>();
   private final List<String> highCardinality = new ArrayList<>();
@@ -51,6 +52,12 @@ final class TableColumns {
     this.notes = notes;
     options.without().forEach(name -> without.add(columnOf(name)));
     options.keep().forEach(name -> kept.add(columnOf(name)));
+    options.categorical().forEach(name -> categorical.add(columnOf(name)));
+    if (categorical.contains(target)) {
+      throw new DataException(
+          "%s: --categorical names the target, %s; use --task classification instead"
+              .formatted(survey.file().name(), survey.format().describe(target)));
+    }
   }
 
   /**
@@ -101,15 +108,69 @@ final class TableColumns {
       if (survey.format().hasHeader() && !survey.format().names().get(column).isEmpty()) {
         notes.add("column '%s' is empty and was dropped".formatted(name));
       }
+    } else if (categorical.contains(column)) {
+      addPooled(column, name, cells);
     } else if (!kept.contains(column) && numbersRows(column, cells)) {
       rowNumbers.add(column);
     } else if (cells.holdsNumbers()) {
-      encoders.add(new ColumnEncoder(column, name, null, numbers()));
+      addNumeric(column, name, cells);
     } else if (cells.hasStrayText()) {
       throw stray(name, survey.format().describe(column), cells);
     } else {
-      addCategorical(column, name, cells);
+      cells
+          .times()
+          .result(options.dates(), survey.file().name(), survey.format().describe(column))
+          .ifPresentOrElse(
+              times -> addTime(column, name, times), () -> addCategorical(column, name, cells));
     }
+  }
+
+  private void addNumeric(int column, String name, ColumnSurvey cells) {
+    if (cells.looksLikeCodes()) {
+      notes.add(
+          "%s is read as numbers, but some start with 0: if they are codes, use --categorical '%s'"
+              .formatted(survey.format().describe(column), optionValue(column)));
+    }
+    encoders.add(new ColumnEncoder(column, name, null, false, null, numbers()));
+  }
+
+  private void addTime(int column, String name, TimeSurvey times) {
+    notes.add(
+        "%s holds dates and is encoded as time features: %s"
+            .formatted(survey.format().describe(column), times.describe()));
+    encoders.add(new ColumnEncoder(column, name, null, false, times.features(), numbers()));
+  }
+
+  /** Returns the name or the number by which an option refers to the column. */
+  private String optionValue(int column) {
+    boolean isNamed = survey.format().hasHeader() && !survey.format().names().get(column).isEmpty();
+    return isNamed ? survey.format().nameOf(column) : Integer.toString(column + 1);
+  }
+
+  /** Adds a column that the user declared categorical, pooling its rare values. */
+  private void addPooled(int column, String name, ColumnSurvey cells) {
+    List<String> frequent = FrequentCategories.of(cells.texts(), options.maxCategories());
+    if (frequent.isEmpty()) {
+      throw new DataException(
+          "%s: no value of %s occurs in %d rows or more; exclude the column with --without '%s'"
+              .formatted(
+                  survey.file().name(),
+                  survey.format().describe(column),
+                  FrequentCategories.MIN_ROWS,
+                  optionValue(column)));
+    }
+    int rare = cells.texts().size() - frequent.size();
+    if (rare > 0) {
+      notes.add(
+          "%s keeps its %,d most frequent categories; %s%,d rarer %s pooled in one feature"
+              .formatted(
+                  survey.format().describe(column),
+                  frequent.size(),
+                  cells.texts().hasOverflowed() ? "more than " : "",
+                  rare,
+                  rare == 1 ? "one is" : "ones are"));
+    }
+    addOneHot(column, name, frequent, rare > 0);
   }
 
   /** Drops row indices, which carry no information, unless there is no other feature. */
@@ -138,13 +199,13 @@ final class TableColumns {
   }
 
   private NumberText numbers() {
-    return new NumberText(survey.format().decimalComma());
+    return options.numbers(survey.format());
   }
 
   private DataException stray(String name, String description, ColumnSurvey cells) {
     return new DataException(
-        ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, or "
-                + "exclude the column with --without '%s'")
+        ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, "
+                + "exclude the column with --without '%s', or name it in --categorical")
             .formatted(
                 survey.file().name(), cells.firstTextLine(), description, cells.firstText(), name));
   }
@@ -160,21 +221,31 @@ final class TableColumns {
                   + "--without '%s'")
               .formatted(survey.format().describe(column), name));
     }
-    List<String> categories =
-        new ArrayList<>(cells.texts().categories().stream().sorted().toList());
-    if (cells.hasMissingValues()) {
+    if (cells.isMostlyNumeric()) {
+      notes.add(
+          "%s is categorical although most of its cells are numbers, because row %d contains '%s'"
+              .formatted(
+                  survey.format().describe(column), cells.firstTextLine(), cells.firstText()));
+    }
+    addOneHot(column, name, cells.texts().categories().stream().sorted().toList(), false);
+  }
+
+  private void addOneHot(int column, String name, List<String> values, boolean isPooled) {
+    List<String> categories = new ArrayList<>(values);
+    if (survey.column(column).emptyCells() > 0) {
       categories.add(FeatureColumn.MISSING);
     }
-    encoders.add(new ColumnEncoder(column, name, CategoryIndex.of(categories), numbers()));
+    encoders.add(
+        new ColumnEncoder(column, name, CategoryIndex.of(categories), isPooled, null, numbers()));
   }
 
   private void noteOneHotEncoding() {
-    List<ColumnEncoder> categorical =
+    List<ColumnEncoder> oneHot =
         encoders.stream().filter(encoder -> encoder.categories() != null).toList();
-    if (!categorical.isEmpty()) {
+    if (!oneHot.isEmpty()) {
       notes.add(
           "categorical columns are one-hot encoded; categories: "
-              + counted(survey, categorical, ColumnEncoder::categoriesInFile));
+              + counted(survey, oneHot, ColumnEncoder::categoriesInFile));
     }
   }
 
@@ -199,7 +270,7 @@ final class TableColumns {
     if (!highCardinality.isEmpty()) {
       throw new DataException(
           ("%s: more than %d categories in %s; exclude non-categorical columns with --without"
-                  + " '%s'")
+                  + " '%s', or name categorical ones in --categorical")
               .formatted(
                   file,
                   MAX_CATEGORIES,

@@ -41,12 +41,12 @@ public final class TableFile {
       notes.add(
           "%s is the target (choose another with --target)".formatted(format.describe(target)));
     }
-    TableSurvey survey = TableSurvey.of(file, format, target);
+    TableSurvey survey = TableSurvey.of(file, format, target, options);
     if (survey.column(target).rows() == 0) {
       throw new DataException(
           file.name() + " has no rows below its header; at least one is needed");
     }
-    NumberText numbers = new NumberText(format.decimalComma());
+    NumberText numbers = options.numbers(format);
     Labels labels =
         new LabelGuess(file.name(), format.describe(target), spec, numbers)
             .of(survey.column(target).texts());
@@ -55,7 +55,7 @@ public final class TableFile {
         new TableSamples(
             file,
             format,
-            options.missing(),
+            options,
             encoders,
             target,
             labels,
@@ -94,20 +94,21 @@ public final class TableFile {
                   options.missing() == TableOptions.Missing.DROP ? " or feature" : ""));
     }
     List<ColumnEncoder> withMissingValues =
-        encoders.stream()
-            .filter(encoder -> survey.column(encoder.column()).missingValues() > 0)
-            .toList();
+        encoders.stream().filter(encoder -> missingValues(survey, encoder) > 0).toList();
     if (!withMissingValues.isEmpty() && options.missing() == TableOptions.Missing.FILL) {
       notes.add(
           ("missing values are imputed (median for numeric columns, a separate category for "
                       + "categorical ones): %s")
                   .formatted(
                       TableColumns.counted(
-                          survey,
-                          withMissingValues,
-                          encoder -> survey.column(encoder.column()).missingValues()))
+                          survey, withMissingValues, encoder -> missingValues(survey, encoder)))
               + " (override with --missing drop or refuse)");
     }
+  }
+
+  private static long missingValues(TableSurvey survey, ColumnEncoder encoder) {
+    ColumnSurvey cells = survey.column(encoder.column());
+    return encoder.categories() == null ? cells.missingUnlessCategorical() : cells.emptyCells();
   }
 
   /**
@@ -121,7 +122,7 @@ public final class TableFile {
     TableOptions options = TableOptions.of(spec);
     TableFormat format = TableFormatGuess.of(file, options, schema);
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
-    NumberText numbers = new NumberText(format.decimalComma());
+    NumberText numbers = options.numbers(format);
     int target = match.target();
     if (target < 0) {
       throw ShareableText.attach(
@@ -136,13 +137,6 @@ public final class TableFile {
             ? Labels.ofNumbers(file.name(), name, numbers)
             : Labels.known(file.name(), name, schema.target().classes(), numbers);
     return new TableSamples(
-        file,
-        format,
-        options.missing(),
-        match.encoders(),
-        target,
-        labels,
-        schema,
-        TableSamples.UNCOUNTED);
+        file, format, options, match.encoders(), target, labels, schema, TableSamples.UNCOUNTED);
   }
 }

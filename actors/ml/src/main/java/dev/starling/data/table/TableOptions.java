@@ -1,7 +1,11 @@
 package dev.starling.data.table;
 
+import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.preprocessing.Scaling;
+import dev.starling.data.text.NumberText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +16,12 @@ import java.util.TreeSet;
  * @param target name or one-based number of the target column; "" for the last column
  * @param without names or numbers of columns to exclude
  * @param keep names or numbers of columns to keep even if they look like a row index
+ * @param categorical names or numbers of columns that are categorical, whatever their cells
+ * @param maxCategories number of categories above which those of such a column are pooled
+ * @param dates the reading of dates such as 03/04/2024
+ * @param sampleWeights name or number of the column of sample weights, which is also among {@code
+ *     without}; "" for none
+ * @param hasRobustScaling whether columns with outliers or heavy tails are compressed
  * @param encoding a charset name such as {@code windows-1251}; "" to detect it
  * @param reading the version of the rules for parsing and preprocessing
  */
@@ -19,6 +29,11 @@ public record TableOptions(
     String target,
     List<String> without,
     List<String> keep,
+    List<String> categorical,
+    int maxCategories,
+    DateOrder dates,
+    String sampleWeights,
+    boolean hasRobustScaling,
     Header header,
     Decimal decimal,
     Missing missing,
@@ -33,6 +48,10 @@ public record TableOptions(
               "keep",
               "by",
               "holdout-by",
+              "categorical",
+              "max-categories",
+              "dates",
+              "sample-weights",
               "header",
               "decimal",
               "missing",
@@ -64,11 +83,28 @@ public record TableOptions(
     REFUSE
   }
 
+  /** Returns the parser for the numbers of a table whose column types are to be inferred. */
+  NumberText numbers(TableFormat format) {
+    return reading.isAtLeast(ReadingVersion.V3)
+        ? NumberText.withAnyMinus(format.decimalComma())
+        : new NumberText(format.decimalComma());
+  }
+
   public static TableOptions of(SourceSpec spec) {
+    String sampleWeights = spec.options().getOrDefault("sample-weights", "");
+    List<String> without = new ArrayList<>(spec.list("without"));
+    if (!sampleWeights.isEmpty()) {
+      without.add(sampleWeights);
+    }
     return new TableOptions(
         spec.options().getOrDefault("target", ""),
-        spec.list("without"),
+        List.copyOf(without),
         spec.list("keep"),
+        spec.list("categorical"),
+        spec.whole("max-categories", FrequentCategories.DEFAULT_MAX, 1),
+        DateOrder.parse(spec.options().getOrDefault("dates", "auto")),
+        sampleWeights,
+        Scaling.isRobust(spec),
         spec.choice("header", Header.AUTO),
         spec.choice("decimal", Decimal.AUTO),
         spec.choice("missing", Missing.FILL),

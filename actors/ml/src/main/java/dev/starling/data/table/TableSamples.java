@@ -2,19 +2,19 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.FeatureColumn;
-import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.SampleWeights;
+import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -25,6 +25,7 @@ final class TableSamples implements SampleFile {
   private final TextFile file;
   private final TableFormat format;
   private final TableOptions.Missing missing;
+  private final TableOptions options;
   private final List<ColumnEncoder> encoders;
   private final int targetColumn;
   private final Labels labels;
@@ -42,7 +43,7 @@ final class TableSamples implements SampleFile {
   TableSamples(
       TextFile file,
       TableFormat format,
-      TableOptions.Missing missing,
+      TableOptions options,
       List<ColumnEncoder> encoders,
       int targetColumn,
       Labels labels,
@@ -50,7 +51,8 @@ final class TableSamples implements SampleFile {
       long samples) {
     this.file = file;
     this.format = format;
-    this.missing = missing;
+    this.options = options;
+    missing = options.missing();
     this.encoders = encoders;
     this.targetColumn = targetColumn;
     this.labels = labels;
@@ -61,21 +63,13 @@ final class TableSamples implements SampleFile {
 
   private long counted() {
     long[] count = {0};
-    forEach((ignored, target) -> count[0]++, false);
+    forEachSample((row, target) -> count[0]++);
     return count[0];
   }
 
   /** Returns the unfitted schema, without scales or imputation values. */
   static DataSchema unscaled(List<ColumnEncoder> encoders, Target target) {
-    List<FeatureColumn> columns = new ArrayList<>();
-    for (ColumnEncoder encoder : encoders) {
-      List<String> categories =
-          encoder.categories() == null ? List.of() : encoder.categories().categories();
-      columns.add(
-          new FeatureColumn(
-              encoder.name(), categories, 0, Collections.nCopies(encoder.features(), Scale.NONE)));
-    }
-    return new DataSchema(columns, target);
+    return new DataSchema(encoders.stream().map(ColumnEncoder::unfitted).toList(), target);
   }
 
   @Override
@@ -95,14 +89,19 @@ final class TableSamples implements SampleFile {
 
   @Override
   public void forEach(Sink sink) {
-    forEach(sink, true);
+    double[] coded = new double[features];
+    forEachSample(
+        (row, target) -> {
+          code(row, coded);
+          sink.accept(coded, target);
+        });
   }
 
   @Override
   public double[] targets() {
     double[] targets = new double[size];
-    int[] row = {0};
-    forEach((ignored, target) -> targets[row[0]++] = target, false);
+    int[] next = {0};
+    forEachSample((row, target) -> targets[next[0]++] = target);
     return targets;
   }
 
@@ -126,21 +125,41 @@ final class TableSamples implements SampleFile {
     }
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
-    forEach(
-        (ignored, target) -> {},
-        false,
-        row ->
+    forEachSample(
+        (row, target) ->
             cells.add(
                 distinct.computeIfAbsent(index < row.size() ? row.cell(index) : "", cell -> cell)));
     return cells;
   }
 
-  private void forEach(Sink sink, boolean isCoded) {
-    forEach(sink, isCoded, row -> {});
+  @Override
+  public boolean hasRobustScaling() {
+    return options.hasRobustScaling();
   }
 
-  private void forEach(Sink sink, boolean isCoded, Consumer<Row> rowOfSample) {
-    double[] coded = new double[features];
+  @Override
+  public double[] weights() {
+    if (options.sampleWeights().isEmpty()) {
+      return null;
+    }
+    int column = format.columnOf(options.sampleWeights(), file.name());
+    if (column == targetColumn) {
+      throw new DataException(
+          "%s: %s cannot be both the target and the sample weight"
+              .formatted(file.name(), format.describe(column)));
+    }
+    NumberText numbers = options.numbers(format);
+    DoubleStream.Builder weights = DoubleStream.builder();
+    forEachSample(
+        (row, target) -> {
+          String cell = column < row.size() ? row.cell(column) : "";
+          weights.add(SampleWeights.checked(numbers.of(cell), cell, file.name(), row.line()));
+        });
+    return weights.build().toArray();
+  }
+
+  /** Passes each row that is a sample, with its target, to {@code action}. */
+  private void forEachSample(ObjDoubleConsumer<Row> action) {
     TableSurvey.forEachRow(
         file,
         format,
@@ -150,11 +169,7 @@ final class TableSamples implements SampleFile {
               || (missing != TableOptions.Missing.FILL && hasMissingValue(row))) {
             return;
           }
-          if (isCoded) {
-            code(row, coded);
-          }
-          rowOfSample.accept(row);
-          sink.accept(coded, target);
+          action.accept(row, target);
         });
   }
 

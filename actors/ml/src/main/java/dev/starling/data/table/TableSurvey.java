@@ -28,12 +28,19 @@ final class TableSurvey {
    *     classes
    * @throws DataException if a row's number of columns differs from the others'
    */
-  static TableSurvey of(TextFile file, TableFormat format, int target) {
+  static TableSurvey of(TextFile file, TableFormat format, int target, TableOptions options) {
     TableSurvey survey = new TableSurvey(file, format);
-    NumberText numbers = new NumberText(format.decimalComma());
+    NumberText numbers = options.numbers(format);
+    List<Integer> categorical =
+        options.categorical().stream().map(name -> format.columnOf(name, file.name())).toList();
     for (int column = 0; column < format.columns(); column++) {
-      int maxDistinct = column == target ? LabelGuess.CLASSES_MAX : TableColumns.MAX_CATEGORIES;
-      survey.columns.add(new ColumnSurvey(numbers, maxDistinct));
+      int maxDistinct =
+          column == target
+              ? LabelGuess.CLASSES_MAX
+              : categorical.contains(column)
+                  ? FrequentCategories.MAX_COUNTED
+                  : TableColumns.MAX_CATEGORIES;
+      survey.columns.add(new ColumnSurvey(numbers, maxDistinct, options.reading()));
     }
     forEachRow(file, format, survey::add);
     survey.requireWholeRows();

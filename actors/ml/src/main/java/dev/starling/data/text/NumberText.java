@@ -1,8 +1,10 @@
 package dev.starling.data.text;
 
 import ch.randelshofer.fastdoubleparser.JavaDoubleParser;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +19,16 @@ public final class NumberText {
   /** Missing-value markers in numeric columns only; elsewhere they may be categories. */
   private static final Set<String> NUMERIC_MISSING_MARKERS = Set.of("-", "--", ".", "none", "nil");
 
+  /** Words that people write for a missing number, and that are ordinary categories elsewhere. */
+  private static final Set<String> WORDS_FOR_MISSING =
+      Set.of("unknown", "missing", "n.a.", "n.d.", "\u2013", "\u2014");
+
+  /** The minus sign, hyphens, dashes, and the small and full-width hyphen-minus. */
+  private static final Pattern OTHER_MINUS = Pattern.compile("[\u2212\u2010-\u2014\uFE63\uFF0D]");
+
+  /** Negative amounts of accounting: (5), 5- and -$5. */
+  private static final Pattern NEGATED = Pattern.compile("\\(([^-+]+)\\)|([^-+]+)-|-([^-+]+)");
+
   private static final int MAX_MARKER_LENGTH = 8;
 
   /** Other thousands separators: ordinary, no-break, narrow and thin spaces, and apostrophes. */
@@ -26,13 +38,34 @@ public final class NumberText {
   private static final Pattern GROUPED_BY_POINT = grouped("\\.", ",");
 
   private final boolean decimalComma;
+  private final boolean hasAnyMinus;
   private char[] scratch = new char[32];
 
   /**
    * @param decimalComma whether {@code 1,5} is one and a half
    */
   public NumberText(boolean decimalComma) {
+    this(decimalComma, false);
+  }
+
+  private NumberText(boolean decimalComma, boolean hasAnyMinus) {
     this.decimalComma = decimalComma;
+    this.hasAnyMinus = hasAnyMinus;
+  }
+
+  /** Returns a parser that also reads −5 with a typographic minus or dash, (5), 5- and -$5. */
+  public static NumberText withAnyMinus(boolean decimalComma) {
+    return new NumberText(decimalComma, true);
+  }
+
+  /** Returns the markers that {@link #isMissing} accepts in any case, in lower case and sorted. */
+  public static List<String> missingMarkers() {
+    return MISSING_MARKERS.stream().sorted().toList();
+  }
+
+  /** Returns whether the text is a word such as "unknown", which among numbers means missing. */
+  public static boolean isWordForMissing(char[] text, int from, int to) {
+    return from < to && isAmong(WORDS_FOR_MISSING, text, from, to);
   }
 
   private static Pattern grouped(String group, String decimal) {
@@ -71,6 +104,27 @@ public final class NumberText {
    * ignored.
    */
   public double of(char[] text, int from, int to) {
+    double value = withAsciiSign(text, from, to);
+    return hasAnyMinus && Double.isNaN(value) && mayHaveOtherMinus(text, from, to)
+        ? withOtherMinus(new String(text, from, to - from))
+        : value;
+  }
+
+  private static boolean mayHaveOtherMinus(char[] text, int from, int to) {
+    return to - from > 1 && !Character.isLetter(text[from]) && !Character.isLetter(text[to - 1]);
+  }
+
+  private double withOtherMinus(String cell) {
+    String ascii = OTHER_MINUS.matcher(cell).replaceAll("-");
+    Matcher negated = NEGATED.matcher(ascii);
+    if (!negated.matches()) {
+      return withAsciiSign(ascii.toCharArray(), 0, ascii.length());
+    }
+    String amount = negated.replaceFirst("$1$2$3");
+    return 0 - withAsciiSign(amount.toCharArray(), 0, amount.length());
+  }
+
+  private double withAsciiSign(char[] text, int from, int to) {
     if (from == to) {
       return Double.NaN;
     }

@@ -188,7 +188,7 @@ class TableFileTest {
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
             "f: more than 100 categories in 'name', 'ticket'; exclude non-categorical "
-                + "columns with --without 'name,ticket'");
+                + "columns with --without 'name,ticket', or name categorical ones in --categorical");
     assertThat(read(text.toString(), "?without=name,ticket").names()).containsExactly("a");
   }
 
@@ -234,7 +234,7 @@ class TableFileTest {
     assertThatThrownBy(() -> read(text.toString(), ""))
         .hasMessage(
             "f: row 19, column 'age' contains 'x17' where nearly all others are numbers; "
-                + "correct it, or exclude the column with --without 'age'");
+                + "correct it, exclude the column with --without 'age', or name it in --categorical");
   }
 
   @ParameterizedTest

@@ -1,15 +1,19 @@
 package dev.starling.ops.onnx;
 
+import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.Scale;
+import dev.starling.data.TimeFeatures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import onnx.Onnx.TensorProto.DataType;
 
 /**
- * Builds the preprocessing nodes of the graph: one-hot encoding of categorical columns, imputation
- * of missing values, and standardization.
+ * Builds the preprocessing nodes of the graph: one-hot encoding of categorical columns, time
+ * features, imputation of missing values, and standardization.
  *
  * <p>Numeric inputs are doubles and are standardized in double precision, as in training: in
  * float32, years, amounts of money and other values with a large mean lose their differences.
@@ -33,16 +37,29 @@ final class FeatureNodes {
    */
   String add() {
     String values = values();
-    String gaps = graph.node("is gap", "IsNaN", List.of(values));
+    String gaps = isNaN(values);
     String fillings = graph.constant("fillings", Tensors.row(fillings()));
     String filled = graph.node("filled", "Where", List.of(gaps, fillings, values));
     return graph.node(
-        "scaled", "Cast", List.of(scaled(filled)), Tensors.attribute("to", DataType.FLOAT_VALUE));
+        "scaled",
+        "Cast",
+        List.of(scaled(compressed(filled))),
+        Tensors.attribute("to", DataType.FLOAT_VALUE));
+  }
+
+  /** Tests in float32, because older runtimes have no IsNaN for doubles. */
+  private String isNaN(String values) {
+    return graph.node("is missing", "IsNaN", List.of(cast(values, DataType.FLOAT_VALUE)));
+  }
+
+  private String cast(String values, int type) {
+    return graph.node(values + " cast", "Cast", List.of(values), Tensors.attribute("to", type));
   }
 
   private String values() {
     List<FeatureColumn> columns = data.columns();
-    if (!data.isNamed() && columns.stream().noneMatch(FeatureColumn::isCategorical)) {
+    if (!data.isNamed()
+        && columns.stream().noneMatch(column -> column.isCategorical() || column.isTime())) {
       return graph.input(FEATURES, DataType.DOUBLE, columns.size());
     }
     List<String> inputs = new ArrayList<>();
@@ -52,28 +69,72 @@ final class FeatureNodes {
     }
     List<String> values = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {
-      values.add(
-          columns.get(i).isCategorical() ? ones(inputs.get(i), columns.get(i)) : inputs.get(i));
+      FeatureColumn column = columns.get(i);
+      values.add(column.isCategorical() ? oneHot(inputs.get(i), column) : inputs.get(i));
+      if (column.isTime() && column.features() > 1) {
+        values.add(fourierTerms(inputs.get(i), column.time()));
+      }
     }
     return graph.node("values", "Concat", values, Tensors.attribute("axis", 1));
   }
 
-  /** One-hot encodes a column; an unknown category becomes all zeros. */
-  private String ones(String input, FeatureColumn column) {
-    String encoded =
+  /** One-hot encodes a column; an unknown category becomes the pooled feature, or all zeros. */
+  private String oneHot(String input, FeatureColumn column) {
+    Map<String, Long> indices = CategorySpellings.of(column);
+    String index =
         graph.tableNode(
-            input + " by word",
-            "OneHotEncoder",
+            input + " index",
+            "CategoryMapper",
             input,
-            Tensors.attribute("cats_strings", column.categories()),
-            Tensors.attribute("zeros", 1));
-    String axis = graph.constant(input + " axis", Tensors.list(1));
-    String flat = graph.node(input + " in a row", "Squeeze", List.of(encoded, axis));
-    return graph.node(
-        input + " as numbers",
-        "Cast",
-        List.of(flat),
-        Tensors.attribute("to", DataType.DOUBLE_VALUE));
+            Tensors.attribute("cats_strings", List.copyOf(indices.keySet())),
+            Tensors.attribute("cats_int64s", indices.values().stream().mapToLong(i -> i).toArray()),
+            Tensors.attribute("default_int64", column.categories().size()));
+    String all =
+        graph.constant(
+            input + " indices", Tensors.list(LongStream.range(0, column.features()).toArray()));
+    return cast(
+        graph.node(input + " one-hot", "Equal", List.of(index, all)), DataType.DOUBLE_VALUE);
+  }
+
+  /** Computes each cosine as a shifted sine, because older runtimes have no Cos for doubles. */
+  private String fourierTerms(String seconds, TimeFeatures time) {
+    double[] frequencies = new double[time.size() - 1];
+    double[] phases = new double[frequencies.length];
+    for (int i = 0; i < frequencies.length; i++) {
+      frequencies[i] = 2 * Math.PI / time.periodsSeconds().get(i / 2);
+      phases[i] = i % 2 * Math.PI / 2;
+    }
+    String angles = apply("Add", apply("Mul", seconds, row(frequencies)), row(phases));
+    return apply("Where", isNaN(seconds), row(0), apply("Sin", angles));
+  }
+
+  /** Applies each {@link AsinhTransform}, by its formula because Asinh takes only float32. */
+  private String compressed(String values) {
+    List<Scale> scales = data.scales();
+    if (scales.stream().allMatch(Scale::isLinear)) {
+      return values;
+    }
+    double[] medians = new double[scales.size()];
+    double[] spreads = new double[scales.size()];
+    boolean[] isLinear = new boolean[scales.size()];
+    for (int i = 0; i < isLinear.length; i++) {
+      isLinear[i] = scales.get(i).isLinear();
+      medians[i] = isLinear[i] ? 0 : scales.get(i).asinh().median();
+      spreads[i] = isLinear[i] ? 1 : scales.get(i).asinh().spread();
+    }
+    String x = apply("Div", apply("Sub", values, row(medians)), row(spreads));
+    String root = apply("Sqrt", apply("Add", apply("Mul", x, x), row(1)));
+    String asinh =
+        apply("Mul", apply("Sign", x), apply("Log", apply("Add", apply("Abs", x), root)));
+    return apply("Where", graph.constant("is linear", Tensors.row(isLinear)), values, asinh);
+  }
+
+  private String apply(String operator, String... inputs) {
+    return graph.node(operator, operator, List.of(inputs));
+  }
+
+  private String row(double... values) {
+    return graph.constant("constant", Tensors.row(values));
   }
 
   private double[] fillings() {

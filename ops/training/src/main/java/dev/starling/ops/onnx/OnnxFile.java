@@ -1,15 +1,19 @@
 package dev.starling.ops.onnx;
 
+import dev.starling.data.FeatureColumn;
 import dev.starling.saved.ModelDescription;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import onnx.Onnx;
 
 /**
- * Exports a model to ONNX (Open Neural Network Exchange). The graph includes preprocessing, so it
- * maps raw table cells to predictions. Stateless.
+ * Exports a model to ONNX (Open Neural Network Exchange). The graph includes preprocessing, except
+ * for the parsing of text, which {@link #instructions} leaves to the caller. Stateless.
  */
 public final class OnnxFile {
-  /** The IR version of ONNX 1.8, which every runtime since 2020 reads. */
+  /** The IR version of ONNX 1.8. */
   private static final int IR_VERSION = 7;
 
   private static final int OPERATORS = 13;
@@ -19,6 +23,10 @@ public final class OnnxFile {
    * Protocol buffers are limited to 2 GiB; the rest of the graph easily fits in what this leaves.
    */
   private static final int MAX_PARAMETERS = 500_000_000;
+
+  private static final String INPUTS =
+      "Pass numbers as float64, with NaN for a missing value and 1 and 0 for true and false. Pass"
+          + " categories as strings with at most one space on either side.";
 
   private OnnxFile() {}
 
@@ -35,6 +43,26 @@ public final class OnnxFile {
                 .formatted(model.parameters(), MAX_PARAMETERS));
   }
 
+  /** Returns what the caller must know beyond the types of the inputs, one line each. */
+  public static List<String> instructions(ModelDescription model) {
+    List<String> lines = new ArrayList<>();
+    Set<String> outputs =
+        model.data().target().isNumber() ? Set.of("prediction") : Set.of("label", "probabilities");
+    for (FeatureColumn column : model.data().columns()) {
+      if (column.isTime()) {
+        lines.add(
+            "pass '%s' as seconds since 1970-01-01 UTC, because ONNX cannot parse dates"
+                .formatted(column.name()));
+      }
+      if (outputs.contains(column.name())) {
+        lines.add(
+            "the output '%s' is named '%s_', because an input has that name"
+                .formatted(column.name(), column.name()));
+      }
+    }
+    return lines;
+  }
+
   /**
    * Serializes the model.
    *
@@ -48,6 +76,7 @@ public final class OnnxFile {
     return Onnx.ModelProto.newBuilder()
         .setIrVersion(IR_VERSION)
         .setProducerName("Starling")
+        .setDocString(String.join("\n", INPUTS, String.join("\n", instructions(model))).strip())
         .setProducerVersion(model.starling())
         .addOpsetImport(Onnx.OperatorSetIdProto.newBuilder().setDomain("").setVersion(OPERATORS))
         .addOpsetImport(

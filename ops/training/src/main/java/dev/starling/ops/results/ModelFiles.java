@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import dev.starling.data.Scale;
 import dev.starling.model.LibraryModel;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
@@ -31,6 +32,11 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
       return;
     }
     if (writeForLibrary()) {
+      if (!model.data().scales().stream().allMatch(Scale::isLinear)) {
+        people.println(
+            "starling: a DL4J normalizer cannot apply asinh: before it, transform the columns for"
+                + " which model.json lists asinh, or train with scale=standard");
+      }
       return;
     }
     Optional<String> obstacle = OnnxFile.obstacle(model);
@@ -38,6 +44,7 @@ public record ModelFiles(RunDirectory directory, ModelDescription model) {
       people.println("starling: no model.onnx: " + obstacle.get());
     } else {
       directory.write(directory.onnx(), OnnxFile.of(model, NpyFile.read(directory.model())));
+      OnnxFile.instructions(model).forEach(line -> people.println("starling: model.onnx: " + line));
     }
   }
 

@@ -128,7 +128,10 @@ class OnnxFileTest {
     ModelDescription own =
         new ModelDescription(
             "1.2", "class:com.example.Mine", 3, List.of(), "", Schemas.plants(Schemas.weight()));
-    assertThat(OnnxFile.obstacle(own)).get().asString().contains("class:com.example.Mine alone");
+    assertThat(OnnxFile.obstacle(own))
+        .get()
+        .asString()
+        .contains("class:com.example.Mine is a custom model");
     assertThat(OnnxFile.obstacle(described("linear", Schemas.weight()))).isEmpty();
   }
 

@@ -1,0 +1,192 @@
+package dev.starling.data.preprocessing;
+
+import dev.starling.data.AsinhTransform;
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
+
+/**
+ * Finds the numeric columns whose standard deviation is set by outliers or a heavy tail, so that
+ * standardization would map most of their values to one number, and gives them an {@link
+ * AsinhTransform}. All other columns keep their scales. Stateless.
+ *
+ * <p>The spread is 1.4826 times the median absolute deviation, which is σ for normal data. Values
+ * equal to the median are left out of it, so that a column of mostly zeros has a spread too.
+ */
+public final class RobustScaling {
+  private static final double SPREAD_PER_MAD = 1.4826;
+
+  /** A log-normal column reaches this ratio of deviation to spread at about σ = 1.4. */
+  private static final double MAX_DEVIATION_IN_SPREADS = 5;
+
+  /** A column stays linear if the transform would lower its R² with the target by more. */
+  private static final double MAX_R2_LOSS = 0.02;
+
+  /** Medians are estimated from a subsample, of at most about this many rows and values. */
+  private static final int SAMPLED_ROWS = 2000;
+
+  private static final int SAMPLED_VALUES = 2_000_000;
+
+  private RobustScaling() {}
+
+  /**
+   * Returns {@code standardized} with new scales for the columns that need them.
+   *
+   * @param rows the number of samples that {@code samples} yields
+   * @param samples passes the unscaled features and the target of each training sample to its
+   *     argument; called once or twice
+   */
+  public static DataSchema fit(
+      DataSchema standardized, int rows, Consumer<ObjDoubleConsumer<double[]>> samples) {
+    List<Scale> scales = new ArrayList<>(standardized.scales());
+    int[] numeric = numericFeatures(standardized);
+    if (numeric.length == 0 || rows == 0) {
+      return standardized;
+    }
+    double[][] sampled = subsample(numeric, rows, samples);
+    List<Candidate> candidates = new ArrayList<>();
+    for (int i = 0; i < numeric.length; i++) {
+      double[] values = Arrays.stream(sampled[i]).filter(Double::isFinite).toArray();
+      double median = median(values);
+      double[] distances =
+          Arrays.stream(values).map(x -> Math.abs(x - median)).filter(d -> d > 0).toArray();
+      double spread = SPREAD_PER_MAD * median(distances);
+      if (scales.get(numeric[i]).deviation() > MAX_DEVIATION_IN_SPREADS * spread) {
+        candidates.add(new Candidate(numeric[i], new AsinhTransform(median, spread)));
+      }
+    }
+    if (candidates.isEmpty()) {
+      return standardized;
+    }
+    samples.accept((features, target) -> candidates.forEach(each -> each.add(features, target)));
+    for (Candidate candidate : candidates) {
+      if (!standardized.target().isNumber() || !candidate.isLinearInTarget()) {
+        scales.set(candidate.feature, candidate.scale());
+      }
+    }
+    return standardized.scaled(scales, standardized.target().scale());
+  }
+
+  /** Returns a line that names the columns with a transform, or no line if there are none. */
+  public static List<String> notes(DataSchema schema) {
+    List<String> names =
+        schema.columns().stream()
+            .filter(column -> !column.scales().get(0).isLinear())
+            .map(column -> "'" + column.name() + "'")
+            .toList();
+    int listed = Math.min(names.size(), 10);
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            ("outliers or heavy tails are compressed with asinh in %s%s (add scale=standard to the"
+                    + " data source to turn this off)")
+                .formatted(
+                    String.join(", ", names.subList(0, listed)),
+                    listed < names.size() ? " and %,d more".formatted(names.size() - listed) : ""));
+  }
+
+  private static int[] numericFeatures(DataSchema schema) {
+    int[] features = new int[schema.columns().size()];
+    int count = 0;
+    int at = 0;
+    for (FeatureColumn column : schema.columns()) {
+      if (!column.isCategorical()) {
+        features[count++] = at;
+      }
+      at += column.features();
+    }
+    return Arrays.copyOf(features, count);
+  }
+
+  /** Draws one row from each of equally long blocks, at offsets that no period of the data has. */
+  private static double[][] subsample(
+      int[] numeric, int rows, Consumer<ObjDoubleConsumer<double[]>> samples) {
+    int wanted = Math.max(100, Math.min(SAMPLED_ROWS, SAMPLED_VALUES / numeric.length));
+    int blockRows = (rows - 1) / wanted + 1;
+    double[][] sampled = new double[numeric.length][(rows - 1) / blockRows + 1];
+    Arrays.stream(sampled).forEach(values -> Arrays.fill(values, Double.NaN));
+    double goldenRatio = (Math.sqrt(5) - 1) / 2;
+    int[] next = {0};
+    samples.accept(
+        (features, target) -> {
+          int row = next[0]++;
+          int block = row / blockRows;
+          if (row % blockRows == (int) ((block * goldenRatio) % 1 * blockRows)) {
+            for (int i = 0; i < numeric.length; i++) {
+              sampled[i][block] = features[numeric[i]];
+            }
+          }
+        });
+    return sampled;
+  }
+
+  /** Sorts {@code values} and returns their upper median; NaN if there are none. */
+  private static double median(double[] values) {
+    Arrays.sort(values);
+    return values.length == 0 ? Double.NaN : values[values.length / 2];
+  }
+
+  /** The statistics of one feature with and without its transform. */
+  private static final class Candidate {
+    private final int feature;
+    private final AsinhTransform asinh;
+    private final Moments transformed = new Moments();
+    private final Correlation before = new Correlation();
+    private final Correlation after = new Correlation();
+
+    Candidate(int feature, AsinhTransform asinh) {
+      this.feature = feature;
+      this.asinh = asinh;
+    }
+
+    void add(double[] features, double target) {
+      if (!Double.isNaN(features[feature])) {
+        double value = asinh.apply(features[feature]);
+        transformed.add(value);
+        before.add(features[feature], target);
+        after.add(value, target);
+      }
+    }
+
+    /** Returns whether the extreme values are signal: the target grows in proportion to them. */
+    boolean isLinearInTarget() {
+      return before.squared() > after.squared() + MAX_R2_LOSS;
+    }
+
+    Scale scale() {
+      Scale standard = transformed.scale();
+      return new Scale(standard.mean(), standard.deviation(), asinh);
+    }
+  }
+
+  /** Pearson's correlation, updated online as in {@link Moments}. */
+  private static final class Correlation {
+    private long count;
+    private double meanX;
+    private double meanY;
+    private double squaresX;
+    private double squaresY;
+    private double products;
+
+    void add(double x, double y) {
+      count++;
+      double dx = x - meanX;
+      double dy = y - meanY;
+      meanX += dx / count;
+      meanY += dy / count;
+      squaresX += dx * (x - meanX);
+      squaresY += dy * (y - meanY);
+      products += dx * (y - meanY);
+    }
+
+    /** Returns NaN if x or y is constant. */
+    double squared() {
+      return products / squaresX * (products / squaresY);
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package dev.starling.data.table;
+
+import dev.starling.data.preprocessing.CategoryIndex;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Selects the categories that get a feature of their own; the others are pooled, as by {@code
+ * min_frequency} and {@code max_categories} of scikit-learn's {@code OneHotEncoder}. Stateless.
+ */
+final class FrequentCategories {
+  /** Maximum number of distinct values that are counted; values first seen later are pooled. */
+  static final int MAX_COUNTED = 200_000;
+
+  /** Default of the option {@code max-categories}. */
+  static final int DEFAULT_MAX = 1000;
+
+  /** A rarer category may well have no row in the training set, and so an untrained weight. */
+  static final int MIN_ROWS = 3;
+
+  private FrequentCategories() {}
+
+  /**
+   * Returns the selected categories, sorted: all of them if they are few, and otherwise the {@code
+   * max} most frequent of those with at least {@link #MIN_ROWS} rows.
+   */
+  static List<String> of(CategoryIndex counted, int max) {
+    boolean areFew = counted.size() <= Math.min(max, TableColumns.MAX_CATEGORIES);
+    return IntStream.range(0, counted.size())
+        .filter(index -> areFew || counted.count(index) >= MIN_ROWS)
+        .boxed()
+        .sorted(
+            Comparator.comparingLong((Integer index) -> -counted.count(index))
+                .thenComparing(counted::category))
+        .limit(max)
+        .map(counted::category)
+        .sorted()
+        .toList();
+  }
+}

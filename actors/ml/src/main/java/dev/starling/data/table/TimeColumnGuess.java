@@ -1,0 +1,67 @@
+package dev.starling.data.table;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DateOrder;
+import java.util.Optional;
+
+/** Decides whether a column holds dates or timestamps, and in which {@link DateOrder}. */
+final class TimeColumnGuess {
+  /** A column is given up once this many cells, and most of its cells, are not times. */
+  private static final int MAX_OTHERS = 100;
+
+  /** In a column of times, at most one cell in this many may be something else. */
+  private static final int CELLS_PER_STRAY = 5;
+
+  private final TimeSurvey unambiguous = new TimeSurvey(DateOrder.AUTO);
+  private final TimeSurvey dayFirst = new TimeSurvey(DateOrder.DAY_FIRST);
+  private final TimeSurvey monthFirst = new TimeSurvey(DateOrder.MONTH_FIRST);
+  private long cells;
+  private boolean isGivenUp;
+
+  /** Adds a cell that is not missing. */
+  void add(char[] text, int from, int to, long line) {
+    if (isGivenUp) {
+      return;
+    }
+    String cell = new String(text, from, to - from);
+    cells++;
+    unambiguous.add(cell, line);
+    dayFirst.add(cell, line);
+    monthFirst.add(cell, line);
+    long times = Math.max(dayFirst.times(), monthFirst.times());
+    isGivenUp = cells - times > Math.max(MAX_OTHERS, times);
+  }
+
+  /**
+   * Returns the survey in the order that fits, or empty if the column does not hold times.
+   *
+   * @param wanted the order that the user gave
+   * @param column the column's description in messages
+   * @throws DataException if a few cells are not times, or both orders fit
+   */
+  Optional<TimeSurvey> result(DateOrder wanted, String file, String column) {
+    TimeSurvey best = dayFirst.times() >= monthFirst.times() ? dayFirst : monthFirst;
+    if (isGivenUp || cells == 0 || CELLS_PER_STRAY * (cells - best.times()) > cells) {
+      return Optional.empty();
+    }
+    TimeSurvey chosen =
+        switch (wanted) {
+          case DAY_FIRST -> dayFirst;
+          case MONTH_FIRST -> monthFirst;
+          case AUTO -> unambiguous.times() == best.times() ? unambiguous : best;
+        };
+    if (chosen.times() < cells) {
+      throw new DataException(
+          ("%s: row %d, %s contains '%s' where nearly all others are dates; correct it, leave it"
+                  + " empty, or name the column in --without or --categorical")
+              .formatted(file, chosen.firstOtherLine(), column, chosen.firstOther()));
+    }
+    if (wanted == DateOrder.AUTO && chosen == dayFirst && monthFirst.times() == cells) {
+      throw new DataException(
+          ("%s: %s holds dates such as '%s', in which the day or the month may come first; add"
+                  + " ?dates=day-first or ?dates=month-first to the file name")
+              .formatted(file, column, unambiguous.firstOther()));
+    }
+    return Optional.of(chosen);
+  }
+}

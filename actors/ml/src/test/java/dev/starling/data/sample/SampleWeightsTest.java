@@ -1,0 +1,122 @@
+package dev.starling.data.sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.data.DataFingerprint;
+import dev.starling.data.DataSet;
+import dev.starling.data.DataSplit;
+import dev.starling.data.source.DataSources;
+import dev.starling.model.Batch;
+import dev.starling.model.Model;
+import dev.starling.model.Models;
+import dev.starling.params.ParameterVector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SampleWeightsTest {
+  private static final long SEED = 7;
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldTakeWeightsFromAColumnThatIsNeitherFeatureNorTarget() throws IOException {
+    String table = file("t.csv", "x,y,w\n", row -> row % 7 + "," + row % 2 + "," + weight(row));
+
+    DataSplit data = DataSources.open(table + "?sample-weights=w", SEED);
+
+    assertThat(data.schema().features()).isEqualTo(1);
+    assertThreeToOne(data.train());
+    assertThat(data.test().weights()).isNull();
+    assertThreeToOne(DataSources.like(table + "?sample-weights=w", data.schema()));
+    assertThat(DataFingerprint.of(data, true))
+        .isNotEqualTo(DataFingerprint.of(DataSources.open(table + "?without=w", SEED), true));
+  }
+
+  @Test
+  void shouldNotNeedWeightsInATestFile() throws IOException {
+    String table = file("t.csv", "x,y,w\n", row -> row % 7 + "," + row % 2 + "," + weight(row));
+    String test = file("test.csv", "x,y\n", row -> row % 7 + "," + row % 2);
+
+    assertThat(DataSources.open(table + "?sample-weights=w&test=" + test, SEED).test().size())
+        .isEqualTo(40);
+  }
+
+  @Test
+  void shouldTakeWeightsFromLibsvmLabelsWithOneForTheDefault() throws IOException {
+    String file = file("t.libsvm", "", row -> (row % 2 == 0 ? "0" : "1:3") + " 1:" + (row + 1));
+
+    DataSplit data = DataSources.open(file, SEED);
+
+    assertThat(data.schema().target().classes()).containsExactly("0", "1");
+    assertThreeToOne(data.train());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-1, w, row 2 has the sample weight '-1'",
+    "'', w, row 2 has the sample weight ''",
+    "0, w, all training samples have the weight 0",
+    "1, y, cannot be both the target and the sample weight",
+    "1, v, has no column 'v'"
+  })
+  void shouldRefuseUnusableWeights(String cell, String column, String message) throws IOException {
+    String table = file("t.csv", "w,x,y\n", row -> cell + "," + row % 7 + "," + row % 2);
+
+    assertThatThrownBy(() -> DataSources.open(table + "?target=y&sample-weights=" + column, SEED))
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"linear, 0", "logistic, 2", "mlp:3, 2"})
+  void shouldGiveTheGradientOfRepeatedSamples(String model, int classes) {
+    DataSet plain = new DataSet("d", 1, classes, new float[] {1, 2, -3}, new float[] {0, 1, 1});
+    DataSet weighted = plain.withWeights(new float[] {2, 0, 1}).subset(new int[] {2, 1, 0});
+
+    assertThat(gradient(model, weighted))
+        .containsExactly(gradient(model, plain.subset(new int[] {0, 0, 2})), within(1e-6f));
+  }
+
+  private static float[] gradient(String name, DataSet data) {
+    try (Model model = Models.parse(name).create(1, data.classes(), 3);
+        Batch batch = Batch.allocate(3, 1);
+        ParameterVector theta = ParameterVector.allocate(model.parameters());
+        ParameterVector gradient = ParameterVector.allocate(model.parameters())) {
+      for (int i = 0; i < model.parameters(); i++) {
+        theta.set(i, 0.1f * (i + 1));
+      }
+      batch.add(data, new int[] {0, 1, 2}, 0, 3);
+      model.lossAndGradient(theta, batch, gradient);
+      float[] values = new float[model.parameters()];
+      gradient.copyTo(0, values, 0, values.length);
+      return values;
+    }
+  }
+
+  private static int weight(int row) {
+    return row % 2 == 0 ? 10 : 30;
+  }
+
+  /** Checks that the second class weighs three times the first, and that the mean weight is 1. */
+  private static void assertThreeToOne(DataSet data) {
+    double sum = IntStream.range(0, data.size()).mapToDouble(row -> 1 + 2 * data.target(row)).sum();
+    for (int row = 0; row < data.size(); row++) {
+      assertThat((double) data.weight(row))
+          .isCloseTo((1 + 2 * data.target(row)) * data.size() / sum, within(1e-6));
+    }
+  }
+
+  private String file(String name, String header, IntFunction<String> line) throws IOException {
+    String rows = IntStream.range(0, 40).mapToObj(line).collect(Collectors.joining("\n"));
+    return Files.writeString(folder.resolve(name), header + rows + "\n").toString();
+  }
+}
