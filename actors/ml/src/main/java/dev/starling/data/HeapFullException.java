@@ -1,5 +1,7 @@
 package dev.starling.data;
 
+import java.util.function.Supplier;
+
 /**
  * The Java heap is too small for the data. The one-line message suggests a sufficient heap size.
  */
@@ -23,6 +25,7 @@ public final class HeapFullException extends DataException {
   /**
    * @param name name of the data set that does not fit
    * @param bytes total size of the data set
+   * @param cause null if the need was known before the allocation
    */
   public static HeapFullException of(String name, long bytes, OutOfMemoryError cause) {
     HeapFullException full =
@@ -37,6 +40,29 @@ public final class HeapFullException extends DataException {
             + "%dm",
         1 + bytes / MEGABYTE,
         roundedMegabytes(heapFor(bytes)));
+  }
+
+  /** Returns whether small objects of this total size fit the heap without constant collection. */
+  public static boolean fits(long bytes) {
+    return bytes <= Runtime.getRuntime().maxMemory() / 4 * 3;
+  }
+
+  /**
+   * Refuses small objects of this total size, before they are allocated, unless they {@link #fits}.
+   *
+   * @param subject continued by "takes 900 MB of memory"
+   */
+  public static void require(long bytes, Supplier<String> subject) {
+    if (!fits(bytes)) {
+      throw of(subject.get(), bytes, null);
+    }
+  }
+
+  /** Like {@link #require}, for large arrays, whose allocation fails at once if they nearly fit. */
+  public static void requireArrays(long bytes, Supplier<String> subject) {
+    if (bytes > Runtime.getRuntime().maxMemory()) {
+      throw of(subject.get(), bytes, null);
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
 import dev.starling.data.sample.SchemaChange;
 import dev.starling.data.text.DataFile;
+import dev.starling.data.text.Pipes;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Loads a data set from its data source name:
@@ -26,14 +29,14 @@ import java.util.Set;
  * fashion-mini          7,000 images of 14×14 in 10 classes, embedded
  * digits                1,797 images of 8×8 in 10 classes, embedded
  * fashion-mnist         70,000 images of 28×28 in 10 classes, from an installed copy
- * my.csv, data/my.txt   a table or a LIBSVM file, gzipped or not, detected from its content
+ * my.csv, data/my.txt   a table or a LIBSVM file, compressed or not, detected from its content
  * DIR, GLOB, leaf.json  one table per site; see SiteFiles
  * DIR, idx:DIR          ?classes=K; the four files of the MNIST family, gzipped or not
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
  *                       &amp;missing=fill|drop|refuse &amp;keep=COLUMN &amp;scale=robust|standard|none
  *                       &amp;categorical=COLUMN,COLUMN &amp;max-categories=N
- *                       &amp;dates=day-first|month-first &amp;sample-weights=COLUMN
+ *                       &amp;dates=day-first|month-first &amp;sample-weights=COLUMN &amp;totals=drop|keep
  * libsvm:FILE           ?task=… &amp;classes=K &amp;features=N &amp;encoding=NAME &amp;scale=…
  * synthetic:linear      ?samples=N &amp;features=N &amp;noise=SD &amp;scale=…
  * synthetic:sine        ?samples=N &amp;noise=SD
@@ -209,6 +212,22 @@ public final class DataSources {
     return path.startsWith("~/") || path.isEmpty()
         ? spec
         : (hasKind ? source.kind() + ":" : "") + Path.of("").toAbsolutePath().resolve(path);
+  }
+
+  /** Returns the pipes among the files that {@code spec} names. Reads no file content. */
+  public static List<Path> pipes(String spec) {
+    if (!isTable(spec)) {
+      return List.of();
+    }
+    SourceSpec source = SourceSpec.parse(spec);
+    Stream<Path> others =
+        Stream.of("validation", "test")
+            .map(source.options()::get)
+            .filter(Objects::nonNull)
+            .map(Path::of);
+    return Stream.concat(Stream.of(isNamed(source) ? source.path() : source.place()), others)
+        .filter(Pipes::isPipe)
+        .toList();
   }
 
   static boolean isBuiltIn(SourceSpec source) {

@@ -7,7 +7,6 @@ import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +14,7 @@ import java.util.List;
 
 /** Data file formats, detected from the content. */
 enum FileKind {
-  /** A delimited table. */
+  /** A table: delimited, JSON lines or ARFF. */
   TABLE("csv"),
   /** Sparse lines of index:value pairs. */
   LIBSVM("libsvm"),
@@ -23,19 +22,7 @@ enum FileKind {
   IMAGES("idx");
 
   private static final int SAMPLED_LINES = 20;
-
-  /** Magic numbers of unsupported formats that users mistake for tables, each with advice. */
-  private static final List<String[]> OTHERS =
-      List.of(
-          new String[] {"PK\003\004", "a workbook or an archive: export the sheet as CSV"},
-          new String[] {
-            "\u00D0\u00CF\u0011\u00E0", "an old Excel workbook: export the sheet as CSV"
-          },
-          new String[] {"PAR1", "a Parquet file: write it as CSV"},
-          new String[] {"SQLite format 3", "an SQLite database: write the table as CSV"},
-          new String[] {"\u0093NUMPY", "a NumPy array: write it with numpy.savetxt"},
-          new String[] {"%PDF", "a PDF: save the table as CSV"},
-          new String[] {"\u0000\u0000\b", "one of the IDX files: name the folder of all four"});
+  private static final int SAMPLED_CHARS = 1 << 20;
 
   private final String prefix;
 
@@ -65,8 +52,10 @@ enum FileKind {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
       String line = reader.readLine();
-      while (line != null && lines.size() < SAMPLED_LINES) {
+      long chars = 0;
+      while (line != null && lines.size() < SAMPLED_LINES && chars < SAMPLED_CHARS) {
         lines.add(line);
+        chars += line.length();
         line = reader.readLine();
       }
     } catch (IOException error) {
@@ -75,18 +64,12 @@ enum FileKind {
     return LibsvmSamples.isLikely(lines) ? LIBSVM : TABLE;
   }
 
-  /** Rejects files in a known binary format. */
+  /** Rejects files in a known format that is not read. */
   static void requireText(Path file) {
-    String start;
     try (InputStream in = DataFile.open(file)) {
-      start = new String(in.readNBytes(16), StandardCharsets.ISO_8859_1);
+      OtherFormats.refuse(file.toString(), in.readNBytes(OtherFormats.START_BYTES));
     } catch (IOException error) {
       throw DataFile.unreadable(file.toString(), error);
-    }
-    for (String[] other : OTHERS) {
-      if (start.startsWith(other[0])) {
-        throw new DataException(file + " is " + other[1]);
-      }
     }
   }
 }

@@ -87,7 +87,10 @@ final class FileSamples {
 
   static TextFile text(Path file, SourceSpec source) {
     FileKind.requireText(file);
-    return TextFile.of(file, Optional.ofNullable(source.options().get("encoding")).orElse(""));
+    return TextFile.of(
+        file,
+        Optional.ofNullable(source.options().get("encoding")).orElse(""),
+        ReadingVersion.of(source));
   }
 
   static void requireKnownOptions(SourceSpec source, boolean isTable) {

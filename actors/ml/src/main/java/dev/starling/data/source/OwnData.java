@@ -7,6 +7,7 @@ import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
+import dev.starling.data.text.Compression;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +33,13 @@ public final class OwnData {
           + IdxFolder.TRAIN_IMAGES
           + " and "
           + IdxFolder.TRAIN_LABELS
-          + ", or one .csv, .tsv, .data, .libsvm or .svm file (each may be gzipped)";
+          + ", or one .csv, .tsv, .data, .jsonl, .arff, .libsvm or .svm file (each may be compressed)";
 
   /** Options of the held-out data that also apply to every node's own data. */
   private static final Set<String> SHARED_OPTIONS =
       Set.of("target", "without", "missing", "sample-weights", ReadingVersion.OPTION);
 
-  private static final List<String> TABLES = List.of(".csv", ".tsv", ".data");
+  private static final List<String> TABLES = List.of(".csv", ".tsv", ".data", ".jsonl", ".arff");
 
   private OwnData() {}
 
@@ -107,7 +108,7 @@ public final class OwnData {
   /** Returns the source kind for the file's extension, or "" if it is unsupported. */
   private static String kindOf(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    String bare = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;
+    String bare = Compression.withoutExtension(name);
     if (TABLES.stream().anyMatch(bare::endsWith)) {
       return "csv";
     }

@@ -58,7 +58,8 @@ public final class PredictionInputs {
     SourceSpec source = SourceSpec.parse(spec);
     source.requireOptionsAmong(OPTIONS);
     try {
-      StreamStart start = StreamStart.of(in);
+      StreamStart start = StreamStart.of(STANDARD_INPUT, in);
+      OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
       TextFile head = TextFile.of(STANDARD_INPUT, start::head, encoding(source));
       boolean isLibsvm = FileKind.of(head) == FileKind.LIBSVM;
       return of(head, head.from(start::all), source, isLibsvm, schema);

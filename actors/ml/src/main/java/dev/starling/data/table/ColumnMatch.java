@@ -26,7 +26,8 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
    * @throws DataException naming any missing column
    */
   static ColumnMatch of(String file, TableFormat format, TableOptions options, DataSchema schema) {
-    List<String> wanted = schema.columns().stream().map(FeatureColumn::name).toList();
+    List<String> wanted =
+        ColumnNames.unique(schema.columns().stream().map(FeatureColumn::name).toList());
     boolean isNamed = format.hasHeader() && schema.isNamed();
     boolean isBare = !isNamed && format.lastColumn() + 1 == wanted.size();
     int target =

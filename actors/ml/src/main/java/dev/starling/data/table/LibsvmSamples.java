@@ -73,6 +73,7 @@ public final class LibsvmSamples implements SampleFile {
               .formatted(spec.text(), wanted, samples.last));
     }
     samples.last = wanted > 0 ? samples.first + wanted - 1 : Math.max(samples.last, samples.first);
+    TableLimits.requireFeatures(file.name(), samples.last - (long) samples.first + 1);
     samples.labels =
         new LabelGuess(file.name(), "the label", spec, new NumberText(false))
             .of(samples.labelTexts);
@@ -128,7 +129,7 @@ public final class LibsvmSamples implements SampleFile {
     int pairs = 0;
     for (String line : lines) {
       String content = line.contains("#") ? line.substring(0, line.indexOf('#')) : line;
-      if (!content.isBlank() && !content.strip().matches("\\S+(\\s+(qid|\\d+):\\S+)*")) {
+      if (!content.isBlank() && !content.strip().matches("\\S+(\\s+(qid|\\d+):\\S+)*+")) {
         return false;
       }
       pairs += content.matches("\\S+\\s+(qid|\\d+):\\S+.*") ? 1 : 0;

@@ -93,6 +93,26 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return this;
   }
 
+  /** Replaces the content with cells that another parser has read, and returns this row. */
+  Row set(long line, List<String> cells) {
+    handleBegin(line);
+    for (int column = 0; column < cells.size(); column++) {
+      String cell = cells.get(column);
+      handleField(column, cell.toCharArray(), 0, cell.length(), false);
+    }
+    return this;
+  }
+
+  /** Returns whether a cell equals {@code other}, ignoring case. Allocates nothing. */
+  boolean is(int column, String other) {
+    int from = start(column);
+    boolean isSame = end(column) - from == other.length();
+    for (int i = 0; isSame && i < other.length(); i++) {
+      isSame = Character.toLowerCase(text[from + i]) == Character.toLowerCase(other.charAt(i));
+    }
+    return isSame;
+  }
+
   /** Returns the one-based line number at which the row starts. */
   public long line() {
     return line;

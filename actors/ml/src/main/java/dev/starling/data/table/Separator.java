@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Field delimiters, in order of preference when several fit equally well. */
-public enum Separator {
+public enum Separator implements RowSyntax {
   TAB('\t'),
   SEMICOLON(';'),
   BAR('|'),
@@ -51,6 +51,7 @@ public enum Separator {
    * @throws IOException if the text cannot be read
    * @throws DataException if the text cannot be parsed as a table
    */
+  @Override
   public void forEachRow(String name, Reader text, Predicate<Row> wanted) throws IOException {
     Reader marked = this == BLANKS ? new BlankRuns(text) : text;
     try (CsvReader<Row> rows =

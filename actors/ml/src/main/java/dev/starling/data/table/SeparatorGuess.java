@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataException;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.text.NumberText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -55,6 +56,8 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
       throws IOException {
     try {
       return by(separator, name, head);
+    } catch (HeapFullException tooWide) {
+      throw tooWide;
     } catch (DataException misread) {
       return null;
     }
@@ -67,6 +70,7 @@ public record SeparatorGuess(Separator separator, List<SampleRow> rows, int colu
         name,
         new StringReader(head),
         row -> {
+          TableLimits.requireColumns(name, row.line(), row.size());
           rows.add(SampleRow.of(row));
           return rows.size() < SCORED_ROWS;
         });

@@ -9,13 +9,15 @@ import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Opens a delimited table, either inferring its format and column types or reading it with a
- * model's existing schema.
+ * Opens a table, either inferring its format and column types or reading it with a model's existing
+ * schema.
  */
 public final class TableFile {
   public static final Set<String> OPTIONS = new TreeSet<>(TableOptions.NAMES);
@@ -33,7 +35,7 @@ public final class TableFile {
    */
   public static SampleFile open(TextFile file, SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = TableFormatGuess.of(file, options);
+    TableFormat format = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
     notes.addAll(format.warnings());
     requireColumns(file, format);
     int target = TableColumns.target(format, options, file.name());
@@ -48,7 +50,11 @@ public final class TableFile {
     }
     NumberText numbers = options.numbers(format);
     Labels labels =
-        new LabelGuess(file.name(), format.describe(target), spec, numbers)
+        new LabelGuess(
+                file.name(),
+                format.describe(target),
+                withDeclaredTask(spec, format, target),
+                numbers)
             .of(survey.column(target).texts());
     List<ColumnEncoder> encoders = TableColumns.features(survey, options, target, notes);
     TableSamples samples =
@@ -67,6 +73,15 @@ public final class TableFile {
     noteMissingValues(
         survey, encoders, options, survey.column(target).rows() - samples.size(), notes);
     return samples;
+  }
+
+  /** Selects classification if the file declares the target categorical and the user is silent. */
+  private static SourceSpec withDeclaredTask(SourceSpec spec, TableFormat format, int target) {
+    Map<String, String> options = new LinkedHashMap<>(spec.options());
+    if (format.categorical().contains(target)) {
+      options.putIfAbsent("task", "classification");
+    }
+    return new SourceSpec(spec.text(), spec.kind(), spec.argument(), options);
   }
 
   private static void requireColumns(TextFile file, TableFormat format) {
@@ -120,7 +135,8 @@ public final class TableFile {
    */
   public static SampleFile like(TextFile file, SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = TableFormatGuess.of(file, options, schema);
+    TableFormat format =
+        TotalRows.marked(file, TableFormatGuess.of(file, options, schema), options);
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
     NumberText numbers = options.numbers(format);
     int target = match.target();

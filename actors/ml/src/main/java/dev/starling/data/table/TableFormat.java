@@ -3,9 +3,11 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * The CSV dialect and layout of a table.
+ * The syntax and layout of a table.
  *
  * @param skippedRows number of title rows before the header, or before the first sample if there is
  *     no header
@@ -13,18 +15,36 @@ import java.util.List;
  * @param lastColumn zero-based index of the last non-empty column
  * @param names column names from the header, "" for an unnamed column; empty without a header
  * @param warnings notes on uncertain inferences, each with the option that overrides it
+ * @param categorical zero-based columns that the file itself declares categorical
  */
 record TableFormat(
-    Separator separator,
+    RowSyntax syntax,
     boolean decimalComma,
     int skippedRows,
     int columns,
     int lastColumn,
     List<String> names,
-    List<String> warnings) {
+    List<String> warnings,
+    NonSamples nonSamples,
+    Set<Integer> categorical) {
   TableFormat {
     names = List.copyOf(names);
     warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the format of a file that declares its columns, and whose syntax yields a header. */
+  static TableFormat declared(
+      RowSyntax syntax, List<String> names, Set<Integer> categorical, List<String> warnings) {
+    int columns = names.size();
+    return new TableFormat(
+        syntax, false, 0, columns, columns - 1, names, warnings, NonSamples.NONE, categorical);
+  }
+
+  /** Returns a copy that skips other rows, with further notes. */
+  TableFormat with(NonSamples skipped, List<String> notes) {
+    List<String> all = Stream.concat(warnings.stream(), notes.stream()).toList();
+    return new TableFormat(
+        syntax, decimalComma, skippedRows, columns, lastColumn, names, all, skipped, categorical);
   }
 
   boolean hasHeader() {

@@ -3,18 +3,25 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Infers a table's format from the start of the file and the user's options. */
 public final class TableFormatGuess {
-  /** Number of characters inspected. */
+  /** Number of characters inspected, unless they hold too few lines. */
   private static final int HEAD_CHARS = 1 << 18;
+
+  /** Number of lines inspected at least, unless they exceed {@link #LONG_HEAD_CHARS}. */
+  private static final int HEAD_LINES = 8;
+
+  private static final int LONG_HEAD_CHARS = 1 << 21;
 
   private static final Pattern COMMA_DECIMALS = Pattern.compile("[+-]?\\d*,\\d+");
   private static final Pattern COMMA_THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3})+");
@@ -24,9 +31,14 @@ public final class TableFormatGuess {
   private final TextFile file;
   private final TableOptions options;
   private final List<String> known;
+  private final boolean isTraining;
+  private final boolean isStrict;
   private final List<String> warnings = new ArrayList<>();
 
-  private TableFormatGuess(TextFile file, TableOptions options, List<String> known) {
+  private TableFormatGuess(
+      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
+    this.isTraining = isTraining;
+    isStrict = options.reading().isAtLeast(ReadingVersion.V3);
     this.file = file;
     this.options = options;
     this.known = known;
@@ -37,7 +49,7 @@ public final class TableFormatGuess {
    * @throws DataException if the file is empty or not a table
    */
   public static TableFormat of(TextFile file, TableOptions options) {
-    return of(file, options, List.of());
+    return of(file, options, List.of(), true);
   }
 
   /** Like {@link #of}, but uses the column names of {@code schema} to recognize the header. */
@@ -45,12 +57,14 @@ public final class TableFormatGuess {
     return of(
         file,
         options,
-        schema.isNamed() ? schema.columns().stream().map(FeatureColumn::name).toList() : List.of());
+        schema.isNamed() ? schema.columns().stream().map(FeatureColumn::name).toList() : List.of(),
+        false);
   }
 
-  private static TableFormat of(TextFile file, TableOptions options, List<String> known) {
+  private static TableFormat of(
+      TextFile file, TableOptions options, List<String> known, boolean isTraining) {
     try {
-      return new TableFormatGuess(file, options, known).read();
+      return new TableFormatGuess(file, options, known, isTraining).read();
     } catch (IOException error) {
       throw file.unreadable(error);
     }
@@ -61,42 +75,74 @@ public final class TableFormatGuess {
     if (head.isBlank()) {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
+    if (JsonLines.isLikely(head)) {
+      return JsonLines.format(file, isTraining, warnings);
+    }
+    if (isStrict && Arff.isLikely(head)) {
+      return Arff.format(file, warnings);
+    }
     int lineEnd = head.indexOf('\n');
     Separator declared = SeparatorGuess.declared(lineEnd < 0 ? head : head.substring(0, lineEnd));
     SeparatorGuess guess =
         declared == null
             ? SeparatorGuess.of(file.name(), head)
             : SeparatorGuess.by(declared, file.name(), head.substring(lineEnd + 1));
+    if (guess.rows().isEmpty()) {
+      throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
+    }
     int titles = titles(guess);
     boolean decimalComma = decimalComma(guess);
-    List<String> names = names(guess, titles, new NumberText(decimalComma));
+    NumberText numbers = new NumberText(decimalComma);
+    List<String> names = names(guess, titles, numbers);
+    NonSamples nonSamples =
+        isStrict && !names.isEmpty()
+            ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
+            : NonSamples.NONE;
     return new TableFormat(
-        guess.separator(),
+        isStrict ? new CheckedQuotes(guess.separator()) : guess.separator(),
         decimalComma,
         titles + (declared == null ? 0 : 1),
         guess.columns(),
         lastColumn(guess),
-        names,
-        warnings);
+        isStrict || !isTraining ? ColumnNames.unique(names, warnings) : names,
+        warnings,
+        nonSamples,
+        Set.of());
   }
 
-  /**
-   * Returns the head of the file as complete lines, unless the first line exceeds the inspected
-   * length.
-   */
+  /** Returns the head of the file as complete lines: two at least, however long they are. */
   private String head() throws IOException {
-    char[] head = new char[HEAD_CHARS];
-    int length = 0;
+    StringBuilder head = new StringBuilder();
+    char[] chunk = new char[HEAD_CHARS];
+    int lines = 0;
+    int end = 0;
     try (Reader reader = file.open()) {
-      int count = reader.read(head, 0, head.length);
-      while (count > 0) {
-        length += count;
-        count = reader.read(head, length, head.length - length);
-      }
+      do {
+        int length = fill(chunk, reader);
+        for (int i = 0; i < length; i++) {
+          if (chunk[i] == '\n' || (chunk[i] == '\r' && i + 1 < length && chunk[i + 1] != '\n')) {
+            lines++;
+            end = head.length() + i + 1;
+          }
+        }
+        head.append(chunk, 0, length);
+        if (length < HEAD_CHARS) {
+          return head.toString();
+        }
+      } while (isStrict && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
     }
-    String text = new String(head, 0, length);
-    int lineEnd = text.lastIndexOf('\n');
-    return length < HEAD_CHARS || lineEnd < 0 ? text : text.substring(0, lineEnd + 1);
+    return end == 0 ? head.toString() : head.substring(0, end);
+  }
+
+  /** Reads until {@code chunk} is full or the text ends, and returns the number of characters. */
+  private static int fill(char[] chunk, Reader reader) throws IOException {
+    int length = 0;
+    int count = reader.read(chunk);
+    while (count > 0) {
+      length += count;
+      count = reader.read(chunk, length, chunk.length - length);
+    }
+    return length;
   }
 
   private static int lastColumn(SeparatorGuess guess) {
@@ -195,11 +241,17 @@ public final class TableFormatGuess {
     if (options.header() != TableOptions.Header.AUTO) {
       return options.header() == TableOptions.Header.YES ? first.cells() : List.of();
     }
-    if (first.cells().stream().anyMatch(known::contains)) {
+    if (first.cells().stream().anyMatch(Set.copyOf(known)::contains)) {
       return first.cells();
     }
     List<SampleRow> alike = new ArrayList<>(List.of(first));
-    rows.stream().skip(1).filter(row -> row.size() == first.size()).forEach(alike::add);
+    // Repetitions of a header would make its names look like values of their columns.
+    boolean mayRepeat = isStrict && Set.copyOf(first.cells()).size() == first.size();
+    rows.stream()
+        .skip(1)
+        .filter(row -> row.size() == first.size())
+        .filter(row -> !mayRepeat || !row.cells().equals(first.cells()))
+        .forEach(alike::add);
     HeaderGuess guessed = new HeaderGuess(alike, first.size(), numbers);
     if (guessed.isDoubtful()) {
       warnings.add(

@@ -37,6 +37,7 @@ public record TableOptions(
     Header header,
     Decimal decimal,
     Missing missing,
+    Totals totals,
     String encoding,
     ReadingVersion reading) {
   /** Names of the options for delimited tables. */
@@ -55,6 +56,7 @@ public record TableOptions(
               "header",
               "decimal",
               "missing",
+              "totals",
               "encoding",
               "validation",
               "test"));
@@ -71,6 +73,12 @@ public record TableOptions(
     AUTO,
     POINT,
     COMMA
+  }
+
+  /** The handling of rows that hold the totals of other rows. */
+  enum Totals {
+    DROP,
+    KEEP
   }
 
   /** The handling of missing values. */
@@ -108,6 +116,7 @@ public record TableOptions(
         spec.choice("header", Header.AUTO),
         spec.choice("decimal", Decimal.AUTO),
         spec.choice("missing", Missing.FILL),
+        spec.choice("totals", Totals.DROP),
         spec.options().getOrDefault("encoding", ""),
         ReadingVersion.of(spec));
   }

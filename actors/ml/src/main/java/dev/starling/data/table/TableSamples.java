@@ -59,6 +59,7 @@ final class TableSamples implements SampleFile {
     this.schema = schema;
     features = encoders.stream().mapToInt(ColumnEncoder::features).sum();
     size = Math.toIntExact(samples == UNCOUNTED ? counted() : samples);
+    TableLimits.requireSamples(file.name(), size, features);
   }
 
   private long counted() {

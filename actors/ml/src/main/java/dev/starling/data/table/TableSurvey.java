@@ -47,18 +47,26 @@ final class TableSurvey {
     return survey;
   }
 
-  /** Passes every data row to {@code action}, skipping titles and the header. */
+  /** Passes every data row to {@code action}, skipping all that are not samples. */
   static void forEachRow(TextFile file, TableFormat format, Consumer<Row> action) {
+    forEachRow(file, format, action, skipped -> {});
+  }
+
+  /** Also passes the {@link NonSamples} below the header to {@code skipped}. */
+  static void forEachRow(
+      TextFile file, TableFormat format, Consumer<Row> action, Consumer<Row> skipped) {
     int[] toSkip = {format.skippedRows() + (format.hasHeader() ? 1 : 0)};
     try (Reader text = file.open()) {
       format
-          .separator()
+          .syntax()
           .forEachRow(
               file.name(),
               text,
               row -> {
                 if (toSkip[0] > 0) {
                   toSkip[0]--;
+                } else if (format.nonSamples().contains(file.name(), row)) {
+                  skipped.accept(row);
                 } else {
                   action.accept(row);
                 }
@@ -69,7 +77,18 @@ final class TableSurvey {
     }
   }
 
+  /** Checks the memory for distinct values while the first rows add most of them. */
+  private void requireRoom() {
+    long rows = columns.get(0).rows();
+    if (rows > 0 && rows <= TableColumns.MAX_CATEGORIES) {
+      long values = columns.stream().mapToLong(column -> column.texts().size()).sum();
+      TableLimits.requireDistinctValues(
+          file.name(), columns.size(), values, values * TableColumns.MAX_CATEGORIES / rows);
+    }
+  }
+
   private void add(Row row) {
+    requireRoom();
     if (row.size() < shortestRow) {
       shortestRow = row.size();
       shortestLine = row.line();

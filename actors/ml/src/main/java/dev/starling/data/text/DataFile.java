@@ -1,43 +1,44 @@
 package dev.starling.data.text;
 
 import dev.starling.data.DataException;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.MissingDataException;
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.tukaani.xz.MemoryLimitException;
+import org.tukaani.xz.XZIOException;
 
-/** Opens files that may be gzipped, detecting gzip by its magic number rather than by file name. */
+/** Opens files and pipes that may be compressed; see {@link Compression} and {@link Pipes}. */
 public final class DataFile {
-  private static final int BUFFER_BYTES = 1 << 16;
-  private static final int GZIP_MAGIC_FIRST = 0x1F;
-  private static final int GZIP_MAGIC_SECOND = 0x8B;
-
   private DataFile() {}
 
   public static InputStream open(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw new DataException(file + " is a folder; expected a file");
     }
+    if (Pipes.isGone(file)) {
+      throw new DataException(
+          file + " was a pipe of another command, and its data are gone; name a file instead");
+    }
     if (!Files.exists(file)) {
       throw new MissingDataException(file);
     }
-    return unzipped(Files.newInputStream(file));
+    InputStream raw = Pipes.isPipe(file) ? Pipes.open(file) : Files.newInputStream(file);
+    try {
+      return unzipped(raw);
+    } catch (IOException error) {
+      raw.close();
+      throw error;
+    }
   }
 
-  /**
-   * Wraps {@code raw}, decompressing it if it is gzipped. The caller closes the returned stream.
-   */
+  /** Wraps {@code raw}, decompressing it if necessary. The caller closes the returned stream. */
   public static InputStream unzipped(InputStream raw) throws IOException {
-    BufferedInputStream buffered = new BufferedInputStream(raw, BUFFER_BYTES);
-    buffered.mark(2);
-    boolean gzipped = buffered.read() == GZIP_MAGIC_FIRST && buffered.read() == GZIP_MAGIC_SECOND;
-    buffered.reset();
-    return gzipped ? new GZIPInputStream(buffered, BUFFER_BYTES) : buffered;
+    return Compression.decompressed(raw);
   }
 
   /** Returns an exception that explains in one line why {@code name} could not be read. */
@@ -47,6 +48,13 @@ public final class DataFile {
     }
     if (cause instanceof ZipException) {
       return new DataException(name + " is damaged: not valid gzip", cause);
+    }
+    if (cause instanceof MemoryLimitException limit) {
+      return HeapFullException.of(
+          name + ": decompressing it", 2048L * limit.getMemoryNeeded(), null);
+    }
+    if (cause instanceof XZIOException) {
+      return new DataException(name + " is damaged: not valid xz", cause);
     }
     return new DataException(name + " cannot be read: " + cause, cause);
   }

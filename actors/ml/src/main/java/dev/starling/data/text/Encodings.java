@@ -1,5 +1,6 @@
 package dev.starling.data.text;
 
+import dev.starling.data.ReadingVersion;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
@@ -28,19 +30,23 @@ final class Encodings {
 
   private static final Charset WESTERN = Charset.forName("windows-1252");
 
+  /** The detector names the standards, but Windows writes these supersets of them. */
+  private static final Map<String, String> SUPERSETS =
+      Map.of("Shift_JIS", "windows-31j", "EUC-KR", "x-windows-949");
+
   private Encodings() {}
 
   /** A detected encoding, and whether the detection is certain. */
   record Found(Charset charset, boolean isCertain) {}
 
   /** Detects the encoding of {@code in}, reading up to its end. The caller closes the stream. */
-  static Found of(InputStream in) throws IOException {
+  static Found of(InputStream in, ReadingVersion reading) throws IOException {
     BufferedInputStream bytes = new BufferedInputStream(in, CHUNK_BYTES);
     bytes.mark(SAMPLE_BYTES + 1);
     byte[] sample = bytes.readNBytes(SAMPLE_BYTES);
     bytes.reset();
     Charset wide = wide(sample);
-    return wide != null ? new Found(wide, true) : narrow(bytes);
+    return wide != null ? new Found(wide, true) : narrow(bytes, reading);
   }
 
   private static Charset wide(byte[] sample) {
@@ -68,13 +74,19 @@ final class Encodings {
     return sample.length >= 2 && (sample[0] & 0xFF) == first && (sample[1] & 0xFF) == second;
   }
 
-  private static Found narrow(InputStream in) throws IOException {
+  private static Found narrow(InputStream in, ReadingVersion reading) throws IOException {
     UniversalDetector detector = new UniversalDetector();
     Utf8Check utf8 = new Utf8Check();
     Letters letters = new Letters();
+    LatinCodePages latin = new LatinCodePages();
+    KoreanCodePage korean = new KoreanCodePage();
     byte[] chunk = new byte[CHUNK_BYTES];
     for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
       utf8.add(chunk, count);
+      if (!utf8.valid) {
+        latin.add(chunk, count);
+        korean.add(chunk, count);
+      }
       if (!detector.isDone() && !isAscii(chunk, count)) {
         detector.handleData(chunk, 0, count);
         letters.add(chunk, count);
@@ -86,7 +98,13 @@ final class Encodings {
     detector.dataEnd();
     Charset likely = known(detector.getDetectedCharset());
     boolean isMistaken = letters.areLatin() && !isForTwoBytes(likely);
-    return new Found(isMistaken ? WESTERN : likely, false);
+    Charset guess = isMistaken ? WESTERN : likely;
+    if (!reading.isAtLeast(ReadingVersion.V3)) {
+      return new Found(guess, false);
+    }
+    String name = !isForTwoBytes(guess) && korean.isLikely() ? "EUC-KR" : guess.name();
+    Charset superset = known(SUPERSETS.getOrDefault(name, name));
+    return new Found(latin.codePage().orElse(superset), false);
   }
 
   /** Returns whether the charset is multi-byte, as East Asian ones are. */

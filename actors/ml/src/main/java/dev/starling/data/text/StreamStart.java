@@ -1,6 +1,7 @@
 package dev.starling.data.text;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -20,11 +21,24 @@ public final class StreamStart {
     this.rest = rest;
   }
 
-  /** Blocks until the head buffer is full or the stream ends. */
-  public static StreamStart of(InputStream in) throws IOException {
+  /** Blocks until the head buffer is full and holds two lines, or the stream ends. */
+  public static StreamStart of(String name, InputStream in) throws IOException {
     InputStream plain = DataFile.unzipped(in);
-    byte[] start = plain.readNBytes(HEAD_BYTES);
-    return new StreamStart(start, start.length < HEAD_BYTES, plain);
+    InputStream limited = new LineLimit(name, plain, Runtime.getRuntime().maxMemory());
+    ByteArrayOutputStream start = new ByteArrayOutputStream();
+    int feeds = 0;
+    int returns = 0;
+    boolean isWhole = false;
+    while (!isWhole && Math.max(feeds, returns) < 2) {
+      byte[] chunk = limited.readNBytes(HEAD_BYTES);
+      start.writeBytes(chunk);
+      isWhole = chunk.length < HEAD_BYTES;
+      for (byte b : chunk) {
+        feeds += b == '\n' ? 1 : 0;
+        returns += b == '\r' ? 1 : 0;
+      }
+    }
+    return new StreamStart(start.toByteArray(), isWhole, plain);
   }
 
   /** Returns the complete lines of the buffered head. May be called repeatedly. */

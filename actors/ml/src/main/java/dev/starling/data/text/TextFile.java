@@ -1,6 +1,7 @@
 package dev.starling.data.text;
 
 import dev.starling.data.DataException;
+import dev.starling.data.ReadingVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A user-supplied text file in any encoding, optionally gzipped, that can be read repeatedly. A
+ * A user-supplied text file in any encoding, optionally compressed, that can be read repeatedly. A
  * leading byte order mark is skipped. Immutable.
  */
 public final class TextFile {
@@ -51,15 +52,24 @@ public final class TextFile {
    * @throws DataException if there is no such file or encoding
    */
   public static TextFile of(Path file, String encoding) {
-    return of(file.toString(), () -> DataFile.open(file), encoding);
+    return of(file, encoding, ReadingVersion.LATEST);
+  }
+
+  /** Like {@link #of(Path, String)}, detecting only the encodings that {@code reading} knows. */
+  public static TextFile of(Path file, String encoding, ReadingVersion reading) {
+    return of(file.toString(), () -> DataFile.open(file), encoding, reading);
   }
 
   public static TextFile of(String name, Opener opener, String encoding) {
+    return of(name, opener, encoding, ReadingVersion.LATEST);
+  }
+
+  public static TextFile of(String name, Opener opener, String encoding, ReadingVersion reading) {
     if (!encoding.isEmpty()) {
       return new TextFile(name, opener, charset(name, encoding), true);
     }
-    try (InputStream in = opener.open()) {
-      Encodings.Found found = Encodings.of(in);
+    try (InputStream in = limited(name, opener)) {
+      Encodings.Found found = Encodings.of(in, reading);
       return new TextFile(name, opener, found.charset(), found.isCertain());
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
@@ -72,6 +82,10 @@ public final class TextFile {
    */
   public TextFile from(Opener bytes) {
     return new TextFile(name, bytes, charset, certain);
+  }
+
+  private static InputStream limited(String name, Opener opener) throws IOException {
+    return new LineLimit(name, opener.open(), Runtime.getRuntime().maxMemory());
   }
 
   private static Charset charset(String name, String encoding) {
@@ -105,11 +119,14 @@ public final class TextFile {
                 + " (override with --encoding if characters look wrong)");
   }
 
-  /** Opens a reader at the start of the text. The caller closes it. */
+  /**
+   * Opens a reader at the start of the text. The caller closes it. Reading throws a {@link
+   * DataException} at a line that is too long for the heap.
+   */
   public BufferedReader open() throws IOException {
     Reader plain =
         new InputStreamReader(
-            opener.open(),
+            limited(name, opener),
             charset
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

@@ -1,0 +1,65 @@
+package dev.starling.data.table;
+
+import dev.starling.data.HeapFullException;
+
+/** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
+final class TableLimits {
+  /** Heap for one column's statistics, name and encoder, without its distinct values. */
+  private static final long BYTES_PER_COLUMN = 1_400;
+
+  /** Heap for one distinct value that a column's statistics keep. */
+  private static final long BYTES_PER_VALUE = 90;
+
+  /** Heap for one feature in the schema: its name, its scale and their lists. */
+  private static final long BYTES_PER_FEATURE = 120;
+
+  private TableLimits() {}
+
+  static void requireColumns(String file, long line, int columns) {
+    requireColumns(file, line, columns, BYTES_PER_COLUMN);
+  }
+
+  /** Checks the columns found so far in a JSON object, whose nested keys may be long. */
+  static void requireKeys(String file, long line, int keys, int keyChars) {
+    requireColumns(file, line, keys, BYTES_PER_COLUMN + keyChars);
+  }
+
+  private static void requireColumns(String file, long line, int columns, long bytesEach) {
+    HeapFullException.require(
+        columns * bytesEach,
+        () ->
+            "%s: row %d has %,d columns or more, and inferring their types"
+                .formatted(file, line, columns));
+  }
+
+  /**
+   * Checks the distinct values that type inference has kept so far.
+   *
+   * @param values their number over all columns
+   * @param valuesAtEnd their number if they go on to grow as they did
+   */
+  static void requireDistinctValues(String file, int columns, long values, long valuesAtEnd) {
+    if (!HeapFullException.fits(columns * BYTES_PER_COLUMN + values * BYTES_PER_VALUE)) {
+      throw HeapFullException.of(
+          "%s has %,d columns, and inferring their types".formatted(file, columns),
+          columns * BYTES_PER_COLUMN + valuesAtEnd * BYTES_PER_VALUE,
+          null);
+    }
+  }
+
+  /** Checks the schema of a file with numbered features. */
+  static void requireFeatures(String file, long features) {
+    HeapFullException.require(
+        features * BYTES_PER_FEATURE,
+        () ->
+            "%s has %,d features by its highest index, and describing them"
+                .formatted(file, features));
+  }
+
+  /** Checks the dense float32 samples of a table. */
+  static void requireSamples(String file, long samples, int features) {
+    HeapFullException.requireArrays(
+        samples * (features + 1L) * Float.BYTES,
+        () -> "%s, with %,d samples of %,d features,".formatted(file, samples, features));
+  }
+}

@@ -1,0 +1,207 @@
+package dev.starling.data.table;
+
+import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextFile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the rows of totals, subtotals and means that spreadsheets add to a table, in a pass of its
+ * own. A label alone proves nothing, since "total" may be a category: every row with that label
+ * must also hold the sums or means of the rows above it. The last row needs no label if all its
+ * numbers are sums. Used by one thread.
+ */
+final class TotalRows {
+  private static final Pattern LABEL =
+      Pattern.compile(
+          "(?iu)(.* )?((sub-?)?totals?|totale|totaal|sum|suma|(zwischen|gesamt)?summe|gesamt"
+              + "|gesamtergebnis|insgesamt|all|overall|mean|average|avg|mittelwert|durchschnitt"
+              + "|moyenne|итого|всего|合计|合計)( .*|:)?");
+
+  /** Only the first columns are summed, which keeps the pass cheap for wide tables. */
+  private static final int MAX_COLUMNS = 12;
+
+  /** Labels stand in the first cells of a row. */
+  private static final int LABEL_COLUMNS = 3;
+
+  private static final int MAX_LABEL_CHARS = 40;
+
+  /** Bounds the memory for columns of free text. */
+  private static final int MAX_LABELS = 10_000;
+
+  /** Relative tolerance for totals of rounded numbers. */
+  private static final double TOLERANCE = 1e-3;
+
+  /** Means are usually shown with few digits. */
+  private static final double MEAN_TOLERANCE = 1e-2;
+
+  /** With fewer terms, a row without a label may equal a sum by chance. */
+  private static final int MIN_TERMS_UNLABELLED = 5;
+
+  private final NumberText numbers;
+  private final double[] values;
+  private final Sums all;
+  private Sums group;
+  private final Map<String, List<Long>> linesByLabel = new HashMap<>();
+  private final Set<String> categories = new HashSet<>();
+  private long lastLine;
+  private boolean isLastASum;
+  private String lastNewLabel = "";
+
+  private TotalRows(TableFormat format) {
+    numbers = new NumberText(format.decimalComma());
+    values = new double[Math.min(MAX_COLUMNS, format.columns())];
+    all = new Sums(values.length);
+    group = new Sums(values.length);
+  }
+
+  /** Returns {@code format} with the file's totals marked, and with notes on the dropped rows. */
+  static TableFormat marked(TextFile file, TableFormat format, TableOptions options) {
+    if (!(format.syntax() instanceof CheckedQuotes)) {
+      return format;
+    }
+    TotalRows totals = new TotalRows(format);
+    List<Long> headers = new ArrayList<>();
+    TableSurvey.forEachRow(
+        file,
+        format,
+        totals::add,
+        row -> {
+          if (format.nonSamples().isHeader(file.name(), row)) {
+            headers.add(row.line());
+          }
+        });
+    List<String> notes = new ArrayList<>();
+    if (!headers.isEmpty()) {
+      notes.add("repetitions of the header were dropped: " + listed(headers));
+    }
+    Set<Long> lines = options.totals() == TableOptions.Totals.KEEP ? Set.of() : totals.lines(notes);
+    return format.with(format.nonSamples().withTotals(lines), notes);
+  }
+
+  private Set<Long> lines(List<String> notes) {
+    Set<Long> lines = new TreeSet<>();
+    linesByLabel.values().forEach(lines::addAll);
+    if (isLastASum) {
+      lines.add(lastLine);
+    }
+    if (!lines.isEmpty()) {
+      notes.add(
+          "totals or means of other rows were dropped: %s (add totals=keep to the data source to keep them)"
+              .formatted(listed(List.copyOf(lines))));
+    }
+    if (!lastNewLabel.isEmpty() && !lines.contains(lastLine)) {
+      notes.add(
+          "the last row, %d, is labelled '%s' but is read as a sample; delete it if it is a summary"
+              .formatted(lastLine, lastNewLabel));
+    }
+    return lines;
+  }
+
+  private static String listed(List<Long> lines) {
+    return lines.size() == 1
+        ? "row " + lines.get(0)
+        : "row %d and %,d more".formatted(lines.get(0), lines.size() - 1);
+  }
+
+  private void add(Row row) {
+    String label = "";
+    for (int column = 0; column < values.length; column++) {
+      boolean isThere = column < row.size();
+      values[column] =
+          isThere ? numbers.of(row.chars(), row.start(column), row.end(column)) : Double.NaN;
+      if (isThere && label.isEmpty() && column < LABEL_COLUMNS && Double.isNaN(values[column])) {
+        label = label(row, column);
+      }
+    }
+    lastLine = row.line();
+    lastNewLabel = "";
+    isLastASum = all.isExactSum(values, row.filled() < values.length);
+    if (!label.isEmpty() && !categories.contains(label) && categories.size() < MAX_LABELS) {
+      lastNewLabel = label;
+      if (all.isSummary(values) || group.isSummary(values)) {
+        linesByLabel.computeIfAbsent(label, first -> new ArrayList<>()).add(row.line());
+        group = new Sums(values.length);
+        return;
+      }
+      categories.add(label);
+      linesByLabel.remove(label);
+    }
+    all.add(values);
+    group.add(values);
+  }
+
+  private static String label(Row row, int column) {
+    if (row.isEmpty(column) || row.end(column) - row.start(column) > MAX_LABEL_CHARS) {
+      return "";
+    }
+    String cell = row.cell(column);
+    return LABEL.matcher(cell).matches() ? cell.toLowerCase(Locale.ROOT) : "";
+  }
+
+  /** Running sums per column. */
+  private static final class Sums {
+    private final double[] sums;
+    private final long[] counts;
+    private final long[] nonZero;
+
+    Sums(int columns) {
+      sums = new double[columns];
+      counts = new long[columns];
+      nonZero = new long[columns];
+    }
+
+    void add(double[] values) {
+      for (int column = 0; column < values.length; column++) {
+        if (!Double.isNaN(values[column])) {
+          sums[column] += values[column];
+          counts[column]++;
+          nonZero[column] += values[column] == 0 ? 0 : 1;
+        }
+      }
+    }
+
+    /** Returns whether half of the numbers are sums, or else all are sums or means. */
+    boolean isSummary(double[] values) {
+      int compared = 0;
+      int summed = 0;
+      int averaged = 0;
+      for (int column = 0; column < values.length; column++) {
+        if (!Double.isNaN(values[column]) && nonZero[column] >= 2) {
+          compared++;
+          if (isNear(values[column], sums[column], TOLERANCE)) {
+            summed++;
+          } else if (isNear(values[column], sums[column] / counts[column], MEAN_TOLERANCE)) {
+            averaged++;
+          }
+        }
+      }
+      return compared > 0 && (2 * summed >= compared || summed + averaged == compared);
+    }
+
+    /** Returns whether all numbers are sums: two at least, or one in a row with empty cells. */
+    boolean isExactSum(double[] values, boolean hasEmptyCell) {
+      int summed = 0;
+      for (int column = 0; column < values.length; column++) {
+        if (!Double.isNaN(values[column])) {
+          if (!isNear(values[column], sums[column], TOLERANCE)) {
+            return false;
+          }
+          summed += nonZero[column] >= MIN_TERMS_UNLABELLED && values[column] != 0 ? 1 : 0;
+        }
+      }
+      return summed >= (hasEmptyCell ? 1 : 2);
+    }
+
+    private static boolean isNear(double value, double expected, double tolerance) {
+      return Math.abs(value - expected) <= tolerance * Math.abs(expected);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.starling.data.text;
+
+import dev.starling.data.DataException;
+import dev.starling.data.HeapFullException;
+import dev.starling.data.ShareableText;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * A stream that refuses a line that is too long to parse, before any reader has stored it. Used by
+ * one thread.
+ */
+final class LineLimit extends InputStream {
+  /** The longest line with any heap. */
+  static final int MAX_BYTES = 1 << 27;
+
+  /** Heap per byte of a line: growing buffers of chars, and the copies for inferring the format. */
+  private static final int HEAP_PER_BYTE = 24;
+
+  private final String name;
+  private final InputStream in;
+  private final long limitBytes;
+  private long line = 1;
+  private long length;
+
+  LineLimit(String name, InputStream in, long heapBytes) {
+    this.name = name;
+    this.in = in;
+    limitBytes = Math.min(MAX_BYTES, heapBytes / HEAP_PER_BYTE);
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  @Override
+  public int read(byte[] buffer, int offset, int wanted) throws IOException {
+    int count = in.read(buffer, offset, wanted);
+    for (int i = offset; i < offset + count; i++) {
+      if (isLineEnd(buffer[i])) {
+        line += buffer[i] == '\n' ? 1 : 0;
+        length = 0;
+      } else if (++length > limitBytes) {
+        throw tooLong(length + restOfLine(buffer, i + 1, offset + count));
+      }
+    }
+    return count;
+  }
+
+  private static boolean isLineEnd(byte b) {
+    return b == '\n' || b == '\r';
+  }
+
+  /** Counts the remaining bytes of the line without storing them, up to {@link #MAX_BYTES}. */
+  private long restOfLine(byte[] buffer, int from, int to) throws IOException {
+    long rest = untilLineEnd(buffer, from, to);
+    boolean goesOn = rest == to - from;
+    byte[] chunk = new byte[1 << 16];
+    while (goesOn && length + rest <= MAX_BYTES) {
+      int count = in.read(chunk);
+      int part = untilLineEnd(chunk, 0, count);
+      rest += part;
+      goesOn = part == count;
+    }
+    return rest;
+  }
+
+  private static int untilLineEnd(byte[] bytes, int from, int to) {
+    int at = from;
+    while (at < to && !isLineEnd(bytes[at])) {
+      at++;
+    }
+    return at - from;
+  }
+
+  private DataException tooLong(long bytes) {
+    if (bytes <= MAX_BYTES) {
+      return HeapFullException.of(
+          "%s: line %d has %,d bytes, and parsing it".formatted(name, line, bytes),
+          bytes * HEAP_PER_BYTE,
+          null);
+    }
+    return ShareableText.attach(
+        new DataException(
+            "%s: line %d is longer than the limit of %d MB; each sample needs a line of its own"
+                .formatted(name, line, MAX_BYTES >> 20)),
+        "line %d is longer than the limit of %d MB; each sample needs a line of its own",
+        line,
+        MAX_BYTES >> 20);
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

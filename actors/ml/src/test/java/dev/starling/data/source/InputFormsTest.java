@@ -1,0 +1,139 @@
+package dev.starling.data.source;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataFingerprint;
+import dev.starling.data.HeapFullException;
+import dev.starling.data.text.Pipes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
+
+class InputFormsTest {
+  private static final String HALF = "1 1:6.5 2:1.5\n-1 1:2.5 2:4.5\n".repeat(10);
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gz", "bz2", "xz"})
+  void shouldReadAllStreamsOfACompressedFileAndRefuseATruncatedOne(String kind) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    for (int stream = 0; stream < 2; stream++) {
+      try (OutputStream out =
+          switch (kind) {
+            case "gz" -> new GZIPOutputStream(bytes);
+            case "bz2" -> new BZip2CompressorOutputStream(bytes, 1);
+            default -> new XZOutputStream(bytes, new LZMA2Options(0));
+          }) {
+        out.write(HALF.getBytes(UTF_8));
+      }
+    }
+    byte[] cut = Arrays.copyOf(bytes.toByteArray(), bytes.size() - 12);
+
+    assertThat(fingerprint(write(bytes.toByteArray())))
+        .isEqualTo(fingerprint(write((HALF + HALF).getBytes(UTF_8))));
+    assertThatThrownBy(() -> fingerprint(write(cut))).isInstanceOf(DataException.class);
+  }
+
+  @Test
+  void shouldReadAPipeInSeveralPassesAndAnewAfterItsRelease() throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    assertThat(DataSources.pipes("libsvm:" + pipe + "?scale=none")).containsExactly(pipe);
+    for (String text : List.of(HALF, HALF + HALF)) {
+      Path file = write(text.getBytes(UTF_8));
+      Process writer = new ProcessBuilder("cp", file.toString(), pipe.toString()).start();
+      try {
+        assertThat(fingerprint(pipe)).isEqualTo(fingerprint(file));
+      } finally {
+        Pipes.release(pipe);
+        writer.destroy();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " -> ",
+      textBlock =
+          """
+          1 |f height:6.09 width:1.94 -> in Vowpal Wabbit's format
+          -1 2.0 'a7| cheap pills     -> in Vowpal Wabbit's format
+          [{"a": 1}, {"a": 2}]        -> a JSON array
+          <!DOCTYPE html>             -> a web page
+          (µ/ý1234                    -> compressed with zstd
+          %%MatrixMarket matrix       -> a Matrix Market file
+          """)
+  void shouldNameAFormatThatItDoesNotRead(String start, String format) throws IOException {
+    Path file = write(start.getBytes(ISO_8859_1));
+
+    assertThatThrownBy(() -> fingerprint(file)).hasMessageStartingWith(file + " is " + format);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1 | 2.5 | oak", "1|red oak|2", "PAR1,PAR2,y", "ORCID,x", "[m],[kg]"})
+  void shouldNotTakeATableForAnotherFormat(String start) throws IOException {
+    assertThat(FileKind.of(write(start.getBytes(UTF_8)), "")).isEqualTo(FileKind.TABLE);
+  }
+
+  @Test
+  void shouldRecognizeALibsvmLineOfManyPairs() throws IOException {
+    assertThat(FileKind.of(write(("1" + " 7:1".repeat(50_000)).getBytes(UTF_8)), ""))
+        .isEqualTo(FileKind.LIBSVM);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-31j, ①これは東京の会社です, ㈱大阪のさくら商店です",
+    "x-windows-949, 똠방각하 서울특별시 사람입니다, 대한민국 부산광역시 사람입니다",
+    "windows-1250, Łódź, Świętokrzyskie",
+    "windows-1250, příliš, žluťoučký kůň",
+    "windows-1250, Győr, Hódmezővásárhely",
+    "windows-1254, Eskişehir, Diyarbakır Muğla",
+    "windows-1252, crème brûlée, façade",
+    "windows-1252, perché più, così è",
+    "windows-1252, Tromsø, Ærø på"
+  })
+  void shouldDetectTheCodePagesThatWindowsWrites(String charset, String first, String second) {
+    String table = "x,y\n" + "1.5,%s\n2.5,%s\n".formatted(first, second).repeat(20);
+
+    assertThat(ReadSamples.ofTable(table.getBytes(Charset.forName(charset)), "").classes())
+        .containsExactlyInAnyOrder(first, second);
+  }
+
+  @Test
+  void shouldRefuseAHugeFeatureIndexWithItsNeed() throws IOException {
+    Path file = write((HALF + "1 2000000000:1\n").getBytes(UTF_8));
+
+    assertThatThrownBy(() -> fingerprint(file))
+        .isInstanceOf(HeapFullException.class)
+        .hasMessageContaining(file.toString())
+        .hasMessageContaining("2,000,000,000 features");
+  }
+
+  private Path write(byte[] bytes) throws IOException {
+    return Files.write(Files.createTempFile(directory, "data", ""), bytes);
+  }
+
+  private static String fingerprint(Path file) {
+    return DataFingerprint.of(DataSources.open(file.toString(), 1), true);
+  }
+}
