@@ -58,7 +58,8 @@ final class FrameLayout {
     FrameKind.PASS_GRADIENT,
     FrameKind.NODE_DEMAND,
     FrameKind.NODE_VERSIONS,
-    FrameKind.NODE_PARAMETERS
+    FrameKind.NODE_PARAMETERS,
+    FrameKind.SECOND_MOMENT
   };
 
   private static final Map<FrameKind, Byte> CODES = new EnumMap<>(FrameKind.class);

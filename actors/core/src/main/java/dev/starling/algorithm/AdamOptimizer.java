@@ -1,7 +1,9 @@
 package dev.starling.algorithm;
 
 import dev.starling.params.AdamKernel;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 
@@ -23,7 +25,8 @@ import dev.starling.params.StateWriter;
  * stale as their models. The objective scale multiplies s, because a factor on g would cancel in
  * m̂/√v̂. For the same reason, a learner's pull on the consensus model is independent of its
  * gradient magnitude, so with non-IID data the model converges away from the optimum of the pooled
- * loss. Prefer SGD for strongly non-IID data. Owns m and v.
+ * loss. Anchored gossip avoids that by averaging v between learners; see {@link #mixSecondMoment}.
+ * Owns m and v.
  */
 public final class AdamOptimizer implements Optimizer {
   private static final double SQUARE_DECAY = 0.999;
@@ -66,6 +69,36 @@ public final class AdamOptimizer implements Optimizer {
         (float) (size / (1 - zerosInMean)),
         (float) (1 / Math.sqrt(1 - zerosInSquare)),
         EPSILON);
+  }
+
+  /** Returns v, without bias correction; this object keeps ownership. */
+  public ParameterVector secondMoment() {
+    return square;
+  }
+
+  /** Returns 1 − β₂ᵗ, the total weight of the gradients in v; 0 before the first step. */
+  public double secondMomentWeight() {
+    return 1 - zerosInSquare;
+  }
+
+  /**
+   * Averages a slice of v̂ with that of a peer. The own bias correction is unchanged.
+   *
+   * @param received the peer's v from {@code offset} on
+   * @param weight the peer's {@link #secondMomentWeight}, above 0
+   * @return false, with v unchanged, if a value is negative or not finite
+   */
+  public boolean mixSecondMoment(int offset, ParameterView received, double weight) {
+    float factor = (float) (secondMomentWeight() / weight);
+    for (int i = 0; i < received.length(); i++) {
+      float value = received.get(i);
+      if (!(value >= 0 && value * factor <= Float.MAX_VALUE)) {
+        return false;
+      }
+    }
+    Kernels.axpy(factor, received, square, offset);
+    Kernels.scale(0.5f, square, offset, received.length());
+    return true;
   }
 
   @Override

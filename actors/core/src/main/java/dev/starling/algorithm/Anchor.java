@@ -74,6 +74,7 @@ public final class Anchor implements AutoCloseable {
   private final ParameterVector anchor;
   private final ParameterVector pending;
   private final ParameterVector point;
+  private final int[] statistics;
   private final Consumer<ParameterVector> giveBack;
 
   /** R. */
@@ -92,6 +93,7 @@ public final class Anchor implements AutoCloseable {
 
   /**
    * @param learners n
+   * @param statistics indices of running statistics, for which x is y; not copied
    * @param point scratch memory for x, as long as the model; borrowed, and used only between {@link
    *     #beginStep} and {@link #endStep}, so the learners of a thread can share it
    * @param giveBack called once with {@code point} when this object is closed
@@ -99,6 +101,7 @@ public final class Anchor implements AutoCloseable {
   public Anchor(
       AlgorithmSettings settings,
       int learners,
+      int[] statistics,
       ParameterVector point,
       Consumer<ParameterVector> giveBack) {
     this.giveBack = giveBack;
@@ -107,6 +110,7 @@ public final class Anchor implements AutoCloseable {
     // Among few learners, the own model is a large part of the consensus.
     localWeight = (float) Math.max(settings.getDouble(LOCAL_WEIGHT), 1.0 / learners);
     this.point = point;
+    this.statistics = statistics;
     anchor = ParameterVector.allocate(point.length());
     pending = ParameterVector.allocate(point.length());
   }
@@ -133,6 +137,12 @@ public final class Anchor implements AutoCloseable {
   /** Returns x, at which the caller must take the gradient and the optimizer's step. */
   public ParameterVector beginStep(ParameterVector y) {
     AnchorKernels.beginStep(y, anchor, pending, point, localWeight);
+    // A moving average that is updated at the lagging anchor overshoots, and a variance could turn
+    // negative.
+    for (int index : statistics) {
+      pending.set(index, pending.get(index) - point.get(index) + y.get(index));
+      point.set(index, y.get(index));
+    }
     return point;
   }
 

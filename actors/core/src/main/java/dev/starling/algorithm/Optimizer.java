@@ -6,8 +6,8 @@ import dev.starling.params.StateWriter;
 
 /**
  * An update rule together with its state, such as momentum. State vectors, if any, are as long as
- * θ. The state is local to the learner: it is checkpointed with it, never sent, and unaffected by
- * mixing. Used by one thread.
+ * θ. The state is checkpointed with the learner. It is unaffected by mixing, except for Adam's
+ * second moment under anchored gossip. Used by one thread.
  */
 public interface Optimizer extends AutoCloseable {
   /**

@@ -1,5 +1,6 @@
 package dev.starling.learning;
 
+import dev.starling.algorithm.AdamOptimizer;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.Optimizer;
@@ -25,6 +26,7 @@ import dev.starling.learning.mixing.ModelCheck;
 import dev.starling.learning.mixing.ReturnSilence;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.push.PushProtocol;
+import dev.starling.learning.push.SecondMomentGossip;
 import dev.starling.learning.round.RoundsProtocol;
 import dev.starling.learning.settings.GossipSettings;
 import dev.starling.learning.settings.LearnerSettings;
@@ -103,7 +105,7 @@ record LearnerParts(
             topology.isComplete(),
             readers);
 
-    Anchor anchor = anchorOf(settings.gossip(), task.parameters(), topology, shared);
+    Anchor anchor = anchorOf(settings.gossip(), task, topology, shared);
     Method method =
         method(
             settings,
@@ -228,13 +230,17 @@ record LearnerParts(
 
   /** Creates the anchor; returns null unless the algorithm is anchored gossip. */
   private static Anchor anchorOf(
-      GossipSettings gossip, int parameters, Topology topology, SharedParts shared) {
+      GossipSettings gossip, LocalTask task, Topology topology, SharedParts shared) {
     Optional<AlgorithmSettings> anchored = gossip.algorithm().filter(AlgorithmSettings::isAnchored);
     if (anchored.isEmpty()) {
       return null;
     }
     return new Anchor(
-        anchored.get(), topology.size(), shared.borrowScratch(parameters), shared::giveBack);
+        anchored.get(),
+        topology.size(),
+        task.runningStatistics(),
+        shared.borrowScratch(task.parameters()),
+        shared::giveBack);
   }
 
   /** Creates the optimizer or algorithm of a learner, paired with the protocol that serves it. */
@@ -250,13 +256,22 @@ record LearnerParts(
       Anchor anchor) {
     GossipSettings gossip = settings.gossip();
     Optimizer local = settings.optimizer().create(parameters);
+    Optional<AdamOptimizer> sharedAdam =
+        anchor != null && local instanceof AdamOptimizer adam
+            ? Optional.of(adam)
+            : Optional.empty();
     return switch (gossip.protocol()) {
       case PUSH ->
           new Method(
               local,
               false,
               model ->
-                  new PushProtocol(settings.slotCount(), shared.pushBlocks(), model, incarnation));
+                  withSecondMoment(
+                      new PushProtocol(
+                          settings.slotCount(), shared.pushBlocks(), model, incarnation),
+                      sharedAdam,
+                      model,
+                      SecondMomentGossip.PERIOD));
       case EXCHANGE ->
           new Method(local, false, model -> new ExchangeProtocol(gossip, model, incarnation));
       case COMPRESSED_PUSH -> {
@@ -267,7 +282,12 @@ record LearnerParts(
         yield new Method(
             push,
             false,
-            model -> new CompressedPushProtocol(settings, push, peers, model, incarnation));
+            model ->
+                withSecondMoment(
+                    new CompressedPushProtocol(settings, push, peers, model, incarnation),
+                    sharedAdam,
+                    model,
+                    SecondMomentGossip.COMPRESSED_PERIOD));
       }
       case ASYNCHRONOUS -> {
         AsyncAlgorithm algorithm =
@@ -294,6 +314,11 @@ record LearnerParts(
             model -> new RoundsProtocol(gossip, algorithm, topology, peers, model));
       }
     };
+  }
+
+  private static GossipProtocol withSecondMoment(
+      GossipProtocol pushes, Optional<AdamOptimizer> adam, MixedModel model, int period) {
+    return adam.isPresent() ? new SecondMomentGossip(pushes, adam.get(), model, period) : pushes;
   }
 
   private static AsyncSetup asyncSetup(

@@ -40,6 +40,14 @@ public interface LocalTask {
    */
   default void beforeStep(long step, boolean decouplesDecay) {}
 
+  /**
+   * Returns the indices in θ of moving averages that each batch updates without a gradient, such as
+   * those of batch normalization; none by default. Callers must not modify the array.
+   */
+  default int[] runningStatistics() {
+    return new int[0];
+  }
+
   /** Completes the optimizer's step on θ; does nothing by default. */
   default void afterStep(ParameterVector theta, double stepSize) {}
 

@@ -100,6 +100,11 @@ public final class Kernels {
     openblas.cblas_sscal(x.length(), a, x.cursorAt(0, x.length()), 1);
   }
 
+  /** x[offset…] ← a·x[offset…], over {@code length} values. */
+  public static void scale(float a, ParameterVector x, int offset, int length) {
+    openblas.cblas_sscal(length, a, x.cursorAt(offset, length), 1);
+  }
+
   /** x·y. */
   public static double dot(ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);

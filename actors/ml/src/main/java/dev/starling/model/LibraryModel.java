@@ -16,6 +16,9 @@ public interface LibraryModel extends Model {
    */
   void write(DataSchema data, float[] theta, OutputStream out) throws IOException;
 
+  /** Returns the indices in θ of the running statistics of batch normalization; not a copy. */
+  int[] runningStatistics();
+
   /**
    * Announces the training step whose gradient is computed next.
    *

@@ -126,6 +126,11 @@ public final class PartitionTask implements LocalTask {
   }
 
   @Override
+  public int[] runningStatistics() {
+    return library == null ? new int[0] : library.runningStatistics();
+  }
+
+  @Override
   public void afterStep(ParameterVector theta, double stepSize) {
     if (library != null) {
       library.afterStep(theta, stepSize);

@@ -132,7 +132,13 @@ public final class ExchangeProtocol implements GossipProtocol {
       case QUERY -> answered.onQuery(frame, nowNs);
       case RECEIPT -> answered.onReceipt(frame);
       case GONE -> started.onGone(frame);
-      case PUSH_VERSIONS, PUSH_PARAMETERS, NUMBER, PACKED_MODEL, PASS, PASS_GRADIENT ->
+      case PUSH_VERSIONS,
+          PUSH_PARAMETERS,
+          NUMBER,
+          PACKED_MODEL,
+          PASS,
+          PASS_GRADIENT,
+          SECOND_MOMENT ->
           counters.increment(LearnerCounter.FRAMES_MALFORMED);
     }
     sendNext(effects);

@@ -58,7 +58,9 @@ public enum FrameKind {
    * Parameters of such a push, encoded by {@link dev.starling.algorithm.compress.SliceQuantizer}.
    * The offset counts parameters, and the length 32-bit words.
    */
-  NODE_PARAMETERS(Payload.PARAMETERS);
+  NODE_PARAMETERS(Payload.PARAMETERS),
+  /** Adam's second moment. Sequence: the bits of its bias correction 1 − β₂ᵗ, a float64. */
+  SECOND_MOMENT(Payload.PARAMETERS);
 
   private final Payload payload;
 

@@ -142,6 +142,9 @@ public final class PeerMessage {
     if (type == Type.PASS_GRADIENT) {
       return FrameKind.PASS_GRADIENT;
     }
+    if (type == Type.SECOND_MOMENT) {
+      return FrameKind.SECOND_MOMENT;
+    }
     if (isPacked) {
       return FrameKind.PACKED_MODEL;
     }
@@ -176,7 +179,9 @@ public final class PeerMessage {
     /** The activations that a pipeline stage sends to the next. */
     PASS(null),
     /** The gradient that a pipeline stage returns to the previous one. */
-    PASS_GRADIENT(null);
+    PASS_GRADIENT(null),
+    /** Adam's second moment, under anchored gossip. */
+    SECOND_MOMENT(null);
 
     private final FrameKind head;
 

@@ -84,6 +84,11 @@ final class NetworkModel implements LibraryModel {
   }
 
   @Override
+  public int[] runningStatistics() {
+    return statistics.indices();
+  }
+
+  @Override
   public int[] ownParameters() {
     return spec.areStatisticsLocal()
         ? IntStream.concat(Arrays.stream(frozen), Arrays.stream(statistics.indices())).toArray()
