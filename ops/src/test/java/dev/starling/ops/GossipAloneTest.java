@@ -26,6 +26,7 @@ class GossipAloneTest {
   private static final long UPDATES = 150;
   private static final List<String> RUN =
       List.of(
+          "algorithm.name=gossip",
           "run.learners=" + LEARNERS,
           "run.updates=" + UPDATES,
           "run.model=mlp:16",

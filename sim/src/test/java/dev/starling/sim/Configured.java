@@ -10,11 +10,12 @@ import java.util.Optional;
 final class Configured {
   private Configured() {}
 
-  /** With overrides that are parted by blanks. */
+  /** Runs plain gossip, unless the overrides, separated by spaces, name another algorithm. */
   static VirtualOutcome run(String overrides) {
     RunConfig config =
         RunConfig.load(
-            Optional.empty(), List.of(("measuring.evaluation=1h " + overrides).split(" +")));
+            Optional.empty(),
+            List.of(("measuring.evaluation=1h algorithm.name=gossip " + overrides).split(" +")));
     RunDescription run = config.describe("test");
     return VirtualRun.run(
         RunAssembly.open(run),

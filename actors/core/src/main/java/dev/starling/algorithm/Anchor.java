@@ -52,10 +52,10 @@ public final class Anchor implements AutoCloseable {
           0.2,
           "(0, 1]",
           "Weight of the learner's pushed model, against the anchor, in the point where the"
-              + " gradient is taken; at least 1/n is used.");
+              + " gradient is taken; at least 1/n, and at least the optimizer's momentum, is used.");
 
   /** Cap of the objective scale. Pending steps spread a long step out, so it can be high. */
-  public static final double SCALE_CAP = 40;
+  public static final double MAX_SCALE = 40;
 
   private static final double MAX_ANCHOR_RATE = 0.5;
 
@@ -93,6 +93,7 @@ public final class Anchor implements AutoCloseable {
 
   /**
    * @param learners n
+   * @param momentum the optimizer's β, or β₁
    * @param statistics indices of running statistics, for which x is y; not copied
    * @param point scratch memory for x, as long as the model; borrowed, and used only between {@link
    *     #beginStep} and {@link #endStep}, so the learners of a thread can share it
@@ -101,14 +102,17 @@ public final class Anchor implements AutoCloseable {
   public Anchor(
       AlgorithmSettings settings,
       int learners,
+      double momentum,
       int[] statistics,
       ParameterVector point,
       Consumer<ParameterVector> giveBack) {
     this.giveBack = giveBack;
     minRate = settings.getDouble(ANCHOR_RATE);
     maxLag = settings.getDouble(MAX_LAG);
-    // Among few learners, the own model is a large part of the consensus.
-    localWeight = (float) Math.max(settings.getDouble(LOCAL_WEIGHT), 1.0 / learners);
+    // Among few learners, the own model is a large part of the consensus. Momentum adds its own lag
+    // to the anchor's, and a low ν would then make the model oscillate.
+    localWeight =
+        (float) Math.max(settings.getDouble(LOCAL_WEIGHT), Math.max(1.0 / learners, momentum));
     this.point = point;
     this.statistics = statistics;
     anchor = ParameterVector.allocate(point.length());
@@ -132,6 +136,14 @@ public final class Anchor implements AutoCloseable {
    */
   public void onReturned() {
     receiptsSinceReturn = 0;
+  }
+
+  /**
+   * Returns the objective scale that pending steps can absorb, which grows with R. A learner whose
+   * peers only seem faster, as when a network partition heals, must not take very long steps.
+   */
+  public double absorbableScale() {
+    return 1.5 * receiptsPerUpdate;
   }
 
   /** Returns x, at which the caller must take the gradient and the optimizer's step. */

@@ -105,7 +105,7 @@ record LearnerParts(
             topology.isComplete(),
             readers);
 
-    Anchor anchor = anchorOf(settings.gossip(), task, topology, shared);
+    Anchor anchor = anchorOf(settings, task, topology, shared);
     Method method =
         method(
             settings,
@@ -230,14 +230,16 @@ record LearnerParts(
 
   /** Creates the anchor; returns null unless the algorithm is anchored gossip. */
   private static Anchor anchorOf(
-      GossipSettings gossip, LocalTask task, Topology topology, SharedParts shared) {
-    Optional<AlgorithmSettings> anchored = gossip.algorithm().filter(AlgorithmSettings::isAnchored);
+      LearnerSettings settings, LocalTask task, Topology topology, SharedParts shared) {
+    Optional<AlgorithmSettings> anchored =
+        settings.gossip().algorithm().filter(AlgorithmSettings::isAnchored);
     if (anchored.isEmpty()) {
       return null;
     }
     return new Anchor(
         anchored.get(),
         topology.size(),
+        settings.optimizer().momentum(),
         task.runningStatistics(),
         shared.borrowScratch(task.parameters()),
         shared::giveBack);

@@ -4,6 +4,7 @@ import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.DivergenceGuard;
+import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
@@ -65,7 +66,10 @@ final class LocalTraining implements AutoCloseable {
    * @param updates mean number of updates made per learner
    */
   void beginUpdate(double updates, long elapsedNs) {
-    double factor = scale.next();
+    double factor =
+        anchor == null
+            ? scale.next()
+            : scale.next(Math.max(Objective.DEFAULT_SCALE_CAP, anchor.absorbableScale()));
     optimizer.observeScale(factor);
     stepSize = schedule.rateAt(updates, elapsedNs) * factor;
   }

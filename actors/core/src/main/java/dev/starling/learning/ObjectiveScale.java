@@ -50,13 +50,19 @@ public final class ObjectiveScale {
 
   /** Returns the multiplier for the next update, and counts each time it is capped. */
   double next() {
+    return next(cap);
+  }
+
+  /** Returns the multiplier like {@link #next()}, capped at {@code limit} too. */
+  double next(double limit) {
+    double lowest = Math.min(cap, limit);
     if (!pooled) {
       return 1;
     }
     double scale = shareOfSamples * (hasBursts ? rates.ratioOfAll() : rates.ratio());
-    if (scale > cap) {
+    if (scale > lowest) {
       counters.increment(LearnerCounter.SCALE_CAPPED);
-      return cap;
+      return lowest;
     }
     return scale;
   }

@@ -1,6 +1,7 @@
 package dev.starling.baseline;
 
 import dev.starling.data.DataSet;
+import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,9 @@ public record BaselineKey(String hex) {
     parts.add("seed " + run.seed()).add("learners " + run.learners());
     parts.add("model " + run.model()).add("common init " + run.commonInit());
     assembly.start().ifPresent(theta -> parts.add("from " + Arrays.hashCode(theta)));
-    parts.add(run.steps().toString()).add(run.divergence().toString());
+    parts
+        .add(run.steps().withOptimizer(LearningRates.ofBaselines(run)).toString())
+        .add(run.divergence().toString());
     parts.add("horizon " + run.limits().updates());
     parts.add("updates " + Arrays.toString(updatesPerLearner));
     if (timed) {

@@ -4,15 +4,16 @@ import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
 import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.UpdatePace;
+import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 
 /**
  * The centralised baseline (upper bound): plain SGD by one learner on the pooled training set. It
  * makes the run's mean number of updates per learner with a batch size of n·batch, and so computes
- * as many per-sample gradients as the n learners together. Learning rate and schedule are the
- * run's, without objective scaling. The batch size is capped at the size of the training set.
- * Immutable and thread-safe.
+ * as many per-sample gradients as the n learners together. The optimizer is {@link
+ * LearningRates#ofBaselines}, without objective scaling. The batch size is capped at the size of
+ * the training set. Immutable and thread-safe.
  */
 public final class CentralisedSgd {
   private final RunAssembly assembly;
@@ -43,6 +44,7 @@ public final class CentralisedSgd {
     // samples.
     LearnerSettings own = assembly.settingsOf(0);
     return own.withPace(UpdatePace.NATURAL)
+        .withOptimizer(LearningRates.ofBaselines(assembly.description()))
         .withObjective(new Objective(false, 0, own.objective().scaleCap()))
         .withoutGossip();
   }

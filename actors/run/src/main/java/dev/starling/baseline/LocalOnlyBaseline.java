@@ -2,15 +2,18 @@ package dev.starling.baseline;
 
 import dev.starling.learning.Learner;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.Objective;
+import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 
 /**
  * The local-only baseline (lower bound): the run's learners trained without communication. Seeds,
  * partitions, initial models, settings and update counts are those of the run, but the gossip rate
- * λ is 0. A learner of the run that received no frame ends with a bitwise identical θ, provided
- * that its learning rate does not depend on wall-clock time (the cosine horizon is in updates) and
- * it was not stopped mid-update. Immutable and thread-safe.
+ * λ is 0. The optimizer is {@link LearningRates#ofBaselines}. A learner of plain gossip that
+ * received no frame ends with a bitwise identical θ, provided that its learning rate does not
+ * depend on wall-clock time (the cosine horizon is in updates) and it was not stopped mid-update.
+ * Immutable and thread-safe.
  */
 public final class LocalOnlyBaseline {
   private final RunAssembly assembly;
@@ -23,7 +26,14 @@ public final class LocalOnlyBaseline {
 
   /** Trains learner {@code id} on the workspace of the calling thread. */
   public BaselineScore train(int id, long updates, Workspace workspace, BaselineProgress progress) {
-    LearnerSettings settings = assembly.settingsOf(id).withoutGossip();
+    LearnerSettings own = assembly.settingsOf(id);
+    Objective objective = own.objective();
+    LearnerSettings settings =
+        own.withoutGossip()
+            .withOptimizer(LearningRates.ofBaselines(assembly.description()))
+            .withObjective(
+                new Objective(
+                    objective.pooled(), objective.meanSamples(), Objective.DEFAULT_SCALE_CAP));
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
     try (Learner learner = assembly.newLearner(id, 0, settings, workspace)) {

@@ -2,13 +2,17 @@ package dev.starling.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.Setting;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import dev.starling.learning.settings.OptimizerSettings.Rule;
+import dev.starling.run.LearningRates;
 
 /**
  * Resolves {@code auto} values from the other keys, and from the size of a small table or the
@@ -22,7 +26,7 @@ import dev.starling.keys.Keys;
  * an optimizer selects SGD with that momentum.
  */
 final class AutoValues {
-  private static final String ORIGIN = "decided by other keys";
+  static final String ORIGIN = "decided by other keys";
 
   /**
    * Up to this many learners, a third of the others is a single learner, whose known version is
@@ -33,6 +37,9 @@ final class AutoValues {
 
   /** Sum of the staleness bounds in such a small run, equal to that of 16 learners. */
   private static final int LEADS_OF_FEW = 32;
+
+  /** Shorter runs end before the anchor has averaged out the noise of longer steps. */
+  private static final int SHORT_RUN_UPDATES = 100;
 
   private static final String LEAD = "clock.lead";
   private static final String SOURCE = "data.source";
@@ -107,16 +114,46 @@ final class AutoValues {
     if (isAuto(OPTIMIZER) && !isOfSgd && isAuto(DECAY) && !isLocal) {
       preview.weightDecay(config.getString(OPTIMIZER)).ifPresent(decay -> decide(DECAY, decay));
     }
+    boolean isAnchored = algorithm.name().equals(AlgorithmSettings.ANCHORED_GOSSIP);
+    double gain = isAnchored && bearsLongerSteps() ? 2 : 1;
     switch (config.getString(OPTIMIZER)) {
-      case "adam" -> decideSteps("0.01", "0.9", hasOwnRegularization() ? "0" : "0.1");
+      case "adam" -> {
+        if (isAnchored && !isSharedByChance()) {
+          // Momentum would carry a learner's own classes along, and the anchor already smooths.
+          double size = (hasMomentum ? 1 : gain) * plainSize(Rule.ADAM);
+          decideSteps(size, "0", hasOwnRegularization() ? "0" : "0.01");
+        } else {
+          decideSteps(plainSize(Rule.ADAM), "0.9", hasOwnRegularization() ? "0" : "0.1");
+        }
+      }
       case "momentum" ->
-          decideSteps(isTable ? "0.003" : isOfAlgorithm ? "0.3" : "0.03", "0.9", "0");
-      default -> decideSteps(isTable ? "0.03" : "0.3", "0", "0");
+          decideSteps(plainSize(isTable || !isOfAlgorithm ? Rule.MOMENTUM : Rule.SGD), "0.9", "0");
+      default -> decideSteps(gain * plainSize(Rule.SGD), "0", "0");
     }
   }
 
-  private void decideSteps(String size, String momentum, String weightDecay) {
-    decide(SIZE, size);
+  private double plainSize(Rule rule) {
+    return LearningRates.plainDefault(rule, isTable);
+  }
+
+  /**
+   * Returns whether anchored gossip is known to gain from twice the plain learning rate: for a
+   * built-in classifier of images that is trained long enough, at the default gossip rate or more.
+   */
+  private boolean bearsLongerSteps() {
+    String model = settings.text("run.model");
+    long updates = settings.get(Keys.UPDATES);
+    return (model.equals("softmax") || model.startsWith("mlp"))
+        && !isTable
+        && !settings.text(SOURCE).startsWith("synthetic")
+        && settings.text("run.from").isEmpty()
+        && (updates == 0 || updates >= SHORT_RUN_UPDATES)
+        && settings.text("gossip.capacity").equals("law")
+        && settings.get(Keys.STALENESS_TARGET) <= 1;
+  }
+
+  private void decideSteps(double size, String momentum, String weightDecay) {
+    decide(SIZE, Setting.format(size));
     decide(MOMENTUM, momentum);
     decide(DECAY, weightDecay);
   }

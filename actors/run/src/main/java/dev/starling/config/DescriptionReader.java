@@ -284,7 +284,7 @@ final class DescriptionReader {
 
   /** Refuses the options of plain gossip that anchored gossip does not have. */
   private void requirePlainPushes() {
-    for (Key<?> key : List.of(Keys.PROTOCOL, Keys.MIXING, Keys.WEIGHT)) {
+    for (Key<?> key : DefaultAlgorithm.PLAIN_GOSSIP_KEYS) {
       if (!settings.isDefault(key)) {
         throw settings.refused(
             key.name(),

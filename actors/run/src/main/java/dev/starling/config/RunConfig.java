@@ -48,7 +48,9 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings given = new Settings(ControlKeys.in(new Settings(WarmStartDefaults.in(typed))));
+    Settings named =
+        new Settings(DefaultAlgorithm.in(new Settings(WarmStartDefaults.in(typed)), layers));
+    Settings given = new Settings(ControlKeys.in(named));
     AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
     RunConfig config = new RunConfig(new Settings(AutoValues.in(given, algorithm)), algorithm);
     config.requireValid();

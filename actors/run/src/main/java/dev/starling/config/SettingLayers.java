@@ -30,7 +30,15 @@ final class SettingLayers {
 
   /** Values that reproduce the behaviour of the versions before each key existed. */
   private static final Map<String, Object> FORMER =
-      Map.of("data.reading", 1, "clock.lead", 0, "run.normalizer", "ignore");
+      Map.of(
+          "data.reading",
+          1,
+          "clock.lead",
+          0,
+          "run.normalizer",
+          "ignore",
+          "algorithm.name",
+          "gossip");
 
   /** A configuration file next to this file belongs to a run directory. */
   private static final String METRICS = "metrics.csv";

@@ -261,8 +261,7 @@ public final class Keys {
       choice("steps.optimizer", "auto", "sgd", "momentum", "adam")
           .help(
               "The optimizer.",
-              "Adam copes with features of any scale, but converges badly on strongly non-IID"
-                  + " data.")
+              "Adam copes with features of any scale. On strongly non-IID data it converges well only with anchored-gossip.")
           .auto(
               "sgd",
               "adam for a table that is partitioned iid or by quantity, else sgd; sgd or"
@@ -277,7 +276,7 @@ public final class Keys {
           .auto(
               "0.3",
               "0.01 for adam; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
-                  + " momentum");
+                  + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images");
 
   public static final Key<String> SCHEDULE =
       choice("steps.schedule", "cosine", "constant", "cosine")
@@ -292,8 +291,9 @@ public final class Keys {
           .help(
               "Momentum β, or β₁ of Adam.",
               "The momentum optimizer scales its steps by 1/(1 − β), so lower steps.size"
-                  + " accordingly. Optimizer state stays local and is not mixed.")
-          .auto("0", "0 for sgd, else 0.9");
+                  + " accordingly. The momentum stays local and is not mixed.")
+          .auto(
+              "0", "0 for sgd, and for adam with anchored-gossip on non-IID partitions; else 0.9");
 
   public static final Key<Double> WEIGHT_DECAY =
       number("steps.weight-decay", "auto", "[0, inf)")
@@ -303,7 +303,7 @@ public final class Keys {
               "Too large a value underfits.")
           .auto(
               "0",
-              "0.1 for adam, else 0; more for a small table if the optimizer is auto too; always 0 for dl4j:FILE, which declares its own");
+              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; more for a small table if the optimizer is auto too; always 0 for dl4j:FILE, which declares its own");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)
@@ -369,13 +369,16 @@ public final class Keys {
   // algorithm
 
   public static final Key<String> ALGORITHM =
-      text("algorithm.name", "gossip")
+      text("algorithm.name", "auto")
           .help(
-              "The algorithm: gossip, exchange, another that 'starling algorithms' lists,"
+              "The algorithm: anchored-gossip, gossip, exchange, another that 'starling algorithms' lists,"
                   + " such as dsgd or swift, or class:NAME for your own.",
-              "gossip pushes models at random times; exchange is short for gossip.protocol ="
+              "gossip pushes models at random times; anchored-gossip adds a moving average of the received models; exchange is short for gossip.protocol ="
                   + " exchange. An algorithm's own settings, such as sync-period, also go into this"
-                  + " block; 'starling config' lists them at its end.");
+                  + " block; 'starling config' lists them at its end.")
+          .auto(
+              "anchored-gossip",
+              "anchored-gossip; gossip with paced clocks at a constant rate up to run.updates, with run.stages, with one learner, with a gossip rate of 0, or with an option that only gossip has (gossip.protocol, gossip.mixing, gossip.weight, an opportunistic gossip.capacity)");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")
@@ -389,7 +392,7 @@ public final class Keys {
       text("algorithm.compression", "auto")
           .help(
               "Compression of models: none, half, top-k:FRACTION, random-k:FRACTION,"
-                  + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip).",
+                  + " qsgd:BITS, rotated:BITS, sign (with choco) or adaptive (with gossip or anchored-gossip).",
               "Stronger compression leaves the received models staler or coarser.")
           .auto(
               "auto",

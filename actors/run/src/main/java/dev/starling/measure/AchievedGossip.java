@@ -13,11 +13,23 @@ import dev.starling.learning.Learner;
  * @param predicting number of learners with a staleness prediction, which requires the complete
  *     graph and gossip to have started
  * @param predictedSum sum of their predicted staleness, in updates
+ * @param anchors the sums over the learners that have an anchor
  */
 public record AchievedGossip(
-    long learners, long clamped, double rateSum, long predicting, double predictedSum) {
+    long learners,
+    long clamped,
+    double rateSum,
+    long predicting,
+    double predictedSum,
+    Anchors anchors) {
   /** The empty sum. */
   public static final AchievedGossip NONE = new AchievedGossip(0, 0, 0, 0, 0);
+
+  /** Creates a sum over learners without anchors. */
+  public AchievedGossip(
+      long learners, long clamped, double rateSum, long predicting, double predictedSum) {
+    this(learners, clamped, rateSum, predicting, predictedSum, new Anchors(0, 0, 0));
+  }
 
   /** Returns this sum with one more learner sampled. */
   public AchievedGossip plus(Learner learner) {
@@ -28,7 +40,11 @@ public record AchievedGossip(
         clamped + (learner.gossip().isClamped() ? 1 : 0),
         rateSum + learner.gossip().clampedRate(),
         predicting + (predicts ? 1 : 0),
-        predictedSum + (predicts ? predicted : 0));
+        predictedSum + (predicts ? predicted : 0),
+        learner
+            .anchor()
+            .map(each -> anchors.plus(new Anchors(1, each.lagUpdates(), each.pendingSteps())))
+            .orElse(anchors));
   }
 
   /** Returns the sum with samples of other learners, or of the same learners at another time. */
@@ -38,7 +54,8 @@ public record AchievedGossip(
         clamped + more.clamped,
         rateSum + more.rateSum,
         predicting + more.predicting,
-        predictedSum + more.predictedSum);
+        predictedSum + more.predictedSum,
+        anchors.plus(more.anchors));
   }
 
   /** Returns the fraction of learners limited by back-pressure; NaN if empty. */
@@ -54,5 +71,18 @@ public record AchievedGossip(
   /** Returns the mean predicted staleness in updates; NaN if no learner has a prediction. */
   public double predictedStaleness() {
     return predictedSum / predicting;
+  }
+
+  /**
+   * Sums over the sampled learners of anchored gossip.
+   *
+   * @param lagSum sum of the anchors' lags, in updates
+   * @param pendingSum sum of the pending steps
+   */
+  public record Anchors(long learners, double lagSum, double pendingSum) {
+    Anchors plus(Anchors more) {
+      return new Anchors(
+          learners + more.learners, lagSum + more.lagSum, pendingSum + more.pendingSum);
+    }
   }
 }

@@ -18,7 +18,7 @@ final class LearnerPlan {
 
   static LearnerSettings of(RunDescription run, double meanSamples, int learner) {
     double scaleCap =
-        run.gossip().algorithm().isAnchored() ? Anchor.SCALE_CAP : Objective.DEFAULT_SCALE_CAP;
+        run.gossip().algorithm().isAnchored() ? Anchor.MAX_SCALE : Objective.DEFAULT_SCALE_CAP;
     return LearnerSettings.defaults()
         .withUpdates(
             run.steps()

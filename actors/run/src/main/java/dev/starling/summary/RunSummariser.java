@@ -48,6 +48,7 @@ public final class RunSummariser {
         .updates(UpdateSummary.of(measured))
         .gossip(RunLaw.of(run).gossips() ? GossipSummary.of(measured) : null)
         .staleness(measured.hasStaleness() ? MeasuredStaleness.of(measured) : null)
+        .anchor(AnchorSummary.of(measured))
         .divergence(divergence())
         .lanes(host.isRealTime() && !measured.window().isEmpty() ? LaneShares.of(measured) : null)
         .checkpoints(

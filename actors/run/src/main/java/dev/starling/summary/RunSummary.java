@@ -27,6 +27,7 @@ import java.util.Objects;
  * @param updates number and rate of updates
  * @param gossip gossip traffic
  * @param staleness exact staleness in updates; null for one learner or with stages
+ * @param anchor the lag and the pending steps; null unless the algorithm is anchored gossip
  * @param settling how staleness settled after each scheduled change, if there is a target
  * @param divergence diverged models
  * @param memory memory taken by the run; real time only
@@ -57,6 +58,7 @@ public record RunSummary(
     UpdateSummary updates,
     GossipSummary gossip,
     MeasuredStaleness staleness,
+    AnchorSummary anchor,
     Settling settling,
     DivergenceSummary divergence,
     MemorySummary memory,

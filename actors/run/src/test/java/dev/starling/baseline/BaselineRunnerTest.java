@@ -36,7 +36,7 @@ class BaselineRunnerTest {
       })
   void shouldEndBitEqualToALearnerThatNeverReceivesAFrame(String settings)
       throws InterruptedException {
-    RunAssembly assembly = SampleRuns.assembly(settings.split(" "));
+    RunAssembly assembly = SampleRuns.assembly(("algorithm.name=gossip " + settings).split(" "));
     long[] updates = {30, 29, 17, 30};
 
     Baselines bounds = BaselineRunner.run(assembly, updates, 2, 2, ProgressListener.NONE);

@@ -15,19 +15,25 @@ class AutoValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', sgd, 0.3, 0, 0",
-    "steps.optimizer=sgd, sgd, 0.3, 0, 0",
+    "'', sgd, 0.6, 0, 0",
+    "algorithm.name=gossip, sgd, 0.3, 0, 0",
+    "run.model=lenet, sgd, 0.3, 0, 0",
+    "run.updates=20, sgd, 0.3, 0, 0",
+    "gossip.staleness-target=4, sgd, 0.3, 0, 0",
+    "steps.optimizer=sgd, sgd, 0.6, 0, 0",
     "steps.optimizer=momentum, momentum, 0.03, 0.9, 0",
-    "steps.optimizer=adam, adam, 0.01, 0.9, 0.1",
-    "steps.optimizer=adam steps.size=0.001, adam, 0.001, 0.9, 0.1",
-    "steps.optimizer=adam steps.momentum=0, adam, 0.01, 0, 0.1",
+    "steps.optimizer=adam, adam, 0.02, 0, 0.01",
+    "steps.optimizer=adam data.split=iid, adam, 0.01, 0.9, 0.1",
+    "steps.optimizer=adam algorithm.name=gossip, adam, 0.01, 0.9, 0.1",
+    "steps.optimizer=adam steps.size=0.001, adam, 0.001, 0, 0.01",
+    "steps.optimizer=adam steps.momentum=0.5, adam, 0.01, 0.5, 0.01",
     "steps.size=0.1, sgd, 0.1, 0, 0",
     "steps.size=0.1 steps.momentum=0, sgd, 0.1, 0, 0",
     "steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
     "steps.momentum=0.5, momentum, 0.03, 0.5, 0",
     "steps.momentum=0.9, momentum, 0.03, 0.9, 0",
     "algorithm.name=dmsgd, momentum, 0.3, 0.9, 0",
-    "data.split=iid, sgd, 0.3, 0, 0",
+    "data.split=iid, sgd, 0.6, 0, 0",
   })
   void shouldTakeWhatBelongsToTheOptimizer(
       String given, String optimizer, double size, double momentum, double weightDecay) {

@@ -17,13 +17,13 @@ class RunDescriptionLimitsTest {
     RunDescription run = describe("run.updates=100").withLimits(LONGER);
 
     assertThat(LearnerPlan.of(run, 0, 0).optimizer().schedule())
-        .isEqualTo(StepSchedule.cosine(0.3, 500, 2_000_000_000L));
+        .isEqualTo(StepSchedule.cosine(0.6, 500, 2_000_000_000L));
     assertThat(run).isEqualTo(describe("run.updates=500", "run.seconds=2"));
   }
 
   @Test
   void shouldKeepAConstantLearningRateWhenTheLimitsChange() {
-    RunDescription run = describe("steps.schedule=constant").withLimits(LONGER);
+    RunDescription run = describe("steps.schedule=constant", "steps.size=0.3").withLimits(LONGER);
 
     assertThat(run.steps().optimizer().schedule()).isEqualTo(StepSchedule.constant(0.3));
   }

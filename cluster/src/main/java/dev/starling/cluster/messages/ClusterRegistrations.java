@@ -180,6 +180,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(156, Lateness.class)
         .record(157, NodeMemory.class)
         .record(158, AchievedGossip.class)
+        .record(332, AchievedGossip.Anchors.class)
         .record(159, StalenessSummary.class);
   }
 

@@ -56,7 +56,9 @@ public record TrialPlan(
 
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
-    List<String> all = new ArrayList<>(overrides);
+    // An experiment that names no algorithm is about the paper's method.
+    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
+    all.addAll(overrides);
     all.add(override);
     return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), condition);
   }

@@ -9,6 +9,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Measures the time and allocation overhead of running learners as sharded actors on a lane. */
 final class NodeBenchmark implements Benchmark {
+  private static final String PLAIN = "plain gossip";
   private static final int LEARNERS = 4;
   private static final double HARMONIC = 1 + 1 / 2.0 + 1 / 3.0;
 
@@ -24,38 +25,59 @@ final class NodeBenchmark implements Benchmark {
 
   @Override
   public List<Comparison> comparisons(Pace pace) {
-    RunDescription run = describe(pace.size(100, 4));
+    RunDescription run = describe(pace.size(100, 4), "gossip");
+    RunDescription anchored = describe(pace.size(100, 4), "anchored-gossip");
     return List.of(
         new Comparison(
             "SGD and gossip",
             "steps/s",
             () ->
                 List.of(
-                    node(run, done -> done.steps() / done.seconds()),
+                    node(Contender.STARLING, run, done -> done.steps() / done.seconds()),
                     new BareTraining(run, HARMONIC)),
             new Target.ShareOf(BareTraining.NAME, 0.95),
             "the SGD steps and mixes, plus clocks, frames and one mailbox run per step"),
         new Comparison(
+            "anchored gossip",
+            "steps/s",
+            () ->
+                List.of(
+                    node(Contender.STARLING, anchored, done -> done.steps() / done.seconds()),
+                    node(PLAIN, run, done -> done.steps() / done.seconds())),
+            new Target.ShareOf(PLAIN, 0.8),
+            "each step and each mix also reads and writes the anchor and the pending steps"),
+        new Comparison(
             "heap allocated by the lanes",
             "bytes/update",
-            () -> List.of(node(run, done -> (double) done.laneBytes() / done.updates())),
+            () ->
+                List.of(
+                    node(
+                        Contender.STARLING,
+                        run,
+                        done -> (double) done.laneBytes() / done.updates())),
             new Target.None(),
             "the actors' mailbox, one message per mini-batch: frames allocate nothing"),
         new Comparison(
             "heap allocated by all threads",
             "bytes/update",
-            () -> List.of(node(run, done -> (double) done.allBytes() / done.updates())),
+            () ->
+                List.of(
+                    node(
+                        Contender.STARLING,
+                        run,
+                        done -> (double) done.allBytes() / done.updates())),
             new Target.AtMost(200),
             "the same mailbox"));
   }
 
-  private static Contender node(RunDescription run, ToDoubleFunction<NodeRun.Done> figure) {
+  private static Contender node(
+      String name, RunDescription run, ToDoubleFunction<NodeRun.Done> figure) {
     return new Contender() {
       private String note = "";
 
       @Override
       public String name() {
-        return STARLING;
+        return name;
       }
 
       @Override
@@ -82,12 +104,14 @@ final class NodeBenchmark implements Benchmark {
    * Describes the run. Rate feedback is off, because it would push more often than the staleness
    * law prescribes and than the bare loop does.
    */
-  private static RunDescription describe(int hidden) {
+  private static RunDescription describe(int hidden, String algorithm) {
     return RunConfig.load(
             Optional.empty(),
             List.of(
                 "run.learners=" + LEARNERS,
+                "algorithm.name=" + algorithm,
                 "data.split=iid",
+                "steps.size=0.3",
                 "run.model=mlp:" + hidden,
                 "steps.batch=32",
                 "gossip.feedback=false",

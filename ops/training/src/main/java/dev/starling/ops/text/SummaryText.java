@@ -69,6 +69,13 @@ public final class SummaryText {
   public static List<Line> staleness(RunSummary summary) {
     SummaryLines lines = new SummaryLines();
     StalenessText.add(summary, lines);
+    if (summary.anchor() != null) {
+      lines.detail(
+          "anchor",
+          "trails the pushed model by %s updates; %s steps pending",
+          NumberFormats.fixed(summary.anchor().lagUpdates(), 1),
+          NumberFormats.fixed(summary.anchor().pendingSteps(), 2));
+    }
     return lines.all();
   }
 
@@ -134,9 +141,10 @@ public final class SummaryText {
         run.exit());
   }
 
-  /** Names the algorithm and the topology, unless they are the defaults. */
+  /** Names the algorithm and the topology, unless they are push gossip and the complete graph. */
   private static String algorithm(RunIdentity run) {
-    boolean isUsual = run.algorithm() == null || run.algorithm().equals("gossip");
+    boolean isUsual =
+        run.algorithm() == null || List.of("anchored-gossip", "gossip").contains(run.algorithm());
     boolean isComplete = run.topology() == null || run.topology().equals("complete");
     return (isUsual ? "" : ", " + run.algorithm()) + (isComplete ? "" : " on " + run.topology());
   }

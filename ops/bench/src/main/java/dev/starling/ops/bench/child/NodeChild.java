@@ -11,6 +11,7 @@ import dev.starling.config.RunConfig;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -91,7 +92,10 @@ public final class NodeChild {
   private String begin(List<String> keys, boolean isSealed) throws InterruptedException {
     run = "bench-" + ++runs;
     events.clear();
-    node.submit(RunConfig.load(Optional.empty(), keys).describe(run), isSealed, events::add);
+    // The benchmarks measure the transport, so they use plain gossip unless they name an algorithm.
+    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
+    all.addAll(keys);
+    node.submit(RunConfig.load(Optional.empty(), all).describe(run), isSealed, events::add);
     await(RunEvent.Begun.class);
     return "begun";
   }

@@ -1,0 +1,43 @@
+package dev.starling.run;
+
+import dev.starling.data.source.DataSources;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.learning.settings.StepSchedule;
+
+/** The learning rates that suit plain gossip and the baselines, which have no anchor. */
+public final class LearningRates {
+  /** The most by which anchored gossip's best learning rate exceeds that of plain SGD. */
+  private static final double MAX_ANCHOR_GAIN = 3;
+
+  private LearningRates() {}
+
+  /** Returns the default learning rate of an optimizer without an anchor. */
+  public static double plainDefault(OptimizerSettings.Rule rule, boolean isTable) {
+    return switch (rule) {
+      case ADAM -> 0.01;
+      case MOMENTUM -> isTable ? 0.003 : 0.03;
+      case SGD -> isTable ? 0.03 : 0.3;
+    };
+  }
+
+  /**
+   * Returns the optimizer of a run's baselines. It is the run's own, unless anchored gossip runs
+   * above the plain default learning rate. The baselines then get that default, or a third of the
+   * run's rate if that is more.
+   */
+  public static OptimizerSettings ofBaselines(RunDescription run) {
+    OptimizerSettings own = run.steps().optimizer();
+    if (!run.gossip().algorithm().isAnchored()) {
+      return own;
+    }
+    StepSchedule schedule = own.schedule();
+    double plain = plainDefault(own.rule(), DataSources.isTable(run.data().source()));
+    double rate = schedule.initialRate();
+    return own.withSchedule(
+        new StepSchedule(
+            schedule.shape(),
+            Math.max(Math.min(rate, plain), rate / MAX_ANCHOR_GAIN),
+            schedule.horizonUpdates(),
+            schedule.horizonNs()));
+  }
+}
