@@ -138,6 +138,9 @@ public final class ExchangeProtocol implements GossipProtocol {
           PACKED_MODEL,
           PASS,
           PASS_GRADIENT,
+          NODE_DEMAND,
+          NODE_VERSIONS,
+          NODE_PARAMETERS,
           SECOND_MOMENT ->
           counters.increment(LearnerCounter.FRAMES_MALFORMED);
     }
