@@ -6,13 +6,23 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Reads a graph from an edge-list file with one edge per line: see {@link EdgeLine}. A header line
- * is skipped. Errors name the file and, for a malformed edge, the line.
+ * Reads a graph from an edge-list file with one edge per line: see {@link EdgeLine}. The first line
+ * may give the number of learners, and a header the order of the columns. Errors name the file and,
+ * for a malformed edge, the line.
  */
 final class EdgeFile {
   private final Path file;
   private final int learners;
   private final EdgeList edges = new EdgeList();
+
+  /** Null without a header. */
+  private EdgeColumns columns;
+
+  /** The columns that a comment before the first edge names; null if there is none. */
+  private EdgeColumns commented;
+
+  /** The highest learner of any edge; −1 before the first edge. */
+  private int highest = -1;
 
   private EdgeFile(Path file, int learners) {
     this.file = file;
@@ -42,9 +52,16 @@ final class EdgeFile {
               + (isDirected ? ", or none back" : "")
               + "; the graph of all "
               + reader.learners
-              + " learners must be connected");
+              + " learners must be connected"
+              + reader.advice());
     }
     return topology;
+  }
+
+  private String advice() {
+    return highest < 0 || highest + 1 == learners
+        ? ""
+        : ". The file has %d learners: use --learners %d".formatted(highest + 1, highest + 1);
   }
 
   private AdjacencyTopology topology(boolean isDirected) {
@@ -71,27 +88,52 @@ final class EdgeFile {
   private void readLines(TextOpener files) {
     try (BufferedReader reader = files.open(file)) {
       int lineNumber = 0;
-      boolean mayBeHeader = true;
       for (String text = reader.readLine(); text != null; text = reader.readLine()) {
         lineNumber++;
-        EdgeLine line = EdgeLine.of(text);
-        if (!line.isEmpty()) {
-          if (!(mayBeHeader && line.isHeader())) {
-            read(lineNumber, line);
-          }
-          mayBeHeader = false;
-        }
+        read(lineNumber, text);
       }
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read the edge file " + file + ": " + e, e);
     }
   }
 
-  private void read(int lineNumber, EdgeLine line) {
+  private void read(int lineNumber, String text) {
     try {
-      edges.add(line.learner(0, learners), line.learner(1, learners), line.weight());
+      EdgeLine line = EdgeLine.of(text);
+      if (line.isEmpty()) {
+        readComment(text);
+      } else if (highest < 0 && line.count() >= 0) {
+        requireLearners(line.count());
+      } else if (highest < 0 && columns == null && line.isHeader()) {
+        columns = EdgeColumns.of(line.names());
+      } else {
+        EdgeColumns named = columns == null ? commented : columns;
+        add(named == null ? line : line.ordered(named));
+      }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ", line " + lineNumber + ": " + e.getMessage(), e);
     }
+  }
+
+  private void readComment(String text) {
+    EdgeLine comment = EdgeLine.of(text.strip().replaceFirst("^[#%]+", ""));
+    if (highest < 0 && EdgeColumns.areNames(comment.names())) {
+      EdgeColumns named = EdgeColumns.of(comment.names());
+      commented = named.isDefault() ? null : named;
+    }
+  }
+
+  private void requireLearners(int count) {
+    if (count != learners) {
+      throw new IllegalArgumentException(
+          "the file has %d learners, not %d: use --learners %d".formatted(count, learners, count));
+    }
+  }
+
+  private void add(EdgeLine line) {
+    int source = line.learner(0, learners);
+    int target = line.learner(1, learners);
+    edges.add(source, target, line.weight());
+    highest = Math.max(highest, Math.max(source, target));
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.topology;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,14 +13,16 @@ import java.util.stream.Stream;
  * line.
  */
 final class EdgeLine {
-  private static final Pattern LINE = Pattern.compile("([^{#]*)(?:\\{(.*)\\})?.*");
+  private static final Pattern LINE = Pattern.compile("([^{#]*)(?:\\{(.*)\\})?.*", Pattern.DOTALL);
   private static final Pattern WEIGHT = Pattern.compile("['\"]weight['\"]\\s*:\\s*([^,}\\s]+)");
   private static final Pattern BETWEEN = Pattern.compile("[\\s,;\"']+");
 
   private final String text;
   private final List<String> words;
+  private final boolean hasAttribute;
 
-  private EdgeLine(String text, List<String> words) {
+  private EdgeLine(String text, List<String> words, boolean hasAttribute) {
+    this.hasAttribute = hasAttribute;
     this.text = text;
     this.words = words;
   }
@@ -35,7 +38,8 @@ final class EdgeLine {
         parts.group(1).strip(),
         Stream.concat(BETWEEN.splitAsStream(parts.group(1)), attribute)
             .filter(word -> !word.isEmpty())
-            .toList());
+            .toList(),
+        parts.group(2) != null);
   }
 
   boolean isEmpty() {
@@ -45,6 +49,33 @@ final class EdgeLine {
   /** Returns whether the line is a header: two or more fields that all start with a letter. */
   boolean isHeader() {
     return words.size() > 1 && words.stream().allMatch(word -> Character.isLetter(word.charAt(0)));
+  }
+
+  /** Returns the names in a header, with "" for an unnamed first column. */
+  List<String> names() {
+    return text.matches("(\"\")?[,;].*")
+        ? Stream.concat(Stream.of(""), words.stream()).toList()
+        : words;
+  }
+
+  /** Returns the number that stands alone in this line, or −1. */
+  int count() {
+    return words.size() == 1 && words.get(0).matches("\\d{1,9}")
+        ? Integer.parseInt(words.get(0))
+        : -1;
+  }
+
+  /** Returns this line with its fields in the order source, target, weight. */
+  EdgeLine ordered(EdgeColumns columns) {
+    // A networkx attribute may add a weight that the header does not name.
+    if (columns.isDefault() && (words.size() <= columns.count() || hasAttribute)) {
+      return this;
+    }
+    List<String> fields =
+        words.size() == columns.count()
+            ? words
+            : Arrays.stream(text.replace("\"", "").split("[,;\t]", -1)).map(String::strip).toList();
+    return new EdgeLine(text, columns.select(fields.size() > 1 ? fields : words), false);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,53 @@ class EdgeFileTest {
       assertThatThrownBy(() -> read(kind, 2, "0 1|1 0|" + loop))
           .hasMessageContaining("line 3")
           .hasMessageContaining("cannot be its own neighbour");
+    }
+  }
+
+  /** Each is 0 → 1 → 2 → 0, with weight 3 on the edge to 2. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "target,source,weight|1,0,1|2,1,3|0,2,1",
+        "weight a b|1 0 1|3 1 2|1 2 0",
+        "# dst src weight|1 0 1|2 1 3|0 2 1",
+        ",from,to,weight|0,0,1,1|1,1,2,3|2,2,0,1",
+        "Source,Target,Type,Id,Label,Weight|0,1,Directed,7,,1|1,2,Directed,8,,3|2,0,Directed,9,,1",
+        "3|0 1|1 2 3|2 0"
+      })
+  void shouldFindTheColumnsByTheirNames(String lines) throws IOException {
+    Topology topology = read("directed-edges:", 3, lines);
+
+    assertThat(topology.neighbour(0, 0)).isEqualTo(1);
+    assertThat(topology.rounds().row(2, 0).weight(0)).isCloseTo(3.0 / 4, within(1e-15));
+  }
+
+  @Test
+  void shouldRefuseValuesThatTheHeaderDoesNotName() {
+    assertThatThrownBy(() -> read("edges:", 3, "from,to|1,0,1|2,1,2"))
+        .hasMessageContaining("line 2: it has 3 values, but the header names 2 columns");
+  }
+
+  @Test
+  void shouldNameTheNumberOfLearnersThatTheFileHas() {
+    assertThatThrownBy(() -> read("edges:", 16, "0 1|1 2|2 0"))
+        .hasMessageEndingWith("The file has 3 learners: use --learners 3");
+  }
+
+  @Test
+  void shouldAnswerRandomLinesWithAGraphOrTheNameOfTheFile() throws IOException {
+    String[] parts = "0 1;1,0;2;|;|;|;,; ;#;to;from;weight;id;a;{;};\"".split(";", -1);
+    for (int seed = 0; seed < 300; seed++) {
+      RandomStream random = RandomStream.named(seed, "edges", 0);
+      StringBuilder lines = new StringBuilder();
+      for (int i = random.nextInt(8); i > 0; i--) {
+        lines.append(parts[random.nextInt(parts.length)]).append(' ');
+      }
+      try {
+        assertThat(read("edges:", 2, lines + "|0 1").degree(0)).as("seed %d", seed).isEqualTo(1);
+      } catch (IllegalArgumentException refused) {
+        assertThat(refused).as("seed %d", seed).hasMessageContaining("graph.edges");
+      }
     }
   }
 

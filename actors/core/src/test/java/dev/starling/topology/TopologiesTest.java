@@ -107,7 +107,7 @@ class TopologiesTest {
         "0 1 2 3; line 1: an edge is two learner numbers",
         "0 1 -2; line 1: a weight is above 0, was -2",
         "0 1 heavy; line 1: \"heavy\" is no weight",
-        "7; line 1: an edge is two learner numbers",
+        "7; line 1: the file has 7 learners, not 3: use --learners 7",
         "0 x; line 1: \"x\" is not a learner number",
         "0 3; line 1: learner 3 does not exist; they go from 0 to 2",
         "0 -1; line 1: learner -1 does not exist",

@@ -1,5 +1,6 @@
 package dev.starling.model;
 
+import dev.starling.data.HeapFullException;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
@@ -28,6 +29,10 @@ final class Network implements Model {
     this.maxBatch = maxBatch;
     this.loss = loss;
     this.parameters = countParameters(features, hidden, outputs);
+    long units = Arrays.stream(hidden).asLongStream().sum() + outputs;
+    HeapFullException.requireArrays(
+        2 * units * maxBatch * Float.BYTES,
+        () -> "the model has %,d units, and a batch of %,d samples".formatted(units, maxBatch));
     layers = new Dense[hidden.length + 1];
     int inputs = features;
     int first = 0;

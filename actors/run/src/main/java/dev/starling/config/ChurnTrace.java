@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /**
  * Parses churn events from a key, as {@code TIME EVENT LEARNERS} separated by semicolons, or from a
  * CSV file with the columns {@code seconds,learner,event}. The events are {@code join}, {@code
- * leave}, {@code crash} and {@code speed:FACTOR}. A header row, empty lines and lines that start
- * with {@code #} are skipped.
+ * leave}, {@code crash} and {@code speed:FACTOR}. A header row may give another order; empty lines
+ * and lines that start with {@code #} are skipped.
  *
  * <pre>  40s join 32-63; 1m speed:0.25 0-7,12
  *
@@ -64,9 +64,14 @@ final class ChurnTrace {
     List<TextTable.Line> lines = TextTable.read(file);
     boolean hasNames =
         !lines.isEmpty() && lines.get(0).cells().stream().allMatch(ChurnTrace::isWord);
-    for (TextTable.Line line : lines.subList(hasNames ? 1 : 0, lines.size())) {
+    ChurnColumns columns = ChurnColumns.DEFAULT;
+    for (TextTable.Line line : lines) {
       try {
-        events.add(ofCells(line.cells(), learners));
+        if (hasNames && line.cells().equals(lines.get(0).cells())) {
+          columns = ChurnColumns.of(line.cells());
+        } else {
+          events.add(ofCells(line.cells(), columns, learners));
+        }
       } catch (IllegalArgumentException cause) {
         throw new IllegalArgumentException(
             file + ", line " + line.number() + ": " + reason(cause), cause);
@@ -90,15 +95,15 @@ final class ChurnTrace {
     named.stream().forEach(learner -> events.add(event(seconds, learner, words[1])));
   }
 
-  private static ChurnEvent ofCells(List<String> cells, int learners) {
+  private static ChurnEvent ofCells(List<String> cells, ChurnColumns columns, int learners) {
     if (cells.size() != FIELDS) {
       throw new IllegalArgumentException(
           "must be seconds,learner,event, was '" + String.join(",", cells) + "'");
     }
     return event(
-        TextTable.number(cells.get(0)),
-        LearnerRanges.learner(cells.get(1), learners),
-        cells.get(2));
+        TextTable.number(cells.get(columns.time())) * columns.secondsPerUnit(),
+        LearnerRanges.learner(cells.get(columns.learner()), learners),
+        cells.get(columns.event()));
   }
 
   private static double seconds(String word) {

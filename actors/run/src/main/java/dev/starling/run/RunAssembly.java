@@ -110,12 +110,23 @@ public final class RunAssembly {
    * @throws DataException also if the data do not match the run's fingerprint
    */
   public static RunAssembly open(RunDescription description, NodeData node) {
+    return open(description, node, 1);
+  }
+
+  /** Like {@link #open(RunDescription)}, and checks that all learners fit this machine's memory. */
+  public static RunAssembly openForAllLearners(RunDescription description) {
+    return open(description, NodeData.NONE, description.learners());
+  }
+
+  private static RunAssembly open(RunDescription description, NodeData node, int learnersHere) {
     Optional<RunAssembly> opened = node.opened().filter(known -> known.hasDataOf(description));
     RunAssembly assembly =
         opened.isPresent()
             ? new RunAssembly(description, opened.get().share, opened.get().from)
             : read(description, node);
-    try (Workspace trial = RunInput.MODEL.open(description, assembly::newWorkspace)) {
+    try (Workspace trial = RunInput.MODEL.open(description, assembly::newTrialWorkspace)) {
+      ModelMemory.require(
+          description, trial.parameters(), learnersHere, ModelMemory.machineBytes());
       if (description.isStaged()) {
         Models.stage(trial.model(), 0, description.stages(), 1, null).close();
       }
@@ -217,6 +228,18 @@ public final class RunAssembly {
     return description.isStaged()
         ? new Workspace(model, train.features(), train.classes(), 1, 1, classWeights)
         : newWorkspace();
+  }
+
+  /** Returns a workspace that has allocated nothing of the size of θ yet. */
+  private Workspace newTrialWorkspace() {
+    DataSet train = data.train();
+    return new Workspace(
+        model,
+        train.features(),
+        train.classes(),
+        description.steps().batch(),
+        Workspace.EVALUATION_ROWS,
+        classWeights);
   }
 
   /** Returns a workspace for mini-batches of {@code batch} samples. */

@@ -16,7 +16,7 @@ import org.agrona.CloseHelper;
  * thread.
  */
 public final class Workspace implements AutoCloseable {
-  private static final int EVALUATION_ROWS = 256;
+  static final int EVALUATION_ROWS = 256;
 
   private final int batchSize;
   private final Model model;

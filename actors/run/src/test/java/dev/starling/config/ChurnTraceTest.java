@@ -65,6 +65,9 @@ class ChurnTraceTest {
         "\uFEFFseconds,learner,event|1,3,crash|2.5,0,speed:0.25",
         "seconds;learner;event|1;3;crash|2,5;0;speed:0,25",
         "\"seconds\",\"learner\",\"event\"|1,3,\"crash\"|2.5,0,\"speed:0.25\"",
+        "learner,seconds,event|3,1,crash|0,2.5,speed:0.25",
+        "eventType,clientId,time_ms|crash,3,1000|speed:0.25,0,2500",
+        "node,Zeit,Ereignis|3,1,crash|node,Zeit,Ereignis|0,2.5,speed:0.25",
         "Sekunden\tLearner\tEreignis|1\t3\tcrash|2,5\t0\tspeed:0,25"
       })
   void shouldReadWhatSpreadsheetsWrite(String lines) throws IOException {
@@ -89,6 +92,14 @@ class ChurnTraceTest {
         .hasMessageContaining(message);
     assertThatThrownBy(() -> ChurnTrace.ofFile(directory.resolve("none.csv"), 4))
         .hasMessage("there is no file " + directory.resolve("none.csv"));
+  }
+
+  @Test
+  void shouldRefuseAHeaderWithTwoColumnsOfOneRole() throws IOException {
+    Path file = trace("node,learner,event\n1,2,crash\n");
+
+    assertThatThrownBy(() -> ChurnTrace.ofFile(file, 4))
+        .hasMessageStartingWith(file + ", line 1: the header must name seconds, learner and event");
   }
 
   @Test

@@ -142,7 +142,7 @@ public final class VirtualTrials implements TrialHost {
     boolean needsTarget = plan.figures().stream().anyMatch(LearnerFigure::needsTarget);
     RunConfig config =
         EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
-    RunAssembly assembly = RunAssembly.open(config.describe(ID));
+    RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
     try (TrialObserver observer =
         new TrialObserver(assembly, plan, decay, options.machines().count())) {

@@ -55,6 +55,9 @@ final class FileSplit {
     this.known = known;
     FileSamples.requireKnownOptions(source, isTable);
     joined = isTable && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
+    if (joined != null) {
+      notes.addAll(joined.notes());
+    }
   }
 
   /**

@@ -31,6 +31,8 @@ public final class JoinedTable {
 
   private static final Pattern ROW = Pattern.compile("\\brow (\\d{1,9})\\b");
 
+  private static final int MAX_NOTES = 5;
+
   private final String name;
   private final SourceSpec source;
   private final List<byte[]> texts = new ArrayList<>();
@@ -38,6 +40,8 @@ public final class JoinedTable {
 
   /** The origin of each row, by its line in the joined text, unless it follows the previous row. */
   private final NavigableMap<Long, Origin> origins = new TreeMap<>();
+
+  private final List<String> notes = new ArrayList<>();
 
   private List<String> columns;
   private Path firstFile;
@@ -59,7 +63,9 @@ public final class JoinedTable {
   /** Appends the rows of one site's table. */
   public void addTable(Path path, TextFile file, String site, boolean isTest) {
     SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
-    TableFormat format = TableFormatGuess.of(file, TableOptions.of(spec));
+    TableOptions options = TableOptions.of(spec);
+    TableFormat format = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
+    format.warnings().forEach(note -> notes.add(path + ": " + note));
     int width = format.hasHeader() ? format.columns() : format.lastColumn() + 1;
     List<String> own = IntStream.range(0, width).mapToObj(format::nameOf).toList();
     if (columns == null) {
@@ -199,6 +205,15 @@ public final class JoinedTable {
             new SequenceInputStream(
                 Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
         "UTF-8");
+  }
+
+  /** Returns the first notes on how the files were read, such as the rows that were dropped. */
+  public List<String> notes() {
+    List<String> first = new ArrayList<>(notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+    if (notes.size() > MAX_NOTES) {
+      first.add("and %,d more notes on the sites' files".formatted(notes.size() - MAX_NOTES));
+    }
+    return first;
   }
 
   /** Returns the options with which {@link #text} must be read. */

@@ -52,6 +52,9 @@ final class TableColumns {
     this.notes = notes;
     options.without().forEach(name -> without.add(columnOf(name)));
     options.keep().forEach(name -> kept.add(columnOf(name)));
+    survey.format().categorical().stream()
+        .filter(column -> column != target)
+        .forEach(categorical::add);
     options.categorical().forEach(name -> categorical.add(columnOf(name)));
     if (categorical.contains(target)) {
       throw new DataException(

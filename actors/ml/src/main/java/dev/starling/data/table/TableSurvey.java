@@ -37,7 +37,7 @@ final class TableSurvey {
       int maxDistinct =
           column == target
               ? LabelGuess.CLASSES_MAX
-              : categorical.contains(column)
+              : categorical.contains(column) || format.categorical().contains(column)
                   ? FrequentCategories.MAX_COUNTED
                   : TableColumns.MAX_CATEGORIES;
       survey.columns.add(new ColumnSurvey(numbers, maxDistinct, options.reading()));

@@ -65,6 +65,16 @@ class JsonLinesAndArffTest {
     assertThat(ReadSamples.ofTable(arff, "").classes()).containsExactly("1", "2", "3");
   }
 
+  @Test
+  void shouldEncodeANominalAttributeOfDigitsOneHot() {
+    String arff =
+        "@relation r\n@attribute x {1,5,9}\n@attribute y real\n@data\n"
+            + "9,.1\n1,.2\n5,.3\n".repeat(9);
+
+    assertThat(ReadSamples.ofTable(arff, "").schema().columns().get(0).categories())
+        .containsExactly("1", "5", "9");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -1,6 +1,9 @@
 package dev.starling.ops.training;
 
 import dev.starling.baseline.Baselines;
+import dev.starling.data.DataException;
+import dev.starling.data.source.DataSources;
+import dev.starling.data.text.Pipes;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -24,6 +27,7 @@ import dev.starling.rundir.RunLock;
 import dev.starling.saved.ModelDescription;
 import dev.starling.summary.NumberFormats;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +80,28 @@ public final class TrainingRun {
    * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
+    List<Path> pipes = DataSources.pipes(run.data().source());
+    if (!pipes.isEmpty() && !hostsAllLearners()) {
+      throw new DataException(
+          pipes.get(0) + " is a pipe, which other nodes cannot read: write the data to a file");
+    }
+    try {
+      return openAndExecute();
+    } finally {
+      pipes.forEach(Pipes::release);
+    }
+  }
+
+  private boolean hostsAllLearners() {
+    return trainer instanceof VirtualTrainer || trainer instanceof ClusterTrainer;
+  }
+
+  private ExitCode openAndExecute() throws InterruptedException {
     if (run.isStaged() && !(trainer instanceof VirtualTrainer)) {
       requireFitForStagesOnNodes();
     }
-    RunAssembly assembly = RunAssembly.open(run);
+    RunAssembly assembly =
+        hostsAllLearners() ? RunAssembly.openForAllLearners(run) : RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
     evaluator = new RunEvaluator(run, assembly.data());
     try (RunDisplay page = display.get()) {

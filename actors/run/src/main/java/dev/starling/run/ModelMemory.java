@@ -1,0 +1,59 @@
+package dev.starling.run;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.starling.data.HeapFullException;
+import dev.starling.data.ShareableText;
+import dev.starling.learning.settings.OptimizerSettings;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Refuses models that cannot fit, before they are allocated. Off-heap memory has no limit of its
+ * own, so the kernel would end the process without a message. The need is a lower bound: gossip
+ * adds buffers that depend on the algorithm. Stateless.
+ */
+final class ModelMemory {
+  private static final long MEGABYTE = 1 << 20;
+
+  private ModelMemory() {}
+
+  /** Returns the physical memory, or the container's limit. */
+  static long machineBytes() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+        ? system.getTotalMemorySize()
+        : Long.MAX_VALUE;
+  }
+
+  /**
+   * @param parameters of the whole model
+   * @param learners the number of learners in this process
+   * @throws IllegalArgumentException with the model's name and the need
+   */
+  static void require(RunDescription run, int parameters, int learners, long machineBytes) {
+    long learnerBytes = (long) parameters * Float.BYTES / run.stages();
+    long bytes = learnerBytes * (1 + (long) learners * vectors(run.steps().optimizer()));
+    if (bytes > machineBytes) {
+      String need =
+          " has %,d parameters, and %,d of its learners need at least %,d MB off the heap, but this"
+              + " machine has %,d MB: use fewer learners, a smaller model, or more machines";
+      long[] numbers = {parameters, learners, bytes / MEGABYTE, machineBytes / MEGABYTE};
+      throw ShareableText.attach(
+          new IllegalArgumentException(
+              "model "
+                  + run.model()
+                  + need.formatted(numbers[0], numbers[1], numbers[2], numbers[3])),
+          "the model" + need,
+          numbers);
+    }
+    HeapFullException.require(
+        learnerBytes,
+        () -> "model %s has %,d parameters, and saving it".formatted(run.model(), parameters));
+  }
+
+  /** Returns the number of vectors of a learner: θ and the optimizer's state. */
+  private static int vectors(OptimizerSettings optimizer) {
+    if (optimizer.rule() == OptimizerSettings.Rule.ADAM) {
+      return 3;
+    }
+    return optimizer.momentum() > 0 ? 2 : 1;
+  }
+}
