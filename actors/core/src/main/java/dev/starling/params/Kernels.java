@@ -83,9 +83,7 @@ public final class Kernels {
 
   /** Zeroes {@code length} values at {@code offset}. Scaling by 0 would not clear a NaN. */
   public static void clear(ParameterVector x, int offset, int length) {
-    for (int i = offset; i < offset + length; i++) {
-      x.set(i, 0);
-    }
+    x.clear(offset, length);
   }
 
   /** y ← y + a·x, for vectors of equal length. */

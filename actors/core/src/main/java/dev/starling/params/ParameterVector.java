@@ -121,6 +121,14 @@ public final class ParameterVector implements AutoCloseable {
     }
   }
 
+  /** Sets {@code count} values to 0, starting at {@code offset}. */
+  void clear(int offset, int count) {
+    requireOpen();
+    requireRange(offset, count, length);
+    UnsafeApi.setMemory(
+        address + (long) offset * Float.BYTES, (long) count * Float.BYTES, (byte) 0);
+  }
+
   /** Copies all values of a vector of the same length. */
   public void copyFrom(ParameterVector source) {
     if (source.length != length) {

@@ -46,8 +46,12 @@ public final class DataFingerprint {
   /** Mixes {@code part} into the hash with FNV-1a, one value at a time. */
   private static long mixed(long start, DataSet part) {
     long hash = Fnv.add(start, part.size());
-    for (float value : part.featureArray()) {
-      hash = Fnv.add(hash, Float.floatToRawIntBits(value));
+    if (part.isSparse()) {
+      hash = part.sparseRows().hashed(hash);
+    } else {
+      for (float value : part.featureArray()) {
+        hash = Fnv.add(hash, Float.floatToRawIntBits(value));
+      }
     }
     for (int row = 0; row < part.size(); row++) {
       hash = Fnv.add(hash, Float.floatToRawIntBits(part.target(row)));

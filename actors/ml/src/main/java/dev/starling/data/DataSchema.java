@@ -19,7 +19,7 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
 
   public DataSchema {
     Objects.requireNonNull(target, "target");
-    columns = List.copyOf(columns);
+    columns = columns instanceof NumberedColumns ? columns : List.copyOf(columns);
     if (columns.isEmpty()) {
       throw new IllegalArgumentException(
           "the data need at least one feature column besides the target");
@@ -43,12 +43,15 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
    * Returns true if the columns have real names, false if they are only numbered, as pixels are.
    */
   public boolean isNamed() {
-    return !columns.stream().allMatch(column -> NUMBERED.matcher(column.name()).matches());
+    return !(columns instanceof NumberedColumns)
+        && !columns.stream().allMatch(column -> NUMBERED.matcher(column.name()).matches());
   }
 
   /** Returns the scales of all features, in order. */
   public List<Scale> scales() {
-    return columns.stream().flatMap(column -> column.scales().stream()).toList();
+    return columns instanceof NumberedColumns numbered
+        ? numbered.scales()
+        : columns.stream().flatMap(column -> column.scales().stream()).toList();
   }
 
   /** Returns a copy with the given scales, one per feature. */
@@ -80,6 +83,8 @@ public record DataSchema(List<FeatureColumn> columns, Target target) {
 
   /** Returns the number of model inputs, after one-hot encoding. */
   public int features() {
-    return columns.stream().mapToInt(FeatureColumn::features).sum();
+    return columns instanceof NumberedColumns
+        ? columns.size()
+        : columns.stream().mapToInt(FeatureColumn::features).sum();
   }
 }

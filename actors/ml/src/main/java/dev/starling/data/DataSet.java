@@ -4,8 +4,9 @@ package dev.starling.data;
  * An in-memory data set: one row of float32 features and one target per sample.
  *
  * <p>Features are row-major in a single array, so that a mini-batch is gathered with one copy per
- * row. A data set is never modified after construction; its arrays are exposed without a copy
- * because all learners of a node share them. Any number of threads may read it.
+ * row, or else are {@link SparseRows}. A data set is never modified after construction; its arrays
+ * are exposed without a copy because all learners of a node share them. Any number of threads may
+ * read it.
  */
 public final class DataSet {
   private static final int PER_CACHE_LINE = 16;
@@ -19,6 +20,7 @@ public final class DataSet {
   private final int features;
   private final int classes;
   private final float[] featureArray;
+  private final SparseRows sparseRows;
   private final float[] targets;
   private final float[] weights;
 
@@ -33,13 +35,28 @@ public final class DataSet {
    *     the message counts rows and columns from 1
    */
   public DataSet(String name, int features, int classes, float[] featureArray, float[] targets) {
-    requireShape(name, features, classes, featureArray, targets);
+    requireShape(name, features, classes, featureArray.length, targets);
     requireFinite(name, features, featureArray);
     requireTargets(name, classes, targets);
     this.name = name;
     this.features = features;
     this.classes = classes;
     this.featureArray = featureArray;
+    sparseRows = null;
+    this.targets = targets;
+    weights = null;
+  }
+
+  /** Creates a sparse data set, under the same conditions as a dense one. */
+  public DataSet(String name, int classes, SparseRows rows, float[] targets) {
+    requireShape(name, rows.width(), classes, (long) rows.rows() * rows.width(), targets);
+    requireFinite(name, rows);
+    requireTargets(name, classes, targets);
+    this.name = name;
+    features = rows.width();
+    this.classes = classes;
+    featureArray = null;
+    sparseRows = rows;
     this.targets = targets;
     weights = null;
   }
@@ -49,6 +66,7 @@ public final class DataSet {
     features = samples.features;
     classes = samples.classes;
     featureArray = samples.featureArray;
+    sparseRows = samples.sparseRows;
     targets = samples.targets;
     this.weights = weights;
   }
@@ -104,13 +122,35 @@ public final class DataSet {
   /**
    * Returns the shared feature array, which must not be modified. Sample i occupies [i·features,
    * (i+1)·features).
+   *
+   * @throws IllegalStateException if the data set {@link #isSparse}
    */
   public float[] featureArray() {
+    if (featureArray == null) {
+      throw new IllegalStateException(name + " is sparse and has no dense feature array");
+    }
     return featureArray;
+  }
+
+  public boolean isSparse() {
+    return sparseRows != null;
+  }
+
+  /** Returns the features of a sparse data set; null for a dense one. */
+  public SparseRows sparseRows() {
+    return sparseRows;
+  }
+
+  /** Returns one feature of one sample, however the features are stored. */
+  public float feature(int row, int column) {
+    return isSparse() ? sparseRows.get(row, column) : featureArray[row * features + column];
   }
 
   /** Prefetches the start of a sample into the CPU cache. The return value is meaningless. */
   public long prefetch(int row) {
+    if (isSparse()) {
+      return sparseRows.start(row) + (long) Float.floatToRawIntBits(targets[row]);
+    }
     int first = row * features;
     int last = first + Math.min(features, MAX_PREFETCHED) - 1;
     float sum = targets[row] + featureArray[last];
@@ -127,14 +167,23 @@ public final class DataSet {
 
   /** Like {@link #subset(int[])}, with a new name. */
   public DataSet subset(String newName, int[] rows) {
-    float[] chosen = new float[Math.multiplyExact(rows.length, features)];
     float[] chosenTargets = new float[rows.length];
     for (int i = 0; i < rows.length; i++) {
-      System.arraycopy(featureArray, rows[i] * features, chosen, i * features, features);
       chosenTargets[i] = targets[rows[i]];
     }
-    return new DataSet(newName, features, classes, chosen, chosenTargets)
-        .withWeights(weightsOf(rows));
+    DataSet chosen =
+        isSparse()
+            ? new DataSet(newName, classes, sparseRows.subset(rows), chosenTargets)
+            : new DataSet(newName, features, classes, featuresOf(rows), chosenTargets);
+    return chosen.withWeights(weightsOf(rows));
+  }
+
+  private float[] featuresOf(int[] rows) {
+    float[] chosen = new float[Math.multiplyExact(rows.length, features)];
+    for (int i = 0; i < rows.length; i++) {
+      System.arraycopy(featureArray, rows[i] * features, chosen, i * features, features);
+    }
+    return chosen;
   }
 
   private float[] weightsOf(int[] rows) {
@@ -155,7 +204,7 @@ public final class DataSet {
   }
 
   private static void requireShape(
-      String name, int features, int classes, float[] featureArray, float[] targets) {
+      String name, int features, int classes, long values, float[] targets) {
     if (targets.length == 0) {
       throw new DataException(name + " has no samples; at least one is needed");
     }
@@ -166,11 +215,11 @@ public final class DataSet {
       throw new DataException(
           name + " has " + classes + " class; at least 2 are needed, or 0 for regression");
     }
-    if (featureArray.length != (long) targets.length * features) {
+    if (values != (long) targets.length * features) {
       throw new DataException(
           name
               + " has "
-              + featureArray.length
+              + values
               + " values, but "
               + targets.length
               + " samples × "
@@ -183,17 +232,31 @@ public final class DataSet {
   private static void requireFinite(String name, int features, float[] values) {
     for (int i = 0; i < values.length; i++) {
       if (!Float.isFinite(values[i])) {
-        throw new DataException(
-            name
-                + " holds "
-                + values[i]
-                + " in row "
-                + (i / features + 1)
-                + ", column "
-                + (i % features + 1)
-                + "; all values must be finite");
+        throw notFinite(name, values[i], i / features, i % features);
       }
     }
+  }
+
+  private static void requireFinite(String name, SparseRows rows) {
+    for (int row = 0; row < rows.rows(); row++) {
+      for (int entry = rows.start(row); entry < rows.start(row + 1); entry++) {
+        if (!Float.isFinite(rows.value(entry))) {
+          throw notFinite(name, rows.value(entry), row, rows.column(entry));
+        }
+      }
+    }
+  }
+
+  private static DataException notFinite(String name, float value, int row, int column) {
+    return new DataException(
+        name
+            + " holds "
+            + value
+            + " in row "
+            + (row + 1)
+            + ", column "
+            + (column + 1)
+            + "; all values must be finite");
   }
 
   private static void requireTargets(String name, int classes, float[] targets) {

@@ -1,26 +1,44 @@
 package dev.starling.model;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.SparseRows;
 import dev.starling.params.ParameterVector;
 import java.util.Arrays;
+import org.agrona.CloseHelper;
 
 /**
  * A reusable mini-batch: features as an off-heap row-major matrix that BLAS reads directly, and one
  * target per row. Allocated once for the largest batch size. Used by one thread at a time.
+ *
+ * <p>Rows of a sparse data set are held by reference, which is all that the built-in models need.
+ * {@link #features()} writes them into the matrix for any other model.
  */
 public final class Batch implements AutoCloseable {
+  /** A larger matrix is allocated on first use, which for sparse data may never come. */
+  private static final long MAX_EAGER_VALUES = 1 << 20;
+
   private final int capacity;
   private final int width;
-  private final ParameterVector features;
+  private ParameterVector features;
   private final float[] targets;
   private final float[] sampleWeights;
   private int rows;
+
+  /** The matrix that all rows come from, if it is sparse; otherwise null. */
+  private SparseRows sparseSource;
+
+  private final int[] sourceRows;
+
+  /** Number of leading rows of a sparse batch that {@link #features} already holds. */
+  private int expandedRows;
+
   private float[] classWeights;
 
   private Batch(int capacity, int width) {
     this.capacity = capacity;
     this.width = width;
-    this.features = ParameterVector.allocate(Math.multiplyExact(capacity, width));
+    this.features = (long) capacity * width <= MAX_EAGER_VALUES ? allocateMatrix() : null;
+    this.sourceRows = new int[capacity];
     this.targets = new float[capacity];
     this.sampleWeights = new float[capacity];
     Arrays.fill(sampleWeights, 1);
@@ -64,6 +82,8 @@ public final class Batch implements AutoCloseable {
   /** Removes all rows. */
   public void clear() {
     rows = 0;
+    sparseSource = null;
+    expandedRows = 0;
   }
 
   /**
@@ -71,19 +91,32 @@ public final class Batch implements AutoCloseable {
    */
   public void add(DataSet data, int[] indices, int from, int count) {
     requireRoom(data, count);
-    float[] source = data.featureArray();
     for (int i = from; i < from + count; i++) {
-      int index = indices[i];
-      features.copyFrom(rows * width, source, index * width, width);
-      sampleWeights[rows] = data.weight(index);
-      targets[rows++] = data.target(index);
+      add(data, indices[i]);
     }
+  }
+
+  private void add(DataSet data, int index) {
+    if (data.isSparse() && (rows == 0 || sparseSource == data.sparseRows())) {
+      sparseSource = data.sparseRows();
+      sourceRows[rows] = index;
+    } else {
+      DenseRows.copy(data, index, denseMatrix(), rows * width);
+    }
+    sampleWeights[rows] = data.weight(index);
+    targets[rows++] = data.target(index);
   }
 
   /** Appends {@code count} consecutive samples of {@code data}. */
   public void addRange(DataSet data, int first, int count) {
     requireRoom(data, count);
-    features.copyFrom(rows * width, data.featureArray(), first * width, count * width);
+    if (data.isSparse()) {
+      for (int i = 0; i < count; i++) {
+        add(data, first + i);
+      }
+      return;
+    }
+    denseMatrix().copyFrom(rows * width, data.featureArray(), first * width, count * width);
     for (int i = 0; i < count; i++) {
       sampleWeights[rows] = data.weight(first + i);
       targets[rows++] = data.target(first + i);
@@ -97,7 +130,7 @@ public final class Batch implements AutoCloseable {
    */
   public void addUnlabelled(float[] samples, int count) {
     requireRoom(count);
-    features.copyFrom(rows * width, samples, 0, count * width);
+    denseMatrix().copyFrom(rows * width, samples, 0, count * width);
     rows += count;
   }
 
@@ -107,7 +140,7 @@ public final class Batch implements AutoCloseable {
    * @param source holds the targets, starting at index {@code from}
    */
   void takeTargets(ParameterVector source, int from, int count) {
-    rows = 0;
+    clear();
     requireRoom(count);
     source.copyTo(from, targets, 0, count);
     rows = count;
@@ -133,7 +166,39 @@ public final class Batch implements AutoCloseable {
    * values after the last row are stale.
    */
   public ParameterVector features() {
+    if (features == null) {
+      features = allocateMatrix();
+    }
+    for (; sparseSource != null && expandedRows < rows; expandedRows++) {
+      DenseRows.copy(sparseSource, sourceRows[expandedRows], features, expandedRows * width);
+    }
     return features;
+  }
+
+  /** Returns the matrix for appending a dense row, after which the batch is no longer sparse. */
+  private ParameterVector denseMatrix() {
+    ParameterVector matrix = features();
+    sparseSource = null;
+    return matrix;
+  }
+
+  private ParameterVector allocateMatrix() {
+    if ((long) capacity * width > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(
+          "a dense batch of %,d samples of %,d features would exceed 2^31 values"
+              .formatted(capacity, width));
+    }
+    return ParameterVector.allocate(capacity * width);
+  }
+
+  /** Returns the sparse matrix that all rows come from; null if the batch is dense. */
+  SparseRows sparseSource() {
+    return sparseSource;
+  }
+
+  /** Returns the index in {@link #sparseSource()} of {@code row}. */
+  int sourceRow(int row) {
+    return sourceRows[row];
   }
 
   /** Returns the target of {@code row} as stored in the data set. */
@@ -148,7 +213,7 @@ public final class Batch implements AutoCloseable {
 
   @Override
   public void close() {
-    features.close();
+    CloseHelper.close(features);
   }
 
   private void requireRoom(DataSet data, int count) {

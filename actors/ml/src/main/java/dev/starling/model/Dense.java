@@ -24,6 +24,7 @@ final class Dense implements AutoCloseable {
   private final float[] values;
   private final float[] deltas;
   private final float[] bias;
+  private final SparseProducts sparse;
   private final MatrixView left = new MatrixView();
   private final MatrixView right = new MatrixView();
   private final MatrixView result = new MatrixView();
@@ -44,6 +45,7 @@ final class Dense implements AutoCloseable {
     values = new float[most];
     deltas = new float[most];
     bias = new float[outputs];
+    sparse = new SparseProducts(firstWeight, outputs);
   }
 
   /**
@@ -123,8 +125,22 @@ final class Dense implements AutoCloseable {
         left.wrap(input, 0, rows, inputs),
         right.wrap(theta, firstWeight, inputs, outputs),
         result.wrap(products, 0, rows, outputs));
+    products.copyTo(0, values, 0, rows * outputs);
+    activate(theta, rows);
+  }
+
+  /** Runs the forward pass of a first layer. */
+  void forward(ParameterVector theta, Batch batch) {
+    if (batch.sparseSource() == null) {
+      forward(theta, batch.features(), batch.rows());
+      return;
+    }
+    sparse.multiply(batch, theta, values);
+    activate(theta, batch.rows());
+  }
+
+  private void activate(ParameterVector theta, int rows) {
     int count = rows * outputs;
-    products.copyTo(0, values, 0, count);
     theta.copyTo(firstBias, bias, 0, outputs);
     addBias(rows);
     if (activation != Activation.LINEAR) {
@@ -149,6 +165,18 @@ final class Dense implements AutoCloseable {
         right.wrap(deltaProducts, 0, rows, outputs),
         result.wrap(gradient, firstWeight, inputs, outputs));
     sumDeltas(rows);
+    gradient.copyFrom(firstBias, bias, 0, outputs);
+  }
+
+  /** Writes a first layer's slice of the gradient. */
+  void gradient(Batch batch, ParameterVector gradient) {
+    if (batch.sparseSource() == null) {
+      gradient(batch.features(), batch.rows(), gradient);
+      return;
+    }
+    Kernels.clear(gradient, firstWeight, inputs * outputs);
+    sparse.addTransposed(batch, deltas, gradient);
+    sumDeltas(batch.rows());
     gradient.copyFrom(firstBias, bias, 0, outputs);
   }
 

@@ -105,7 +105,7 @@ final class Network implements Model {
       layers[i].gradient(layers[i - 1].activated(), rows, gradient);
       layers[i].propagate(theta, rows, layers[i - 1]);
     }
-    layers[0].gradient(batch.features(), rows, gradient);
+    layers[0].gradient(batch, gradient);
     return mean;
   }
 
@@ -131,10 +131,9 @@ final class Network implements Model {
   private void forward(ParameterVector theta, Batch batch) {
     requireLength("θ", theta);
     requireFit(batch);
-    ParameterVector input = batch.features();
-    for (Dense layer : layers) {
-      layer.forward(theta, input, batch.rows());
-      input = layer.activated();
+    layers[0].forward(theta, batch);
+    for (int i = 1; i < layers.length; i++) {
+      layers[i].forward(theta, layers[i - 1].activated(), batch.rows());
     }
   }
 

@@ -5,12 +5,16 @@ import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.NumberedColumns;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
 import dev.starling.data.TimeFeatures;
 import dev.starling.model.Layer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The JSON binding of {@code model.json}. The names and order of the components define the file
@@ -23,10 +27,21 @@ record ModelDocument(
     int parameters,
     List<LayerEntry> layers,
     @JsonInclude(JsonInclude.Include.NON_NULL) String definition,
-    List<ColumnEntry> features,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<ColumnEntry> features,
+    @JsonInclude(JsonInclude.Include.NON_NULL) NumberedEntry numbered,
     TargetEntry target) {
 
+  /** More numbered features than this would take over 10 MB with an entry each. */
+  private static final int MAX_LISTED_FEATURES = 100_000;
+
+  /** Returns whether the document has {@code numbered} in place of {@code features}. */
+  static boolean isNumbered(DataSchema data) {
+    return data.columns() instanceof NumberedColumns && data.features() > MAX_LISTED_FEATURES;
+  }
+
   static ModelDocument of(int format, ModelDescription model) {
+    List<FeatureColumn> columns = model.data().columns();
+    boolean isNumbered = isNumbered(model.data());
     return new ModelDocument(
         format,
         model.starling(),
@@ -34,7 +49,8 @@ record ModelDocument(
         model.parameters(),
         model.layers().stream().map(LayerEntry::of).toList(),
         model.definition().isEmpty() ? null : model.definition(),
-        model.data().columns().stream().map(ColumnEntry::of).toList(),
+        isNumbered ? null : columns.stream().map(ColumnEntry::of).toList(),
+        isNumbered ? NumberedEntry.of((NumberedColumns) columns) : null,
         TargetEntry.of(model.data().target()));
   }
 
@@ -51,7 +67,9 @@ record ModelDocument(
         whole("layers", layers).stream().map(LayerEntry::layer).toList(),
         definition == null ? "" : definition,
         new DataSchema(
-            whole("features", features).stream().map(ColumnEntry::column).toList(),
+            numbered == null
+                ? whole("features", features).stream().map(ColumnEntry::column).toList()
+                : numbered.columns(),
             present("target", target).target()));
   }
 
@@ -110,6 +128,39 @@ record ModelDocument(
           whole("scales", scales).stream().map(ScaleEntry::scale).toList(),
           pooled != null && pooled,
           time == null ? null : time.features());
+    }
+  }
+
+  /** The features of a wide LIBSVM file, with those divisors, by LIBSVM index, that are not 1. */
+  record NumberedEntry(int first, int count, Map<Integer, Double> divisors) {
+    static NumberedEntry of(NumberedColumns columns) {
+      Map<Integer, Double> divisors = new LinkedHashMap<>();
+      for (int i = 0; i < columns.size(); i++) {
+        if (columns.divisor(i) != 1) {
+          divisors.put(columns.first() + i, columns.divisor(i));
+        }
+      }
+      return new NumberedEntry(columns.first(), columns.size(), divisors);
+    }
+
+    NumberedColumns columns() {
+      if (count < 1 || first < 0 || first > 1) {
+        throw new IllegalArgumentException(
+            "damaged: 'numbered' needs a 'first' of 0 or 1 and a 'count' of at least 1");
+      }
+      double[] all = new double[count];
+      Arrays.fill(all, 1);
+      present("divisors", divisors)
+          .forEach(
+              (index, divisor) -> {
+                boolean isValid = present("divisors", divisor) > 0 && Double.isFinite(divisor);
+                if (index < first || index - first >= count || !isValid) {
+                  throw new IllegalArgumentException(
+                      "damaged: 'divisors' has %s for feature %d".formatted(divisor, index));
+                }
+                all[index - first] = divisor;
+              });
+      return NumberedColumns.of(first, count).dividedBy(all);
     }
   }
 

@@ -15,8 +15,8 @@ import java.io.IOException;
 public final class ModelJson {
   /**
    * The newest format version; increment it when a reader of the previous version would misread the
-   * file. Format 2 adds time columns, pooled categories and asinh, and is written only for a model
-   * that has one of them.
+   * file. Format 2 adds time columns, pooled categories, asinh and numbered features, and is
+   * written only for a model that has one of them.
    */
   static final int FORMAT = 2;
 
@@ -46,7 +46,9 @@ public final class ModelJson {
 
   private static int formatOf(ModelDescription model) {
     boolean fitsFirst =
-        model.data().columns().stream().noneMatch(column -> column.isTime() || column.isPooled())
+        !ModelDocument.isNumbered(model.data())
+            && model.data().columns().stream()
+                .noneMatch(column -> column.isTime() || column.isPooled())
             && model.data().scales().stream().allMatch(Scale::isLinear);
     return fitsFirst ? 1 : FORMAT;
   }

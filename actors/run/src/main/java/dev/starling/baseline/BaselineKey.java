@@ -1,6 +1,7 @@
 package dev.starling.baseline;
 
 import dev.starling.data.DataSet;
+import dev.starling.data.Fnv;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -57,7 +58,7 @@ public record BaselineKey(String hex) {
     parts.add("model " + run.model()).add("common init " + run.commonInit());
     assembly.start().ifPresent(theta -> parts.add("from " + Arrays.hashCode(theta)));
     parts
-        .add(run.steps().withOptimizer(LearningRates.ofBaselines(run)).toString())
+        .add(run.steps().withOptimizer(LearningRates.ofBaselines(assembly)).toString())
         .add(run.divergence().toString());
     parts.add("horizon " + run.limits().updates());
     parts.add("updates " + Arrays.toString(updatesPerLearner));
@@ -76,7 +77,12 @@ public record BaselineKey(String hex) {
   }
 
   private static void add(Fingerprint all, DataSet part) {
-    all.add(part.classes()).add(part.features()).add(part.featureArray());
+    all.add(part.classes()).add(part.features());
+    if (part.isSparse()) {
+      all.add(part.sparseRows().hashed(Fnv.OFFSET_BASIS));
+    } else {
+      all.add(part.featureArray());
+    }
     for (int row = 0; row < part.size(); row++) {
       all.add(Float.floatToRawIntBits(part.target(row)));
     }

@@ -44,7 +44,7 @@ public final class CentralisedSgd {
     // samples.
     LearnerSettings own = assembly.settingsOf(0);
     return own.withPace(UpdatePace.NATURAL)
-        .withOptimizer(LearningRates.ofBaselines(assembly.description()))
+        .withOptimizer(LearningRates.ofBaselines(assembly))
         .withObjective(new Objective(false, 0, own.objective().scaleCap()))
         .withoutGossip();
   }

@@ -30,7 +30,7 @@ public final class LocalOnlyBaseline {
     Objective objective = own.objective();
     LearnerSettings settings =
         own.withoutGossip()
-            .withOptimizer(LearningRates.ofBaselines(assembly.description()))
+            .withOptimizer(LearningRates.ofBaselines(assembly))
             .withObjective(
                 new Objective(
                     objective.pooled(), objective.meanSamples(), Objective.DEFAULT_SCALE_CAP));

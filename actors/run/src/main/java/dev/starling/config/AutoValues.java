@@ -23,7 +23,8 @@ import dev.starling.run.LearningRates;
  * copes with features of any scale. Other data sets get defaults for studying gossip: many
  * learners, label skew, and SGD, which unlike Adam reaches the common optimum on non-IID data.
  * Tables with non-IID partitions therefore use SGD too. A learning rate or momentum given without
- * an optimizer selects SGD with that momentum.
+ * an optimizer selects SGD with that momentum. Linear models on sparse data get {@link
+ * SparseDefaults}.
  */
 final class AutoValues {
   static final String ORIGIN = "decided by other keys";
@@ -104,6 +105,9 @@ final class AutoValues {
     boolean hasMomentum = !isAuto(MOMENTUM) && settings.get(Keys.MOMENTUM) > 0;
     // An algorithm with its own momentum keeps the rate of the SGD variants it is compared with.
     boolean isOfAlgorithm = isAuto(OPTIMIZER) && algorithm.has(Capability.MOMENTUM_BY_DEFAULT);
+    if (!isOfSgd && !config.getString(OPTIMIZER).equals("adam")) {
+      preview.sparseDefaults().ifPresent(this::decideSparseSteps);
+    }
     if (isOfAlgorithm) {
       decide(OPTIMIZER, "momentum");
     } else if (isOfSgd) {
@@ -130,6 +134,13 @@ final class AutoValues {
           decideSteps(plainSize(isTable || !isOfAlgorithm ? Rule.MOMENTUM : Rule.SGD), "0.9", "0");
       default -> decideSteps(gain * plainSize(Rule.SGD), "0", "0");
     }
+  }
+
+  private void decideSparseSteps(SparseDefaults sparse) {
+    decide(OPTIMIZER, "momentum");
+    decide(SIZE, sparse.stepSize(settings.get(Keys.MODEL), settings.get(Keys.BATCH)));
+    // With local data, the file is only the held-out set and does not give the number of samples.
+    decide(DECAY, isLocal ? "0" : sparse.weightDecay());
   }
 
   private double plainSize(Rule rule) {

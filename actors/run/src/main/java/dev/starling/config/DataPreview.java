@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the data ahead of a run for the defaults that depend on them: the number of sites, and the
- * weight decay for a small table. Unreadable data give no answer here, because the run reports them
- * itself. Not thread-safe.
+ * Reads the data ahead of a run for the defaults that depend on them: the number of sites, the
+ * weight decay for a small table, and the steps on sparse data. Unreadable data give no answer
+ * here, because the run reports them itself. Not thread-safe.
  */
 final class DataPreview {
 
@@ -79,6 +79,26 @@ final class DataPreview {
     }
     double decay = (isNetwork ? 20.0 * features + 50 : 3.0 * features) / samples;
     return Math.max(MIN_ADAM_DECAY, Math.min(MAX_ADAM_DECAY, decay));
+  }
+
+  /** Returns the defaults for a built-in linear model on sparse data; empty for any other run. */
+  Optional<SparseDefaults> sparseDefaults() {
+    boolean applies =
+        LINEAR_MODELS.contains(settings.get(Keys.MODEL))
+            && settings.get(Keys.READING) >= ReadingVersion.V3.number()
+            && settings.get(Keys.FROM).isEmpty()
+            && isLibsvm();
+    return applies
+        ? data().map(split -> split.train().sparseRows()).map(SparseDefaults::of)
+        : Optional.empty();
+  }
+
+  private boolean isLibsvm() {
+    try {
+      return DataSources.isLibsvm(settings.get(Keys.SOURCE));
+    } catch (DataException reportedByTheRun) {
+      return false;
+    }
   }
 
   private boolean isSmallTable() {

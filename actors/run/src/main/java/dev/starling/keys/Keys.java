@@ -265,7 +265,7 @@ public final class Keys {
           .auto(
               "sgd",
               "adam for a table that is partitioned iid or by quantity, else sgd; sgd or"
-                  + " momentum if steps.size or steps.momentum is set");
+                  + " momentum if steps.size or steps.momentum is set; momentum for a linear model on sparse data");
 
   public static final Key<Double> STEP_SIZE =
       number("steps.size", "auto", "(0, inf)")
@@ -276,7 +276,7 @@ public final class Keys {
           .auto(
               "0.3",
               "0.01 for adam; 0.3 for sgd, a tenth of that for a table, and a tenth again for"
-                  + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images");
+                  + " momentum; anchored-gossip doubles 0.3 for softmax and mlp on images; for a linear model on sparse data, it follows the norm of the rows");
 
   public static final Key<String> SCHEDULE =
       choice("steps.schedule", "cosine", "constant", "cosine")
@@ -303,7 +303,7 @@ public final class Keys {
               "Too large a value underfits.")
           .auto(
               "0",
-              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; more for a small table if the optimizer is auto too; always 0 for dl4j:FILE, which declares its own");
+              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; more for a small table if the optimizer is auto too, and for a linear model on sparse data; always 0 for dl4j:FILE, which declares its own");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)

@@ -21,6 +21,15 @@ public final class LearningRates {
   }
 
   /**
+   * Like {@link #ofBaselines(RunDescription)}, but sparse data keep the run's rate: theirs is high
+   * because of the data, not because of the anchor.
+   */
+  public static OptimizerSettings ofBaselines(RunAssembly assembly) {
+    RunDescription run = assembly.description();
+    return assembly.data().train().isSparse() ? run.steps().optimizer() : ofBaselines(run);
+  }
+
+  /**
    * Returns the optimizer of a run's baselines. It is the run's own, unless anchored gossip runs
    * above the plain default learning rate. The baselines then get that default, or a third of the
    * run's rate if that is more.

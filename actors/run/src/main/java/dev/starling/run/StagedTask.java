@@ -5,6 +5,7 @@ import dev.starling.learning.LocalTask;
 import dev.starling.learning.stage.MicroBatchScheduler;
 import dev.starling.learning.stage.StagePlace;
 import dev.starling.learning.stage.StageSamples;
+import dev.starling.model.DenseRows;
 import dev.starling.model.NetworkStage;
 import dev.starling.params.ParameterVector;
 import dev.starling.random.RandomStream;
@@ -104,7 +105,7 @@ final class StagedTask implements LocalTask {
           next = 0;
         }
         int sample = order[next++];
-        inputs.copyFrom(row * width, train.featureArray(), sample * width, width);
+        DenseRows.copy(train, sample, inputs, row * width);
         inputs.set(rows * width + row, train.target(sample));
       }
     }

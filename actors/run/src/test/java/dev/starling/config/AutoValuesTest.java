@@ -111,7 +111,7 @@ class AutoValuesTest {
         .withMessage(message);
   }
 
-  private static RunConfig set(String... overrides) {
+  static RunConfig set(String... overrides) {
     List<String> given = Arrays.stream(overrides).filter(text -> !text.isEmpty()).toList();
     return RunConfig.load(Optional.empty(), given);
   }

@@ -24,7 +24,7 @@ final class RowOrder {
   static int[] byFirstFeature(DataSet data) {
     int[] rows = new int[data.size()];
     Arrays.setAll(rows, i -> i);
-    return by(row -> data.featureArray()[row * data.features()], rows);
+    return by(row -> data.feature(row, 0), rows);
   }
 
   /** Returns {@code rows} stably sorted by {@code value}. */

@@ -33,15 +33,25 @@ public final class RowScaler {
     for (FeatureColumn column : columns) {
       for (Scale scale : column.scales()) {
         double value = Double.isNaN(features[at]) ? column.imputedValue() : features[at];
-        scaled[at] = scale.apply(value);
-        if (!Float.isFinite(scaled[at])) {
-          throw new DataException(
-              "%s: row %d, %s has the value %s, which exceeds the float32 range after scaling"
-                  .formatted(file, line, column.name(), value));
-        }
-        at++;
+        scaled[at++] = scaled(column, scale, value, line);
       }
     }
     return scaled;
+  }
+
+  /** Scales one value of a schema in which every column is one feature. */
+  public float scaled(int feature, double value, long line) {
+    FeatureColumn column = columns.get(feature);
+    return scaled(column, column.scales().get(0), value, line);
+  }
+
+  private float scaled(FeatureColumn column, Scale scale, double value, long line) {
+    float result = scale.apply(value);
+    if (!Float.isFinite(result)) {
+      throw new DataException(
+          "%s: row %d, %s has the value %s, which exceeds the float32 range after scaling"
+              .formatted(file, line, column.name(), value));
+    }
+    return result;
   }
 }

@@ -119,6 +119,11 @@ public final class Scaling {
     return !wanted.equals(NONE);
   }
 
+  /** Returns whether {@code spec} itself says {@code scale=standard}, even for sparse data. */
+  public static boolean asksForCentring(SourceSpec spec) {
+    return STANDARD.equals(spec.options().get(OPTION));
+  }
+
   /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
   public static boolean isRobust(SourceSpec spec) {
     boolean byDefault = ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3);

@@ -3,6 +3,7 @@ package dev.starling.data.sample;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import java.util.List;
+import java.util.Optional;
 
 /** A file of samples that can be read in multiple passes. */
 public interface SampleFile {
@@ -57,6 +58,11 @@ public interface SampleFile {
    */
   default List<String> cells(String column) {
     throw new DataException(name() + " has no column '" + column + "'; only tables have columns");
+  }
+
+  /** Returns the non-zero features if the samples are to be stored sparsely. */
+  default Optional<SparseSamples> sparse() {
+    return Optional.empty();
   }
 
   /** Receives samples one at a time. */

@@ -8,6 +8,7 @@ import dev.starling.data.FeatureColumn;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
+import dev.starling.data.SparseRows;
 import dev.starling.data.preprocessing.MedianImputer;
 import dev.starling.data.preprocessing.Moments;
 import dev.starling.data.preprocessing.RobustScaling;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
  * another fills the arrays.
  *
  * <p>Numeric features and a regression target are standardized to mean 0 and standard deviation 1
- * over the rows used for fitting. Missing values are imputed with the median of those rows.
+ * over the rows used for fitting. Missing values are imputed with the median of those rows. Sparse
+ * files go through {@link SparseReader} instead.
  */
 public final class SampleReader {
   private final SampleFile file;
@@ -35,6 +37,11 @@ public final class SampleReader {
   private final int[] sizes;
   private final float[][] features;
   private final float[][] targets;
+
+  /** Null for a dense file. */
+  private final SparseReader sparse;
+
+  private SparseRows[] sparseFeatures;
 
   /** Index of the split on which scales and medians are fitted, or {@link #ALL}. */
   private final int fittedPart;
@@ -54,6 +61,7 @@ public final class SampleReader {
     }
     features = new float[parts][];
     targets = new float[parts][];
+    sparse = file.sparse().map(rows -> new SparseReader(file.name(), rows, partOf)).orElse(null);
   }
 
   /**
@@ -142,7 +150,9 @@ public final class SampleReader {
   private static SampleReader like(SampleFile file, byte[] partOf, int parts, DataSchema schema) {
     SampleReader reader = new SampleReader(file, partOf, parts, ALL, true);
     reader.fill(schema);
-    MedianImputer.impute(reader.features, schema);
+    if (reader.sparse == null) {
+      MedianImputer.impute(reader.features, schema);
+    }
     return reader;
   }
 
@@ -169,6 +179,13 @@ public final class SampleReader {
   }
 
   private DataSet part(int part, String suffix, DataSchema schema) {
+    if (sparse != null) {
+      return new DataSet(
+          file.name() + suffix,
+          schema.target().classes().size(),
+          sparseFeatures[part],
+          targets[part]);
+    }
     return new DataSet(
         file.name() + suffix,
         schema.features(),
@@ -186,6 +203,9 @@ public final class SampleReader {
     DataSchema plain = file.schema();
     if (!isScaled) {
       return plain;
+    }
+    if (sparse != null) {
+      return sparse.measured(plain, this::isFitted);
     }
     Moments[] moments = new Moments[plain.features()];
     Arrays.setAll(moments, i -> new Moments());
@@ -236,12 +256,19 @@ public final class SampleReader {
 
   private DataSchema read(DataSchema measured) {
     fill(measured);
+    if (sparse != null) {
+      return measured;
+    }
     DataSchema imputed = new MedianImputer(features, sizes, this::isFitted).fit(measured);
     MedianImputer.impute(features, imputed);
     return imputed;
   }
 
   private void fill(DataSchema schema) {
+    if (sparse != null) {
+      sparseFeatures = sparse.read(schema, sizes, targets);
+      return;
+    }
     int width = schema.features();
     makeRoom(width);
     Scale[] scales = schema.scales().toArray(Scale[]::new);

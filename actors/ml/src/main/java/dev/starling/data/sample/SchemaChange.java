@@ -6,6 +6,7 @@ import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.Scale;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Converts non-tabular data, such as images, to another schema. Features are rescaled, and classes
@@ -51,22 +52,40 @@ public final class SchemaChange {
     for (int row = 0; row < targets.length; row++) {
       targets[row] = changed(part.target(row), from.target().scale(), to.target().scale());
     }
-    return new DataSet(
-        part.name(),
-        part.features(),
-        to.target().classes().size(),
-        features(part, from.scales(), to.scales()),
-        targets);
+    int classes = to.target().classes().size();
+    List<Scale> before = from.scales();
+    List<Scale> after = to.scales();
+    DataSet changed =
+        part.isSparse() && keepsZeros(before, after)
+            ? new DataSet(
+                part.name(),
+                classes,
+                part.sparseRows().mapped((i, value) -> changed(value, before.get(i), after.get(i))),
+                targets)
+            : new DataSet(
+                part.name(), part.features(), classes, features(part, before, after), targets);
+    return changed.withWeights(part.weights());
+  }
+
+  private static boolean keepsZeros(List<Scale> from, List<Scale> to) {
+    return IntStream.range(0, from.size()).allMatch(i -> changed(0, from.get(i), to.get(i)) == 0);
   }
 
   private static float[] features(DataSet part, List<Scale> from, List<Scale> to) {
     if (from.equals(to)) {
       return part.featureArray();
     }
-    float[] features = part.featureArray().clone();
+    long count = (long) part.size() * part.features();
+    if (count > Integer.MAX_VALUE - 8) {
+      throw new DataException(
+          "%s has %,d samples of %,d features; centring them, as the model requires, would exceed 2^31 values"
+              .formatted(part.name(), part.size(), part.features()));
+    }
+    float[] features = new float[(int) count];
     for (int i = 0; i < features.length; i++) {
       int feature = i % part.features();
-      features[i] = changed(features[i], from.get(feature), to.get(feature));
+      features[i] =
+          changed(part.feature(i / part.features(), feature), from.get(feature), to.get(feature));
     }
     return features;
   }

@@ -173,6 +173,13 @@ public final class DataSources {
         && located(source, null).kind().equals("csv");
   }
 
+  /** Returns whether {@code spec} names an existing file in LIBSVM format. */
+  public static boolean isLibsvm(String spec) {
+    SourceSpec source = SourceSpec.parse(spec);
+    Path file = source.kind().equals("libsvm") ? source.path() : source.place();
+    return Files.isRegularFile(file) && located(source, null).kind().equals("libsvm");
+  }
+
   /**
    * Returns {@code spec} with additional options. Options already in {@code spec} take precedence.
    *

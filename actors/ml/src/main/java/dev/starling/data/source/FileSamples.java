@@ -71,7 +71,9 @@ final class FileSamples {
       return TableFile.like(joined.text(), joined.options(), schema);
     }
     TextFile text = text(source.path(), source);
-    return isTable ? TableFile.like(text, source, schema) : LibsvmSamples.like(text, schema);
+    return isTable
+        ? TableFile.like(text, source, schema)
+        : LibsvmSamples.like(text, schema, ReadingVersion.of(source));
   }
 
   static SampleFile open(SourceSpec source, boolean isTable, List<String> notes) {

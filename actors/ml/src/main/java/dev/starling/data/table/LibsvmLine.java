@@ -13,11 +13,12 @@ import java.util.Arrays;
  * thread.
  */
 final class LibsvmLine {
-  private static final String QUERY = "qid";
+  private static final String QUERY = "qid:";
 
   private final String file;
   private final boolean hasWeights;
   private final NumberText numbers = new NumberText(false);
+  private char[] chars = new char[0];
   private int[] indices = new int[64];
   private double[] values = new double[64];
   private int size;
@@ -44,15 +45,29 @@ final class LibsvmLine {
     if (content.isEmpty()) {
       return false;
     }
-    String[] tokens = content.strip().split("\\s+", -1);
-    readLabel(tokens[0], number);
+    if (chars.length < content.length()) {
+      chars = new char[content.length()];
+    }
+    content.getChars(0, content.length(), chars, 0);
+    int end = tokenEnd(0, content.length());
+    readLabel(content.substring(0, end), number);
     size = 0;
-    for (int i = 1; i < tokens.length; i++) {
-      if (!tokens[i].startsWith(QUERY + ":")) {
-        add(tokens[i], number);
+    while (end < content.length()) {
+      int start = end + 1;
+      end = tokenEnd(start, content.length());
+      if (end > start && !content.startsWith(QUERY, start)) {
+        add(content, start, end, number);
       }
     }
     return true;
+  }
+
+  private int tokenEnd(int start, int length) {
+    int end = start;
+    while (end < length && chars[end] != ' ' && (chars[end] < '\t' || chars[end] > '\r')) {
+      end++;
+    }
+    return end;
   }
 
   private void readLabel(String token, long line) {
@@ -69,13 +84,14 @@ final class LibsvmLine {
     return weight;
   }
 
-  private void add(String token, long line) {
-    int colon = token.indexOf(':');
-    int index = colon < 1 ? -1 : index(token.substring(0, colon));
+  private void add(String content, int start, int end, long line) {
+    int colon = content.indexOf(':', start);
+    int index = colon <= start || colon >= end ? -1 : index(content, start, colon);
     if (index < 0) {
       throw ShareableText.attach(
           new DataException(
-              "%s: row %d contains '%s'; expected index:value".formatted(file, line, token)),
+              "%s: row %d contains '%s'; expected index:value"
+                  .formatted(file, line, content.substring(start, end))),
           "row %d has an entry that is not index:value",
           line);
     }
@@ -84,12 +100,12 @@ final class LibsvmLine {
           "%s: row %d has the index %d after %d; indices must be in ascending order"
               .formatted(file, line, index, indices[size - 1]));
     }
-    double value = numbers.of(token.substring(colon + 1));
+    double value = numbers.of(chars, colon + 1, end);
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d, feature %d contains '%s'; expected a finite number"
-                  .formatted(file, line, index, token.substring(colon + 1))),
+                  .formatted(file, line, index, content.substring(colon + 1, end))),
           "row %d has a value that is not a finite number",
           line);
     }
@@ -101,9 +117,9 @@ final class LibsvmLine {
     values[size++] = value;
   }
 
-  private static int index(String text) {
+  private static int index(String text, int from, int to) {
     try {
-      return Integer.parseInt(text);
+      return Integer.parseInt(text, from, to, 10);
     } catch (NumberFormatException noNumber) {
       return -1;
     }

@@ -1,13 +1,13 @@
 package dev.starling.data.table;
 
 import dev.starling.data.DataSchema;
+import dev.starling.data.Scale;
 import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 
 /** Inference input from a LIBSVM file. The format requires a label on every line. */
@@ -15,7 +15,11 @@ public final class LibsvmRows implements PredictionInput {
   private final TextFile file;
   private final RowScaler scaler;
   private final NumberText numbers = new NumberText(false);
-  private final double[] features;
+
+  /** The scaled features of a line without entries. */
+  private final float[] absent;
+
+  private final float[] features;
   private final int first;
   private final boolean takesWeights;
 
@@ -24,7 +28,12 @@ public final class LibsvmRows implements PredictionInput {
     first = LibsvmSamples.firstIndex(file, schema);
     takesWeights = LibsvmSamples.takesWeights(schema);
     scaler = new RowScaler(file.name(), schema);
-    features = new double[schema.features()];
+    absent = new float[schema.features()];
+    List<Scale> scales = schema.scales();
+    for (int i = 0; i < absent.length; i++) {
+      absent[i] = scales.get(i).apply(0);
+    }
+    features = new float[absent.length];
   }
 
   @Override
@@ -45,7 +54,7 @@ public final class LibsvmRows implements PredictionInput {
       for (String text = lines.readLine(); text != null; text = lines.readLine()) {
         number++;
         if (line.read(text, number)) {
-          sink.accept(List.of(label(line)), scaler.scaled(features(line), number));
+          sink.accept(List.of(label(line)), features(line, number));
         }
       }
     } catch (IOException error) {
@@ -58,15 +67,15 @@ public final class LibsvmRows implements PredictionInput {
   }
 
   /**
-   * Returns the dense features. Indices unknown to the model are ignored, and absent features are
-   * 0.
+   * Returns the dense, scaled features. Indices unknown to the model are ignored, and absent
+   * features are 0.
    */
-  private double[] features(LibsvmLine line) {
-    Arrays.fill(features, 0);
+  private float[] features(LibsvmLine line, long number) {
+    System.arraycopy(absent, 0, features, 0, absent.length);
     for (int i = 0; i < line.size(); i++) {
       int at = line.index(i) - first;
       if (at >= 0 && at < features.length) {
-        features[at] = line.value(i);
+        features[at] = scaler.scaled(at, line.value(i), number);
       }
     }
     return features;

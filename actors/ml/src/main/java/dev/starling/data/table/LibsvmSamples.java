@@ -2,19 +2,22 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.FeatureColumn;
+import dev.starling.data.NumberedColumns;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
+import dev.starling.data.sample.SparseSamples;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.DoubleStream;
@@ -24,8 +27,11 @@ import java.util.stream.IntStream;
  * The samples of a file in LIBSVM's text format (Chang and Lin, "LIBSVM: a library for support
  * vector machines", 2011). Indices are one-based, or zero-based if any line uses index 0; absent
  * features are 0. The largest index, or {@code features=N}, sets the number of features.
+ *
+ * <p>From reading version 3 on, a file is stored sparsely if at most {@value #MAX_SPARSE_PERCENT} %
+ * of its values are not 0 and its features need not be centred.
  */
-public final class LibsvmSamples implements SampleFile {
+public final class LibsvmSamples implements SampleFile, SparseSamples {
   public static final Set<String> OPTIONS = new TreeSet<>(LabelGuess.OPTIONS);
 
   static {
@@ -33,22 +39,28 @@ public final class LibsvmSamples implements SampleFile {
     OPTIONS.addAll(List.of("encoding", "validation", "test"));
   }
 
+  private static final int MAX_SPARSE_PERCENT = 15;
+
   private final TextFile file;
   private final CategoryIndex labelTexts = new CategoryIndex(LabelGuess.CLASSES_MAX);
   private Labels labels;
   private DataSchema schema;
   private int first = Integer.MAX_VALUE;
   private int last;
+  private final int[] nonZeros;
+  private boolean isSparse;
   private int size;
   private final boolean takesWeights;
   private boolean hasWeights;
 
-  private LibsvmSamples(TextFile file, boolean takesWeights) {
+  private LibsvmSamples(TextFile file, boolean takesWeights, int firstKept, int lastKept) {
+    IntStream.Builder counts = IntStream.builder();
     this.takesWeights = takesWeights;
     this.file = file;
     forEachLine(
         (line, number) -> {
           size = Math.addExact(size, 1);
+          counts.add(nonZeros(line, firstKept, lastKept));
           hasWeights |= !Double.isNaN(line.weight());
           labelTexts.add(line.label().toCharArray(), 0, line.label().length(), number);
           if (line.size() > 0) {
@@ -60,12 +72,30 @@ public final class LibsvmSamples implements SampleFile {
       throw new DataException(file.name() + " is empty; at least one sample is needed");
     }
     first = Math.min(first, 1);
+    nonZeros = counts.build().toArray();
+  }
+
+  private static int nonZeros(LibsvmLine line, int first, int last) {
+    int count = 0;
+    for (int i = 0; i < line.size(); i++) {
+      count += isKept(line, i, first, last) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private static boolean isKept(LibsvmLine line, int i, int first, int last) {
+    return line.value(i) != 0 && line.index(i) >= first && line.index(i) <= last;
+  }
+
+  private boolean hasFewNonZeros() {
+    double values = size * (last - (double) first + 1);
+    return 100.0 * Arrays.stream(nonZeros).asLongStream().sum() <= MAX_SPARSE_PERCENT * values;
   }
 
   /** Opens a file and infers its schema. */
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
-    LibsvmSamples samples =
-        new LibsvmSamples(file, ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3));
+    boolean isRecent = ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3);
+    LibsvmSamples samples = new LibsvmSamples(file, isRecent, 0, Integer.MAX_VALUE);
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw new DataException(
@@ -77,10 +107,11 @@ public final class LibsvmSamples implements SampleFile {
     samples.labels =
         new LabelGuess(file.name(), "the label", spec, new NumberText(false))
             .of(samples.labelTexts);
-    List<FeatureColumn> columns =
-        IntStream.rangeClosed(samples.first, samples.last)
-            .mapToObj(i -> FeatureColumn.ofNumbers(Integer.toString(i), 0, Scale.NONE))
-            .toList();
+    samples.isSparse = isRecent && samples.hasFewNonZeros() && !Scaling.asksForCentring(spec);
+    if (!samples.isSparse) {
+      TableLimits.requireSamples(file.name(), samples.size, samples.last - samples.first + 1);
+    }
+    NumberedColumns columns = NumberedColumns.of(samples.first, samples.last - samples.first + 1);
     samples.schema = new DataSchema(columns, new Target("", samples.labels.classes(), Scale.NONE));
     return samples;
   }
@@ -90,10 +121,16 @@ public final class LibsvmSamples implements SampleFile {
    *
    * @throws DataException if the schema does not come from a LIBSVM file
    */
-  public static LibsvmSamples like(TextFile file, DataSchema schema) {
-    LibsvmSamples samples = new LibsvmSamples(file, takesWeights(schema));
-    samples.first = firstIndex(file, schema);
-    samples.last = samples.first + schema.features() - 1;
+  public static LibsvmSamples like(TextFile file, DataSchema schema, ReadingVersion reading) {
+    int first = firstIndex(file, schema);
+    int last = first + schema.features() - 1;
+    LibsvmSamples samples = new LibsvmSamples(file, takesWeights(schema), first, last);
+    samples.first = first;
+    samples.last = last;
+    samples.isSparse =
+        reading.isAtLeast(ReadingVersion.V3)
+            && samples.hasFewNonZeros()
+            && schema.scales().stream().allMatch(scale -> scale.apply(0) == 0);
     samples.labels =
         schema.target().isNumber()
             ? Labels.ofNumbers(file.name(), "the label", new NumberText(false))
@@ -153,7 +190,7 @@ public final class LibsvmSamples implements SampleFile {
   }
 
   @Override
-  public void forEach(Sink sink) {
+  public void forEach(SampleFile.Sink sink) {
     double[] features = new double[last - first + 1];
     forEachLine(
         (line, number) -> {
@@ -163,8 +200,46 @@ public final class LibsvmSamples implements SampleFile {
               features[line.index(i) - first] = line.value(i);
             }
           }
-          char[] label = line.label().toCharArray();
-          sink.accept(features, labels.of(label, 0, label.length, number));
+          sink.accept(features, target(line, number));
+        });
+  }
+
+  private double target(LibsvmLine line, long number) {
+    char[] label = line.label().toCharArray();
+    return labels.of(label, 0, label.length, number);
+  }
+
+  @Override
+  public double[] targets() {
+    DoubleStream.Builder targets = DoubleStream.builder();
+    forEachLine((line, number) -> targets.add(target(line, number)));
+    return targets.build().toArray();
+  }
+
+  @Override
+  public Optional<SparseSamples> sparse() {
+    return isSparse ? Optional.of(this) : Optional.empty();
+  }
+
+  @Override
+  public int entries(int sample) {
+    return nonZeros[sample];
+  }
+
+  @Override
+  public void forEachSparse(SparseSamples.Sink sink) {
+    int[] features = new int[Arrays.stream(nonZeros).max().orElse(0)];
+    double[] values = new double[features.length];
+    forEachLine(
+        (line, number) -> {
+          int count = 0;
+          for (int i = 0; i < line.size(); i++) {
+            if (isKept(line, i, first, last)) {
+              features[count] = line.index(i) - first;
+              values[count++] = line.value(i);
+            }
+          }
+          sink.accept(features, values, count, target(line, number));
         });
   }
 

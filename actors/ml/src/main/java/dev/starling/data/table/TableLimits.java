@@ -10,7 +10,7 @@ final class TableLimits {
   /** Heap for one distinct value that a column's statistics keep. */
   private static final long BYTES_PER_VALUE = 90;
 
-  /** Heap for one feature in the schema: its name, its scale and their lists. */
+  /** Heap for one numbered feature: its scale, and its share of the saved and exported model. */
   private static final long BYTES_PER_FEATURE = 120;
 
   private TableLimits() {}
@@ -52,7 +52,7 @@ final class TableLimits {
     HeapFullException.require(
         features * BYTES_PER_FEATURE,
         () ->
-            "%s has %,d features by its highest index, and describing them"
+            "%s has %,d features by its highest index, and a model of them"
                 .formatted(file, features));
   }
 

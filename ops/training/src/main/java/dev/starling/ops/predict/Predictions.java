@@ -45,7 +45,7 @@ public final class Predictions {
     this.writer = writer;
     this.out = out;
     this.width = width;
-    features = new float[Predictor.MAX_ROWS * width];
+    features = new float[predictor.maxRows() * width];
   }
 
   /**
@@ -76,7 +76,7 @@ public final class Predictions {
   private void add(List<Cell> cells, float[] ofRow) {
     System.arraycopy(ofRow, 0, features, rows.size() * width, width);
     rows.add(cells);
-    if (rows.size() == Predictor.MAX_ROWS) {
+    if (rows.size() == predictor.maxRows()) {
       try {
         answer();
       } catch (IOException fault) {

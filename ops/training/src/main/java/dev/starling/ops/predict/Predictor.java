@@ -19,6 +19,9 @@ public final class Predictor implements AutoCloseable {
   /** Maximum batch size. */
   public static final int MAX_ROWS = 256;
 
+  /** Limits the batches of wide data to 16 MB. */
+  private static final int MAX_VALUES = 1 << 22;
+
   /** Approximate resolution of float32 near 1. */
   private static final double FLOAT_STEP = 1e-7;
 
@@ -35,13 +38,15 @@ public final class Predictor implements AutoCloseable {
    */
   public Predictor(ModelDescription description, float[] theta) {
     this.description = description;
-    model = description.create(MAX_ROWS);
+    int width = description.data().features();
+    int rows = Math.max(1, Math.min(MAX_ROWS, MAX_VALUES / width));
+    model = description.create(rows);
     classes = model.classifies() ? description.classes() : List.of();
     requireAllClasses();
     this.theta = ParameterVector.allocate(theta.length);
     this.theta.copyFrom(theta);
-    batch = Batch.allocate(MAX_ROWS, description.data().features());
-    outputs = new float[MAX_ROWS * model.outputs()];
+    batch = Batch.allocate(rows, width);
+    outputs = new float[rows * model.outputs()];
   }
 
   private void requireAllClasses() {
@@ -53,6 +58,11 @@ public final class Predictor implements AutoCloseable {
           "%s predicts %d classes, but its data have %d"
               .formatted(description.model(), told, classes.size()));
     }
+  }
+
+  /** Returns the batch size: {@link #MAX_ROWS}, or fewer if the model has very many features. */
+  public int maxRows() {
+    return batch.capacity();
   }
 
   /** Returns true for classification, false for regression. */
@@ -69,7 +79,7 @@ public final class Predictor implements AutoCloseable {
    * Runs inference on a batch, replacing the previous batch's results.
    *
    * @param features row-major, standardized like the model's training data
-   * @param rows at most {@link #MAX_ROWS}
+   * @param rows at most {@link #maxRows}
    */
   public void take(float[] features, int rows) {
     batch.clear();

@@ -1,0 +1,29 @@
+package dev.starling.model;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.SparseRows;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+
+/** Copies samples into an off-heap dense matrix, however they are stored. Stateless. */
+public final class DenseRows {
+  private DenseRows() {}
+
+  /**
+   * Writes all features of sample {@code row}, including zeros, to {@code to} at {@code offset}.
+   */
+  public static void copy(DataSet data, int row, ParameterVector to, int offset) {
+    if (data.isSparse()) {
+      copy(data.sparseRows(), row, to, offset);
+    } else {
+      to.copyFrom(offset, data.featureArray(), row * data.features(), data.features());
+    }
+  }
+
+  static void copy(SparseRows matrix, int row, ParameterVector to, int offset) {
+    Kernels.clear(to, offset, matrix.width());
+    for (int entry = matrix.start(row); entry < matrix.start(row + 1); entry++) {
+      to.set(offset + matrix.column(entry), matrix.value(entry));
+    }
+  }
+}

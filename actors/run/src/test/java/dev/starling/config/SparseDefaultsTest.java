@@ -1,0 +1,47 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.run.RunDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SparseDefaultsTest {
+  @TempDir private Path folder;
+
+  /** The 100 training rows have norm 1. */
+  @ParameterizedTest
+  @CsvSource({
+    "run.model=logistic, momentum, 6, 0.001",
+    "run.model=softmax, momentum, 3, 0.001",
+    "run.model=linear, momentum, 0.25, 0.001",
+    "run.model=logistic steps.batch=8, momentum, 1.5, 0.001",
+    "run.model=logistic steps.optimizer=sgd, sgd, 6, 0.001",
+    "run.model=logistic steps.weight-decay=0, momentum, 6, 0",
+    "run.model=logistic data.placement=local, momentum, 6, 0",
+    "run.model=logistic steps.optimizer=adam, adam, 0.01, 0.1",
+    "run.model=logistic steps.size=0.1, sgd, 0.1, 0",
+    "run.model=logistic data.reading=2, adam, 0.01, 0.1",
+    "run.model=mlp:4, adam, 0.01, 0.1"
+  })
+  void shouldFitTheStepsOfALinearModelToTheRows(
+      String given, String optimizer, double size, double weightDecay) throws IOException {
+    Path file = folder.resolve("words.svm");
+    Files.write(
+        file,
+        IntStream.range(0, 100).mapToObj(i -> i % 2 + " " + (i + 1) + ":0.6 200:0.8").toList());
+    String source = "data.source=%s?validation=%s&test=%s ".formatted(file, file, file);
+
+    RunDescription.Steps steps =
+        AutoValuesTest.set((source + given).split(" ")).describe("run").steps();
+
+    assertThat(steps.optimizer().rule().name()).isEqualToIgnoringCase(optimizer);
+    assertThat(steps.stepSize()).isEqualTo(size);
+    assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);
+  }
+}
