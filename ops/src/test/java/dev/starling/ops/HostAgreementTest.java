@@ -31,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
  * on all hosts, so a new key or column is covered without a change here.
  *
  * <p>The seed decides the times and peers of all hosts, so they differ only by scheduling delays.
- * Low rates keep those delays small against the time between events. No count, rate or mean has a
- * tolerance that would hide a factor of 2.
+ * Low rates keep those delays small against the time between events. No count, rate or mean of a
+ * paced run has a tolerance that would hide a factor of 2, except counts below 36. The delay of a
+ * stage depends on the step time, and only has to be present.
  */
 @Tag("system")
 class HostAgreementTest {
@@ -87,6 +88,7 @@ class HostAgreementTest {
           Rule.factor(".*[bB]ytesPerSent", 1.08, 0),
           Rule.factor("gossip.(sent|mixed)|pushes(Sent|Mixed)", 1.15, 0),
           Rule.factor("gossip.bytes|gossipBytes", 1.25, 0),
+          Rule.factor("anchor.*", 1.3, 0),
           // Pushes in flight at the end, and those skipped or repeated after a stall: 4 % of 900.
           Rule.within("gossip.(lost|partial|busy)|pushes(Lost|Partial|Busy)|framesDropped", 36),
           Rule.within("clampedShare", 0.2),
@@ -119,6 +121,32 @@ class HostAgreementTest {
         "pushesMixedPerSent",
         "staleness.mean",
         "bounds.centralised");
+  }
+
+  @Test
+  void shouldAgreeOnAnchoredGossip() throws IOException {
+    assertAgreement(
+        "--algorithm anchored-gossip --gossip-rate 10 --no-bounds" + PACED,
+        OF_ONE_HOST,
+        "anchor.lagUpdates",
+        "anchor.pendingSteps",
+        "staleness.mean");
+  }
+
+  @Test
+  void shouldCountTheSameShareOfLostPushes() throws IOException {
+    String run = "--algorithm gossip --gossip-rate 10 --no-bounds" + PACED;
+    String faults = " --set faults.enabled=true --set faults.loss=0.2";
+    for (Map<String, Object> figures :
+        List.of(
+            figuresOf("simulate", run + " --set network.loss=0.2"),
+            figuresOf("train", run + faults),
+            figuresOf("local --jvms 3", run + faults))) {
+      // The hosts draw their losses differently; the standard error over 900 pushes is 0.013.
+      assertThat((Double) figures.get("gossip.lost") / (Double) figures.get("gossip.sent"))
+          .as("seed 7 on %s", figures.get("run.host"))
+          .isBetween(0.15, 0.25);
+    }
   }
 
   @Test

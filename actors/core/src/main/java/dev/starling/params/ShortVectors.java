@@ -9,7 +9,7 @@ import org.agrona.UnsafeApi;
  * Stateless.
  */
 final class ShortVectors {
-  /** Maximum vector length. */
+  /** Length up to which a vector uses this class's loops in place of BLAS. */
   static final int LONGEST = 64;
 
   private static final long SIGNS = 0x8000000080000000L;

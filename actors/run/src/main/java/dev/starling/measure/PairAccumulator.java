@@ -52,7 +52,9 @@ final class PairAccumulator {
     return sums.length == 0 ? 0 : sums[holder * columns + column];
   }
 
-  /** Returns the number of rows in {@link #sum}. */
+  /**
+   * Returns how many staleness samples {@link #sum} holds for this pair; 0 if pairs are not kept.
+   */
   int rows(int holder, int column) {
     return rows.length == 0 ? 0 : rows[holder * columns + column];
   }

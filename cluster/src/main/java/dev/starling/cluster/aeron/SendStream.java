@@ -136,7 +136,9 @@ public final class SendStream {
     return publication.position();
   }
 
-  /** Rejects all further claims. A pending claim can still be committed. */
+  /**
+   * Stops this stream from claiming space in its Aeron log. A pending claim can still be committed.
+   */
   void retire() {
     retired = true;
   }

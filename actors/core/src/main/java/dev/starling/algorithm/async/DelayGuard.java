@@ -68,7 +68,7 @@ final class DelayGuard implements SavedPart {
     return isCurved ? Math.min(size, CAUTION * limit(delay) * way / change) : size;
   }
 
-  /** Discards the curvature estimate. */
+  /** Clears the secant estimate of the curvature, so that the learning rate is no longer capped. */
   void reset() {
     change = 0;
     way = 0;

@@ -22,7 +22,8 @@ public interface CustomAlgorithm {
    * Applies the gradient of one mini-batch to the model, in place.
    *
    * @param gradient must not be changed
-   * @param learningRate the current value of the schedule
+   * @param learningRate the current value of the schedule, times the learner's weight in {@code
+   *     steps.objective}
    * @param optimizer the learner's optimizer, as chosen by {@code steps.optimizer}
    */
   default void step(
@@ -37,4 +38,10 @@ public interface CustomAlgorithm {
 
   /** Reads what {@link #save} wrote, in the same order. */
   default void restore(StateReader in) {}
+
+  /**
+   * Resets the state when the learner starts again from its peers' models, such as after it has
+   * diverged. Starling has just filled all {@linkplain AlgorithmContext#newVector vectors} with 0.
+   */
+  default void reset() {}
 }

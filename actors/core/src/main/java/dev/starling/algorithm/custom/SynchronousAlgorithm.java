@@ -19,7 +19,8 @@ public interface SynchronousAlgorithm extends CustomAlgorithm {
    * Returns whether the average is over all learners, and not over the neighbours. All learners
    * must give the same answer.
    *
-   * @param round counts the averages from 0, and from 0 again when learners have joined or left
+   * @param round counts the averages from 0; after a membership change, all learners continue from
+   *     the highest count among them
    */
   default boolean averagesGlobally(long round) {
     return false;

@@ -72,6 +72,12 @@ final class AsynchronousAdapter extends AsyncAlgorithm {
   }
 
   @Override
+  public void reset() {
+    super.reset();
+    delegate.reset();
+  }
+
+  @Override
   public void save(StateWriter out) {
     super.save(out);
     delegate.save(out);

@@ -59,6 +59,12 @@ final class SynchronousAdapter extends RoundAlgorithm {
   }
 
   @Override
+  public void reset() {
+    super.reset();
+    delegate.reset();
+  }
+
+  @Override
   public void save(StateWriter out) {
     super.save(out);
     delegate.save(out);
