@@ -10,7 +10,7 @@ import dev.starling.measure.ModelDistance;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
-import dev.starling.metrics.RunStatistics;
+import dev.starling.metrics.ReportAggregator;
 import dev.starling.model.Evaluation;
 import dev.starling.run.LearnerSource;
 import dev.starling.run.RunAssembly;
@@ -35,7 +35,7 @@ public final class VirtualRun {
 
   private final RunAssembly assembly;
   private final RunDescription run;
-  private final RunStatistics statistics;
+  private final ReportAggregator statistics;
   private final VirtualRunListener listener;
   private final Workspace workspace;
   private final VirtualCluster cluster;
@@ -54,7 +54,7 @@ public final class VirtualRun {
     this.models = models;
     this.assembly = assembly;
     this.run = assembly.description();
-    statistics = new RunStatistics(run);
+    statistics = new ReportAggregator(run);
     this.listener = listener;
     this.workspace = workspace;
     this.cluster = cluster;

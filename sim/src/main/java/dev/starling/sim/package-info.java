@@ -7,7 +7,7 @@
  *     VirtualCluster  the event queue, and a VirtualSlot for each learner
  *       FaultyNetwork   latency, bandwidth, loss, duplication, reordering, partitions
  *       Churn           joins, departures and speed changes, and their detection by peers
- *     StalenessMeter, Scoring   measure what a node measures, for the shared RunStatistics
+ *     StalenessMeter, Scoring   measure what a node measures, for the shared ReportAggregator
  * </pre>
  *
  * <p><b>One learner.</b> {@link dev.starling.learning.Learner} makes all decisions here as it does

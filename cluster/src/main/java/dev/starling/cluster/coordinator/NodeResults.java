@@ -3,7 +3,7 @@ package dev.starling.cluster.coordinator;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.ScoredModels;
-import dev.starling.metrics.RunStatistics;
+import dev.starling.metrics.ReportAggregator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ final class NodeResults {
   }
 
   /** Makes the final validation scores the latest ones of {@code statistics}. */
-  void addScoresTo(RunStatistics statistics) {
+  void addScoresTo(ReportAggregator statistics) {
     for (CoordinatorMessage.NodeEnded end : ends) {
       statistics.add(end.report().node(), new ScoredModels(end.validation(), end.consensus()), 0);
     }

@@ -15,7 +15,7 @@ import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.SteadyWindow;
-import dev.starling.metrics.RunStatistics;
+import dev.starling.metrics.ReportAggregator;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
@@ -52,7 +52,7 @@ final class RunState {
   private final UnheardLearners unheard = new UnheardLearners();
   private final NodeResults ends = new NodeResults();
   private final ChurnSchedule churn;
-  private final RunStatistics statistics;
+  private final ReportAggregator statistics;
   private final SteadyWindow window = new SteadyWindow();
 
   private long records;
@@ -82,7 +82,7 @@ final class RunState {
     dataAffinity = new DataAffinity(description.learners(), description.data().placement());
     stageAffinity = new StageAffinity(description);
     churn = new ChurnSchedule(description.churn(), description.learners());
-    statistics = new RunStatistics(description);
+    statistics = new ReportAggregator(description);
     if (description.checkpoints().isResumed()) {
       slots.resume(description.checkpoints().firstIncarnation());
       churn.resume(slots.incarnations());
@@ -117,7 +117,7 @@ final class RunState {
     return phase.compareTo(RunPhase.RUNNING) < 0;
   }
 
-  RunStatistics statistics() {
+  ReportAggregator statistics() {
     return statistics;
   }
 

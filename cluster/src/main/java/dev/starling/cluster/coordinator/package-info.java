@@ -3,6 +3,6 @@
  *
  * <p>{@link dev.starling.cluster.coordinator.RunCoordinator} is the actor, and restarts on another
  * node when its node departs. {@code RunLifecycle} is the run's state machine, {@code RunState}
- * holds its state, and {@link dev.starling.metrics.RunStatistics} aggregates the nodes' reports.
+ * holds its state, and {@link dev.starling.metrics.ReportAggregator} aggregates the nodes' reports.
  */
 package dev.starling.cluster.coordinator;

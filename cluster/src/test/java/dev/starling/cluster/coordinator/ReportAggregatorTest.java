@@ -26,7 +26,7 @@ import dev.starling.measure.StalenessGrid;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
-import dev.starling.metrics.RunStatistics;
+import dev.starling.metrics.ReportAggregator;
 import dev.starling.run.RunDescription;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
@@ -35,13 +35,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Two learners on node a and two on node b; each makes 10 updates a second and 20 pushes. */
-class RunStatisticsTest {
+class ReportAggregatorTest {
   private static final int LEARNERS = 4;
 
   private final RunDescription run =
       TestRun.describe(
           "ledger", LEARNERS, "digits", new RunDescription.Limits(0, 60, 0), TestRun.paced(10));
-  private final RunStatistics statistics = new RunStatistics(run);
+  private final ReportAggregator statistics = new ReportAggregator(run);
 
   @Test
   void shouldAddUpWhatTheNodesReport() {
@@ -105,7 +105,7 @@ class RunStatisticsTest {
     statistics.add(report("a", 10, 2, 20));
     statistics.add(report("b", 10, 2, 20));
     statistics.forget("b");
-    RunStatistics next = new RunStatistics(run);
+    ReportAggregator next = new ReportAggregator(run);
     next.addGone(statistics.countedByGone());
     next.addGone(statistics.counted("a"));
     next.add(report("c", 12, 4, 8));
@@ -119,7 +119,7 @@ class RunStatisticsTest {
   void shouldCountANodeAsTheCoordinatorBeforeHadItUntilItReportsOrHasGone() {
     statistics.add(report("a", 10, 2, 20));
     statistics.add(report("b", 10, 2, 20));
-    RunStatistics next = new RunStatistics(run);
+    ReportAggregator next = new ReportAggregator(run);
     next.expect("host:1", statistics.counted("a"));
     next.expect("host:2", statistics.counted("b"));
     next.add(report("c", 12, 4, 8));

@@ -37,7 +37,7 @@ import java.util.stream.DoubleStream;
  * cluster and the simulator both use this class, so each figure has one definition. Does no input
  * or output; used by one thread.
  */
-public final class RunStatistics {
+public final class ReportAggregator {
   private static final int STALLED_REPORTS = 8;
 
   private final RunDescription run;
@@ -69,7 +69,7 @@ public final class RunStatistics {
   private int stalledReports;
   private int samples;
 
-  public RunStatistics(RunDescription run) {
+  public ReportAggregator(RunDescription run) {
     this.run = run;
     earlyEnd = new EarlyStopping(run.limits());
     law = RunLaw.of(run);
@@ -78,7 +78,7 @@ public final class RunStatistics {
   public void add(NodeReport report) {
     if (!gone.contains(report.node())) {
       reports.put(report.node(), report);
-      whileRunning.merge(report.node(), report, RunStatistics::toDiagnose);
+      whileRunning.merge(report.node(), report, ReportAggregator::toDiagnose);
     }
   }
 
