@@ -3,11 +3,10 @@
 Usage: python redraw_law.py DIRECTORY [PICTURE]     (needs pandas and matplotlib)
 """
 import sys
-import matplotlib
-matplotlib.use("Agg")
 import matplotlib.pyplot as plt
 import pandas as pd
 
+plt.switch_backend("Agg")
 rows = pd.read_csv(sys.argv[1] + "/rows.csv")
 figure, axes = plt.subplots(figsize=(8, 5))
 for (arm, group), marker in zip(rows.groupby("arm"), "osD^v"):

@@ -17,7 +17,8 @@ final class BenchCatalogue {
           new VirtualTimeBenchmark(),
           new VersionEngineBenchmark(),
           new GrowthBenchmark(),
-          new StartBenchmark());
+          new StartBenchmark(),
+          new LanBenchmark());
 
   private BenchCatalogue() {}
 
@@ -26,12 +27,14 @@ final class BenchCatalogue {
   }
 
   /**
-   * Returns the named benchmarks, or all if {@code names} is empty.
+   * Returns the named benchmarks, or those that run by default if {@code names} is empty.
    *
    * @throws IllegalArgumentException if a name is unknown
    */
   static List<Benchmark> named(List<String> names) {
-    return names.isEmpty() ? ALL : names.stream().map(BenchCatalogue::named).toList();
+    return names.isEmpty()
+        ? ALL.stream().filter(Benchmark::runsByDefault).toList()
+        : names.stream().map(BenchCatalogue::named).toList();
   }
 
   private static Benchmark named(String name) {

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Runs benchmarks in sequence and writes their results. */
 public final class BenchRun {
@@ -29,36 +31,63 @@ public final class BenchRun {
    * Runs the benchmarks, and rewrites the table, CSV and plot in {@code folder} after each
    * comparison.
    *
-   * @param names the benchmarks to run; empty for all
-   * @param rounds measurements per contender, not counting warm-up
-   * @param seconds duration of one measurement
+   * @param names the benchmarks to run; empty for those that run by default
+   * @param cases only cases whose name contains this text are measured
+   * @param rounds measurements per contender, not counting warm-up; empty for the default
+   * @param seconds duration of one measurement; empty for the default
    * @param out receives the table incrementally
-   * @throws IllegalArgumentException if a name is unknown
+   * @throws IllegalArgumentException if a name is unknown, or no case matches
    */
   public static void run(
-      List<String> names, int rounds, double seconds, Path folder, PrintStream out)
+      List<String> names,
+      String cases,
+      Optional<Integer> rounds,
+      Optional<Double> seconds,
+      Path folder,
+      PrintStream out)
       throws IOException {
-    run(BenchCatalogue.named(names), Pace.of(rounds, seconds), folder, out);
+    List<Benchmark> benchmarks = BenchCatalogue.named(names);
+    Function<Benchmark, Pace> paces = benchmark -> benchmark.pace(rounds, seconds);
+    List<String> known =
+        benchmarks.stream()
+            .flatMap(benchmark -> benchmark.comparisons(paces.apply(benchmark)).stream())
+            .map(Comparison::name)
+            .toList();
+    if (known.stream().noneMatch(name -> name.contains(cases))) {
+      throw new IllegalArgumentException(
+          "--case \"" + cases + "\" matches none of: " + String.join("; ", known));
+    }
+    benchmarks.forEach(Benchmark::requireEnvironment);
+    run(benchmarks, cases, paces, folder, out);
   }
 
   static List<ComparisonResult> run(
-      List<Benchmark> benchmarks, Pace pace, Path folder, PrintStream out) throws IOException {
+      List<Benchmark> benchmarks,
+      String cases,
+      Function<Benchmark, Pace> paces,
+      Path folder,
+      PrintStream out)
+      throws IOException {
     Files.createDirectories(folder);
     Machine machine = Machine.here();
     StringBuilder table = new StringBuilder();
     StringBuilder csv = new StringBuilder(BenchTable.csvHead());
     List<ComparisonResult> results = new ArrayList<>();
-    String head =
-        String.join("\n", machine.lines())
-            + String.format(
-                "%nmedian (min to max) of %d interleaved rounds of %s s%n",
-                pace.rounds(), Amount.text(pace.seconds()));
-    show(head, table, out);
+    show(String.join("\n", machine.lines()) + "\n", table, out);
+    String described = "";
     for (Benchmark benchmark : benchmarks) {
+      Pace pace = paces.apply(benchmark);
+      if (!benchmark.describe(pace).equals(described)) {
+        described = benchmark.describe(pace);
+        show(described + "\n", table, out);
+      }
       show("\n" + benchmark.name() + ": " + benchmark.title() + "\n", table, out);
       List<Comparison> comparisons = benchmark.comparisons(pace);
       for (int i = 0; i < comparisons.size(); i++) {
         Comparison comparison = comparisons.get(i);
+        if (!comparison.name().contains(cases)) {
+          continue;
+        }
         ComparisonResult result =
             pace.small()
                 ? Interleaving.run(benchmark.name(), comparison, pace)

@@ -110,7 +110,7 @@ final class ChildStart implements Contender {
    * Builds the command line with the installation's start script if there is one, otherwise with
    * this JVM's flags and class path.
    */
-  private static List<String> starling(List<String> arguments) {
+  static List<String> starling(List<String> arguments) {
     List<String> command = new ArrayList<>();
     Optional<Path> script = ProductJar.sibling("../bin/starling").filter(Files::isExecutable);
     if (script.isPresent()) {

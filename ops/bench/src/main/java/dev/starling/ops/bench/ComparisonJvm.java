@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -51,12 +52,12 @@ final class ComparisonJvm {
     endWithParent();
     // Ctrl-C in a terminal reaches this process, too.
     Runtime.getRuntime().addShutdownHook(new Thread(TemporaryFiles::removeAll, "tidying"));
-    Pace pace = Pace.of(Integer.parseInt(arguments[2]), Double.parseDouble(arguments[3]));
-    Comparison comparison =
-        BenchCatalogue.named(List.of(arguments[0]))
-            .get(0)
-            .comparisons(pace)
-            .get(Integer.parseInt(arguments[1]));
+    Benchmark benchmark = BenchCatalogue.named(List.of(arguments[0])).get(0);
+    Pace pace =
+        benchmark.pace(
+            Optional.of(Integer.parseInt(arguments[2])),
+            Optional.of(Double.parseDouble(arguments[3])));
+    Comparison comparison = benchmark.comparisons(pace).get(Integer.parseInt(arguments[1]));
     PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
     List<Interleaving.Measurements> figures = Interleaving.measure(comparison, pace);
     out.println(Orders.ANSWER + figures.size());

@@ -83,6 +83,31 @@ sealed interface Target {
     }
   }
 
+  /** The median ratio to the contender called {@code other} is at most {@code share}. */
+  record AtMostShareOf(String other, double share) implements Target {
+    @Override
+    public boolean moreIsBetter() {
+      return false;
+    }
+
+    @Override
+    public boolean isReached(ComparisonResult result) {
+      return result.lines().stream()
+          .filter(line -> line.contender().equals(other))
+          .allMatch(line -> line.ratio().median() <= share);
+    }
+
+    @Override
+    public boolean isMeasured(ComparisonResult result) {
+      return result.lines().stream().anyMatch(line -> line.contender().equals(other));
+    }
+
+    @Override
+    public String text() {
+      return "≤ " + Amount.text(share) + " × " + other;
+    }
+  }
+
   /** Two goals that must both be met. */
   record Both(Target first, Target second) implements Target {
     @Override

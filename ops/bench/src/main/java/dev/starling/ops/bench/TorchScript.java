@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /**
  * A PyTorch baseline script in a child process. The script reads one duration in seconds per line
@@ -41,9 +42,19 @@ final class TorchScript implements AutoCloseable {
    * @return empty, after a notice on standard error, if no Python has PyTorch
    */
   static List<TorchScript> start(String script, List<List<String>> arguments) {
+    return start(script, arguments, index -> List.of());
+  }
+
+  /**
+   * Starts processes like {@link #start(String, List)}.
+   *
+   * @param prefixes the words before the interpreter in the command of each process
+   */
+  static List<TorchScript> start(
+      String script, List<List<String>> arguments, IntFunction<List<String>> prefixes) {
     String chosen = System.getenv(PYTHON);
     for (String python : chosen == null ? PYTHONS : List.of(chosen)) {
-      Optional<List<TorchScript>> started = start(python, script, arguments);
+      Optional<List<TorchScript>> started = start(python, script, arguments, prefixes);
       if (started.isPresent()) {
         return started.get();
       }
@@ -58,11 +69,15 @@ final class TorchScript implements AutoCloseable {
   }
 
   private static Optional<List<TorchScript>> start(
-      String python, String script, List<List<String>> arguments) {
+      String python,
+      String script,
+      List<List<String>> arguments,
+      IntFunction<List<String>> prefixes) {
     List<TorchScript> started = new ArrayList<>();
     try {
       for (List<String> each : arguments) {
-        started.add(new TorchScript(launch(python, text(script), each)));
+        started.add(
+            new TorchScript(launch(prefixes.apply(started.size()), python, text(script), each)));
       }
       boolean areReady = true;
       for (TorchScript each : started) {
@@ -78,9 +93,10 @@ final class TorchScript implements AutoCloseable {
     return Optional.empty();
   }
 
-  private static Process launch(String python, String text, List<String> arguments)
-      throws IOException {
-    List<String> command = new ArrayList<>(List.of(python, "-c", text));
+  private static Process launch(
+      List<String> prefix, String python, String text, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>(prefix);
+    command.addAll(List.of(python, "-c", text));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(Map.of("OMP_NUM_THREADS", "1", "OPENBLAS_NUM_THREADS", "1"));
@@ -103,6 +119,10 @@ final class TorchScript implements AutoCloseable {
     }
     version = ready.substring(READY.length());
     return true;
+  }
+
+  ProcessHandle handle() {
+    return process.toHandle();
   }
 
   /** Tells the script to run for {@code seconds}; {@link #answer()} reads the measurement. */

@@ -32,7 +32,7 @@ neighbours = sorted({(rank + 1) % world, (rank - 1) % world})
 received = [torch.empty(sum(each.numel() for each in model.parameters())) for _ in neighbours]
 
 
-def step():
+def step() -> None:
     rows = torch.randint(0, samples, (batch,))
     optimizer.zero_grad()
     F.cross_entropy(model(x[rows]), y[rows]).backward()

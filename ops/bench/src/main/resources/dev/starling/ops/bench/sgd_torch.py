@@ -15,6 +15,7 @@ torch.set_num_threads(1)
 torch.manual_seed(1)
 x = torch.rand(samples, features) * (torch.rand(samples, features) < 0.5)
 y = torch.randint(0, classes, (samples,))
+model: nn.Module
 if kind == "lenet":
     model = nn.Sequential(
         nn.Unflatten(1, (1, 28, 28)),
@@ -37,7 +38,7 @@ for line in sys.stdin:
     while time.perf_counter() < end:
         if at + batch > samples:
             order, at = torch.randperm(samples), 0
-        rows = order[at : at + batch]
+        rows = order[at:at + batch]
         at += batch
         optimizer.zero_grad()
         F.cross_entropy(model(x[rows]), y[rows]).backward()

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ class BenchRunTest {
   @TempDir Path folder;
 
   static List<String> names() {
-    return BenchCatalogue.all().stream().map(Benchmark::name).toList();
+    return BenchCatalogue.named(List.of()).stream().map(Benchmark::name).toList();
   }
 
   @Test
@@ -41,7 +42,8 @@ class BenchRunTest {
     List<ComparisonResult> results =
         BenchRun.run(
             BenchCatalogue.named(List.of(name)),
-            Pace.SMOKE,
+            "",
+            benchmark -> Pace.SMOKE,
             folder,
             new PrintStream(shown, true, StandardCharsets.UTF_8));
 
@@ -90,7 +92,22 @@ class BenchRunTest {
   }
 
   @Test
+  void shouldNameTheCasesWhenNoneMatches() {
+    assertThatThrownBy(
+            () ->
+                BenchRun.run(
+                    List.of("lan"),
+                    "50 Mbit/s",
+                    Optional.empty(),
+                    Optional.empty(),
+                    folder,
+                    System.out))
+        .hasMessageContaining("--case \"50 Mbit/s\"")
+        .hasMessageContaining("100 Mbit/s, IID");
+  }
+
+  @Test
   void shouldListEachBenchmarkOnALine() {
-    assertThat(BenchRun.list().lines()).hasSize(names().size());
+    assertThat(BenchRun.list().lines()).hasSize(BenchCatalogue.all().size());
   }
 }

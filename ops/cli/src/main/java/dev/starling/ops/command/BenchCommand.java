@@ -7,6 +7,7 @@ import dev.starling.ops.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,22 +38,27 @@ public final class BenchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "Benchmarks to run, or 'list'. Default: all")
+      description = "Benchmarks to run, or 'list'. Default: all but lan")
   private List<String> names;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Measurements per variant, excluding warm-up. Default: ${DEFAULT-VALUE}",
-      defaultValue = "5")
-  private int rounds;
+      description = "Measurements per variant, excluding warm-up. Default: 5; for lan, 3 seeds")
+  private Integer rounds;
 
   @Option(
       names = "--seconds",
       paramLabel = "S",
-      description = "Duration of one measurement in seconds. Default: ${DEFAULT-VALUE}",
-      defaultValue = "1")
-  private double seconds;
+      description =
+          "Duration of one measurement in seconds. Default: 1; for lan, a time limit of 120")
+  private Double seconds;
+
+  @Option(
+      names = "--case",
+      paramLabel = "TEXT",
+      description = "Measures only the cases whose name contains TEXT, such as '100 Mbit/s'.")
+  private String cases = "";
 
   @Option(
       names = "--out",
@@ -72,7 +78,13 @@ public final class BenchCommand implements Callable<Integer> {
       console.result().print(BenchRun.list());
       return ExitCode.OK.number();
     }
-    BenchRun.run(names == null ? List.of() : names, rounds, seconds, out, console.result());
+    BenchRun.run(
+        names == null ? List.of() : names,
+        cases,
+        Optional.ofNullable(rounds),
+        Optional.ofNullable(seconds),
+        out,
+        console.result());
     console.people().println("results     " + out);
     return ExitCode.OK.number();
   }

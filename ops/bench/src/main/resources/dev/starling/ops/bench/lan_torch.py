@@ -1,0 +1,130 @@
+"""One rank of PyTorch's side of `starling bench lan`.
+
+Prints "ready", reads a time limit in seconds, and trains until standard input closes. Rank 0 prints
+the seconds until the target accuracy, or the limit if it is not reached by then.
+"""
+import argparse
+import os
+import sys
+import threading
+import time
+from pathlib import Path
+from typing import Optional
+
+import numpy as np
+import torch
+import torch.distributed as dist
+import torch.nn as nn
+import torch.nn.functional as F
+from torch.distributed.algorithms.ddp_comm_hooks import default_hooks, post_localSGD_hook, powerSGD_hook
+from torch.distributed.algorithms.model_averaging.averagers import PeriodicModelAverager
+from torch.nn.parallel import DistributedDataParallel
+
+CLASSES = 10
+# Steps of plain DDP before PowerSGD or local SGD starts; the least that PowerSGD accepts.
+WARM_UP_STEPS = 2
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--method", choices=["ddp", "fp16", "powersgd", "post-local"], required=True)
+    parser.add_argument("--setting", type=int, required=True, help="rank of PowerSGD, or period of local SGD")
+    parser.add_argument("--data", type=Path, required=True, help="folder that LanData has written")
+    parser.add_argument("--master", required=True, help="HOST:PORT of rank 0")
+    for name in ("rank", "ranks", "hidden", "batch", "seed"):
+        parser.add_argument("--" + name, type=int, required=True)
+    for name in ("lr", "accuracy", "evaluation-seconds"):
+        parser.add_argument("--" + name, type=float, required=True)
+    return parser.parse_args()
+
+
+def read_samples(file: Path) -> tuple[torch.Tensor, torch.Tensor]:
+    """Returns features and labels. The file has little-endian floats: the row width, then the rows, label last."""
+    values = torch.from_numpy(np.fromfile(file, dtype="<f4"))
+    rows = values[1:].view(-1, int(values[0]))
+    return rows[:, :-1], rows[:, -1].long()
+
+
+def build_model(features: int, hidden: int) -> nn.Module:
+    """Returns an MLP with Starling's initialization: He for the hidden layer, Glorot for the output."""
+    first, last = nn.Linear(features, hidden), nn.Linear(hidden, CLASSES)
+    nn.init.kaiming_uniform_(first.weight, nonlinearity="relu")
+    nn.init.xavier_uniform_(last.weight)
+    for layer in (first, last):
+        nn.init.zeros_(layer.bias)
+    return nn.Sequential(first, nn.ReLU(), last)
+
+
+def register_hook(model: DistributedDataParallel, method: str, setting: int) -> Optional[PeriodicModelAverager]:
+    """Installs the method's communication hook, and returns its model averager if it has one."""
+    # The type stub of PyTorch 1.13 lacks this method.
+    register = getattr(model, "register_comm_hook")
+    if method == "fp16":
+        register(None, default_hooks.fp16_compress_hook)
+    elif method == "powersgd":
+        compression = powerSGD_hook.PowerSGDState(None, setting, start_powerSGD_iter=WARM_UP_STEPS)
+        register(compression, powerSGD_hook.powerSGD_hook)
+    elif method == "post-local":
+        local = post_localSGD_hook.PostLocalSGDState(None, None, WARM_UP_STEPS, post_local_gradient_allreduce=False)
+        register(local, post_localSGD_hook.post_localSGD_hook)
+        return PeriodicModelAverager(period=setting, warmup_steps=WARM_UP_STEPS)
+    return None
+
+
+def train(options: argparse.Namespace, limit_seconds: float) -> float:
+    """Returns the seconds to the target accuracy on rank 0; does not return on other ranks."""
+    x, y = read_samples(options.data / f"train-{options.rank}.f32")
+    validation_x, validation_y = read_samples(options.data / "validation.f32")
+    torch.manual_seed(options.seed * options.ranks + options.rank)
+    module = build_model(x.shape[1], options.hidden)
+    model = DistributedDataParallel(module)
+    averager = register_hook(model, options.method, options.setting)
+    # Every sample has the same weight in the objective, as in Starling, although partitions differ in size.
+    total = torch.tensor(float(len(y)))
+    dist.all_reduce(total)
+    weight = len(y) * options.ranks / total.item()
+    optimizer = torch.optim.SGD(model.parameters(), options.lr)
+
+    dist.barrier()
+    start = time.perf_counter()
+    evaluated_seconds = 0.0
+    step = 0
+    while True:
+        for rows in torch.randperm(len(y)).split(options.batch):
+            optimizer.zero_grad()
+            (weight * F.cross_entropy(model(x[rows]), y[rows])).backward()
+            optimizer.step()
+            if averager is not None:
+                averager.average_parameters(model.parameters())
+            # Only a model that all ranks share is evaluated.
+            is_shared = averager is None or (step - WARM_UP_STEPS) % options.setting == 0
+            step += 1
+            seconds = time.perf_counter() - start
+            if options.rank == 0 and is_shared and seconds - evaluated_seconds >= options.evaluation_seconds:
+                evaluated_seconds = seconds
+                with torch.no_grad():
+                    correct = int((module(validation_x).argmax(1) == validation_y).sum())
+                if correct / len(validation_y) >= options.accuracy or seconds >= limit_seconds:
+                    return min(seconds, limit_seconds)
+
+
+def exit_with_input() -> None:
+    sys.stdin.read()
+    os._exit(0)
+
+
+def main() -> None:
+    print("ready torch", torch.__version__, flush=True)
+    limit = sys.stdin.readline()
+    if not limit:
+        return
+    options = parse_arguments()
+    threading.Thread(target=exit_with_input, daemon=True).start()
+    torch.set_num_threads(1)
+    os.environ["GLOO_SOCKET_IFNAME"] = "eth0"
+    dist.init_process_group("gloo", f"tcp://{options.master}", rank=options.rank, world_size=options.ranks)
+    print(train(options, float(limit)), flush=True)
+
+
+if __name__ == "__main__":
+    main()
