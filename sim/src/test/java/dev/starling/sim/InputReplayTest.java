@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.recording.InputRecorder;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.Latency;
@@ -37,6 +38,21 @@ class InputReplayTest {
     assertThat(result.isEqual()).isTrue();
     assertThat(result.inputs()).isGreaterThan(1000);
     assertThat(result.effects()).isGreaterThan(500);
+  }
+
+  @Test
+  void shouldRepeatALearnerThatFollowsItsMachinesController() {
+    MachineOptions machines =
+        MachineOptions.NONE.with().count(2).control(ControlSettings.AUTO).build();
+    byte[] recording = record(RUN, VirtualOptions.DEFAULT.withMachines(machines), 20);
+
+    assertThat(recording)
+        .isNotEqualTo(
+            record(
+                RUN,
+                VirtualOptions.DEFAULT.withMachines(machines.withControl(ControlSettings.OFF)),
+                20));
+    assertThat(replay(RUN, recording).isEqual()).isTrue();
   }
 
   @Test
@@ -83,6 +99,10 @@ class InputReplayTest {
   }
 
   private static byte[] record(RunDescription run, NetworkOptions network, int seconds) {
+    return record(run, VirtualOptions.DEFAULT.withNetwork(network), seconds);
+  }
+
+  private static byte[] record(RunDescription run, VirtualOptions options, int seconds) {
     RunAssembly assembly = RunAssembly.open(run);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workspace workspace = assembly.newWorkspace();
@@ -93,7 +113,7 @@ class InputReplayTest {
                 true,
                 0,
                 (id, incarnation) -> assembly.newLearner(id, incarnation, workspace),
-                VirtualOptions.DEFAULT.withNetwork(network))) {
+                options)) {
       InputRecorder recorder =
           new InputRecorder(Channels.newChannel(bytes), cluster.learner(RECORDED), 0);
       cluster.record(RECORDED, recorder);

@@ -27,6 +27,14 @@ final class BandwidthEstimator {
   /** The budget stops growing at this multiple of its use, because nothing tests it there. */
   private static final double MAX_HEADROOM = 4;
 
+  /** Bytes of a push that the transport takes at once on an idle link. */
+  private static final double WINDOW_BYTES = 128 * 1024;
+
+  /** The two thresholds for pushes far larger than the window, which block even on an idle link. */
+  private static final double SUSPECT_IF_LARGE = 0.7;
+
+  private static final double CERTAIN_IF_LARGE = 0.9;
+
   private double budget = Double.POSITIVE_INFINITY;
   private boolean wasSuspect;
   private int calmPeriods;
@@ -41,10 +49,13 @@ final class BandwidthEstimator {
    *
    * @param sent bytes per second handed to the link
    * @param blockedShare share of the period in which a push was waiting for the link
+   * @param pushBytes the size of the period's pushes
    */
-  void onPeriod(double sent, double blockedShare) {
-    boolean isSuspect = blockedShare > SUSPECT;
-    if (sent > 0 && (blockedShare > CERTAIN || (isSuspect && wasSuspect))) {
+  void onPeriod(double sent, double blockedShare, double pushBytes) {
+    double beyondWindow = Math.max(0, 1 - WINDOW_BYTES / pushBytes);
+    boolean isSuspect = blockedShare > SUSPECT + beyondWindow * (SUSPECT_IF_LARGE - SUSPECT);
+    boolean isCertain = blockedShare > CERTAIN + beyondWindow * (CERTAIN_IF_LARGE - CERTAIN);
+    if (sent > 0 && (isCertain || (isSuspect && wasSuspect))) {
       // A peer that stalls says little about the link, so one period at most halves the budget.
       double floor = Double.isInfinite(budget) ? 0 : budget / 2;
       budget = Math.min(budget, Math.max(floor, BACK_OFF * sent));

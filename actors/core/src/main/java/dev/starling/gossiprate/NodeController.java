@@ -155,7 +155,10 @@ public final class NodeController {
   }
 
   private void observe(NodeMeasurements measured, double seconds) {
-    link.onPeriod(measured.linkBytes / seconds, (double) measured.blockedNs / measured.threadNs);
+    link.onPeriod(
+        measured.linkBytes / seconds,
+        (double) measured.blockedNs / measured.threadNs,
+        pushBytes.applyAsDouble(bits));
     int length = choice.plan().updateLength();
     double perLearner = (double) measured.updates / layout.hosted();
     double busySeconds = (measured.stepNs + measured.gossipNs) / NS_PER_SECOND / layout.threads();

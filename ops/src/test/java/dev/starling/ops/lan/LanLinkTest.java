@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three machines whose links carry half of the gossip that the law asks for. */
+/** Three machines whose links carry less than the gossip that the law asks for. */
 @Tag("system")
 class LanLinkTest {
   private static final int NODES = 3;
@@ -56,6 +56,30 @@ class LanLinkTest {
       assertThat(summary.gossip().clamp().predictedStaleness())
           .as(told)
           .isCloseTo(summary.staleness().mean(), Percentage.withPercentage(15));
+      cluster.stop();
+    }
+  }
+
+  @Test
+  void shouldHoldTheStalenessTargetOnSlowLinksWithNoOptions() {
+    try (Lan lan = Lan.of(NODES + 1, "a default run over links of 20 Mbit/s");
+        LanCluster cluster = new LanCluster(lan, NODES + 1, folder)) {
+      cluster.startUpTo(NODES);
+      cluster.awaitAllKnown();
+      for (int machine = 1; machine <= NODES; machine++) {
+        lan.limitEgress(machine, 2_500_000, 50);
+      }
+
+      LanRun run = cluster.train(1, "--seed", "1");
+      RunSummary summary = run.awaitEnd(240);
+
+      String told = cluster + "\n" + SummaryJson.write(summary);
+      assertThat(summary.staleness().mean()).as(told).isLessThanOrEqualTo(1.3);
+      // Without the controller, release 9320460 had 11.6 steps on these links.
+      assertThat(summary.staleness().steps()).as(told).isLessThan(11.6);
+      assertThat(summary.gossip().control().bits()).as(told).isLessThan(32);
+      assertThat(summary.gossip().control().fanOut()).as(told).isGreaterThan(2);
+      assertThat(run.printed()).as(told).containsPattern("bits per parameter, .* steps per update");
       cluster.stop();
     }
   }

@@ -1,0 +1,87 @@
+package dev.starling.algorithm.compress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+import dev.starling.random.RandomStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SliceQuantizerTest {
+  private static final int LENGTH = 400;
+
+  private final SliceQuantizer quantizer = new SliceQuantizer();
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 16, 32})
+  void shouldDecodeToWithinOneGridStepAndBetweenBothModels(int bits) {
+    for (int seed = 0; seed < 50; seed++) {
+      RandomStream random = RandomStream.named(seed, "slices", bits);
+      int offset = random.nextInt(LENGTH);
+      int count = 1 + random.nextInt(LENGTH - offset);
+      // With every other seed the two models are equal.
+      float distance = seed % 2 * 0.05f;
+      try (ParameterVector sent = ParameterVector.allocate(LENGTH);
+          ParameterVector own = ParameterVector.allocate(LENGTH)) {
+        for (int i = 0; i < LENGTH; i++) {
+          sent.set(i, (float) (2 * random.nextDouble() - 1));
+          own.set(i, sent.get(i) + distance * (float) (2 * random.nextDouble() - 1));
+        }
+
+        float[] decoded = roundTrip(sent, own, offset, count, bits);
+
+        float step = bits == 32 ? 0 : 1f / ((1 << (bits - 1)) - 1);
+        float rounding = 3e-7f;
+        for (int i = 0; i < count; i++) {
+          float theirs = sent.get(offset + i);
+          float ours = own.get(offset + i);
+          assertThat(decoded[i])
+              .as("seed %d, value %d", seed, i)
+              .isBetween(theirs - step - rounding, theirs + step + rounding)
+              .isBetween(Math.min(theirs, ours) - rounding, Math.max(theirs, ours) + rounding);
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldDecodeZerosToZeros() {
+    try (ParameterVector zeros = ParameterVector.allocate(LENGTH)) {
+      assertThat(roundTrip(zeros, null, 0, LENGTH, 8)).containsOnly(0f);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 16, 32})
+  void shouldFillAFrameAsFarAsItGoes(int bits) {
+    for (int words = 3; words < 400; words++) {
+      int count = SliceQuantizer.capacity(words, bits);
+
+      assertThat(SliceQuantizer.words(count, bits)).isLessThanOrEqualTo(words);
+      assertThat(SliceQuantizer.words(count + 1, bits)).isGreaterThan(words);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, -1, 8, 4 << 8 | 7, 5 << 8 | 8, 400 << 8 | 32})
+  void shouldRecognizeAHeaderThatDoesNotFitItsPayload(int header) {
+    try (ParameterVector words = ParameterVector.allocate(3)) {
+      words.copyBitsFrom(new int[] {header, 0, 0});
+
+      assertThat(SliceQuantizer.count(new ParameterView().wrap(words, 0, 3))).isEqualTo(-1);
+    }
+  }
+
+  private float[] roundTrip(
+      ParameterVector sent, ParameterVector own, int offset, int count, int bits) {
+    try (ParameterVector words = ParameterVector.allocate(SliceQuantizer.words(count, bits));
+        ParameterVector decoded = ParameterVector.allocate(count)) {
+      ParameterView encoded = new ParameterView().wrap(words, 0, words.length());
+      quantizer.encode(sent, offset, count, bits, encoded);
+      quantizer.decode(encoded, own, offset, decoded);
+      return decoded.toArray();
+    }
+  }
+}

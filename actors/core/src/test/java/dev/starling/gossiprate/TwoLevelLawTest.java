@@ -1,0 +1,68 @@
+package dev.starling.gossiprate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.random.RandomStream;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TwoLevelLawTest {
+  @Test
+  void shouldEqualTheFlatLawOnOneMachineAndWithOneLearnerPerMachine() {
+    double flat = StalenessLaw.mean(1, 16, 3);
+
+    assertThat(TwoLevelLaw.mean(1, 16, 3, 0)).isCloseTo(flat, within(1e-12));
+    assertThat(TwoLevelLaw.mean(16, 1, 0, 3)).isCloseTo(flat, within(1e-12));
+  }
+
+  @Test
+  void shouldFindTheMachineRateThatMeetsATarget() {
+    double rate = TwoLevelLaw.requiredMachineRate(1000, 16, 6.6, 1);
+
+    assertThat(TwoLevelLaw.mean(1000, 16, 6.6, rate)).isCloseTo(1, within(1e-6));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 8, 5, 1.2", "3, 5, 4, 2", "8, 4, 4, 4", "16, 8, 5, 6"})
+  void shouldLieWithinTenPercentAboveAnIndependentSimulation(
+      int machines, int size, double localRate, double machineRate) {
+    double measured = meanAge(machines, size, localRate, machineRate);
+
+    assertThat(TwoLevelLaw.mean(machines, size, localRate, machineRate) / measured)
+        .isBetween(0.98, 1.1);
+  }
+
+  /** Follows the age of learner 0's information at all others, over Poisson pushes. */
+  private static double meanAge(int machines, int size, double localRate, double machineRate) {
+    RandomStream random = RandomStream.named(1, "two-level", machines);
+    int learners = machines * size;
+    double rate = learners * localRate + machines * machineRate;
+    double[] heardAt = new double[learners];
+    double now = 0;
+    double sum = 0;
+    int samples = 0;
+    for (int push = 0; now < 4000; push++) {
+      now += random.nextExponential() / rate;
+      heardAt[0] = now;
+      if (push % learners == 0) {
+        sum += now - Arrays.stream(heardAt, 1, learners).average().orElseThrow();
+        samples++;
+      }
+      int source = random.nextInt(learners);
+      int first = source / size * size;
+      int from = first + (source - first + 1 + random.nextInt(size - 1)) % size;
+      int count = 1;
+      if (random.nextDouble() * rate < machines * machineRate) {
+        from = (source / size + 1 + random.nextInt(machines - 1)) % machines * size;
+        count = size;
+      }
+      for (int target = from; target < from + count; target++) {
+        heardAt[target] = Math.max(heardAt[target], heardAt[source]);
+      }
+    }
+    return sum / samples;
+  }
+}

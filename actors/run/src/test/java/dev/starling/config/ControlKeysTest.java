@@ -1,0 +1,81 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.gossiprate.ControlSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ControlKeysTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, true, true, true, true",
+    "algorithm.name=gossip, true, true, true, true",
+    "algorithm.name=anchored-gossip, true, true, true, true",
+    "algorithm.compression=adaptive run.learners=100, true, true, true, true",
+    "algorithm.compression=none, true, false, true, true",
+    "steps.tau=1, true, true, false, true",
+    "clock.kind=paced gossip.control=on, true, true, false, false",
+    "clock.kind=paced, false, false, false, false",
+    "gossip.control=off, false, false, false, false",
+    "gossip.capacity=fixed, false, false, false, false",
+    "algorithm.compression=half, false, false, false, false",
+    "run.topology=ring, false, false, false, false",
+    "algorithm.name=exchange, false, false, false, false",
+    "algorithm.name=dsgd, false, false, false, false"
+  })
+  void shouldLeaveToTheControllerOnlyWhatIsNotSet(
+      String overrides, boolean isOn, boolean bits, boolean length, boolean pace) {
+    assertThat(load(overrides).describe().gossip().control())
+        .isEqualTo(new ControlSettings(isOn, bits, length, pace));
+  }
+
+  @Test
+  void shouldStoreAutoAndReadItBack() throws IOException {
+    String stored = load("run.seed=1").render();
+
+    assertThat(stored).contains("tau = auto", "compression = \"auto\"", "control = \"auto\"");
+    assertThat(reload(stored).describe().gossip().control()).isEqualTo(ControlSettings.AUTO);
+  }
+
+  @Test
+  void shouldKeepThePerLearnerCompressionOfARunThatAnEarlierReleaseStored() throws IOException {
+    String legacyKeys =
+        AlgorithmSpec.LEGACY_KEYS.stream()
+            .map(key -> "algorithm." + key + " = auto\n")
+            .collect(Collectors.joining());
+
+    RunConfig stored = reload(legacyKeys + "algorithm { name = gossip, compression = adaptive }");
+
+    assertThat(stored.describe().gossip().isCompressedPush()).isTrue();
+    assertThat(reload(stored.render()).describe().gossip()).isEqualTo(stored.describe().gossip());
+  }
+
+  @Test
+  void shouldRefuseAControllerThatTheRunCannotHave() {
+    assertThatThrownBy(() -> load("gossip.control=on run.topology=ring"))
+        .isInstanceOf(RunConfigException.class)
+        .hasMessageContainingAll("gossip.control", "run.topology = complete");
+  }
+
+  private static RunConfig load(String overrides) {
+    return RunConfig.load(Optional.empty(), List.of(overrides.split(" ")));
+  }
+
+  private RunConfig reload(String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("config.conf"), text);
+    return RunConfig.load(Optional.of(file), List.of());
+  }
+}

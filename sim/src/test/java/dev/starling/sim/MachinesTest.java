@@ -1,0 +1,182 @@
+package dev.starling.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.LaneCounter;
+import dev.starling.random.RandomStream;
+import dev.starling.summary.ControlSummary;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulated machines, and their controllers in the closed loop. */
+class MachinesTest {
+  /** A tiny model, whose pushes cost as much as those of the default one. */
+  private static final String TINY =
+      "run.model=linear data.source=synthetic:linear data.split=iid steps.size=0.01 steps.batch=1"
+          + " algorithm.name=gossip machines.parameters=13000 measuring.grid=50ms ";
+
+  private static final String THREE = TINY + "run.learners=15 machines.count=3 ";
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 24);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldHoldTheTargetAndTheAmountOfWorkInARandomCluster(int seed) {
+    RandomStream random = RandomStream.named(seed, "cluster", 0);
+    int machines = 2 + random.nextInt(5);
+    int learners = machines + random.nextInt(7 * machines);
+    String cluster =
+        ("run.seed=%d run.learners=%d machines.count=%d machines.cores=%d machines.bandwidth=[%d]"
+                + " machines.latency=%dms machines.parameters=%d network.loss=0.%02d"
+                + " algorithm.name=%s")
+            .formatted(
+                seed,
+                learners,
+                machines,
+                1 + random.nextInt(3),
+                500_000 << random.nextInt(9),
+                random.nextInt(3) * random.nextInt(20),
+                1000 << random.nextInt(9),
+                random.nextInt(2) * random.nextInt(20),
+                seed % 2 == 0 ? "gossip" : "anchored-gossip");
+
+    VirtualOutcome outcome =
+        Configured.run(TINY + "run.updates=3000 virtual.step-time=2ms " + cluster);
+
+    assertThat(outcome.measured().staleness().mean()).as(cluster).isBetween(0.6, 1.3);
+    assertThat(outcome.counters().get(LearnerCounter.STEPS))
+        .as(cluster)
+        .isEqualTo(3000L * learners);
+  }
+
+  @Test
+  void shouldFirstQuantizeThenLengthenTheUpdatesAndLastSlowDown() {
+    ControlSummary ample = control(0);
+    ControlSummary tight = control(6e6);
+    ControlSummary weak = control(1.5e6);
+    ControlSummary poor = control(1e5);
+
+    assertThat(ample.bits()).isGreaterThan(28);
+    assertThat(ample.bottleneck()).isEqualTo("none");
+    assertThat(tight.bits()).isLessThan(20);
+    assertThat(tight.stepsPerUpdate()).isLessThan(1.2);
+    assertThat(weak.bits()).isLessThan(9);
+    assertThat(weak.stepsPerUpdate()).isBetween(1.5, 4.0);
+    assertThat(weak.slowedShare()).isLessThan(0.2);
+    assertThat(poor.stepsPerUpdate()).isGreaterThan(3.8);
+    assertThat(poor.slowedShare()).isGreaterThan(0.9);
+  }
+
+  @Test
+  void shouldRegainItsSpeedWhenTheLinkRecovers() {
+    String run = THREE + "run.updates=0 machines.bandwidth-period=10s ";
+    String dip = run + "machines.bandwidth=[12.5e6,2.5e5,12.5e6] run.seconds=";
+    VirtualOutcome whole = Configured.run(dip + 40);
+
+    long inLastTenSeconds = steps(whole) - steps(Configured.run(dip + 30));
+
+    assertThat(whole.measured().staleness().mean()).isLessThan(1.3);
+    assertThat((double) inLastTenSeconds).isGreaterThan(0.9 * steps(Configured.run(dip + 10)));
+  }
+
+  @Test
+  void shouldReportTheStalenessInStepsBesideTheLongerUpdates() {
+    VirtualOutcome outcome = Configured.run(THREE + "machines.bandwidth=[2e5]");
+
+    assertThat(
+            outcome.measured().staleness().meanVersions() / outcome.measured().staleness().mean())
+        .isCloseTo(outcome.measured().totals().updateLength(), within(0.3));
+    assertThat(outcome.measured().totals().updateLength()).isGreaterThan(3);
+  }
+
+  @Test
+  void shouldLeaveExplicitSettingsAloneAndOnlySlowDown() {
+    VirtualOutcome outcome =
+        Configured.run(THREE + "machines.bandwidth=[1e6] steps.tau=2 algorithm.compression=none");
+
+    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 2);
+    assertThat(control.bits()).isEqualTo(32);
+    assertThat(control.stepsPerUpdate()).isEqualTo(2);
+    assertThat(control.slowedShare()).isGreaterThan(0.9);
+    assertThat(outcome.measured().staleness().mean()).isLessThan(1.3);
+  }
+
+  @Test
+  void shouldCompressAmongMoreThan64Peers() {
+    VirtualOutcome outcome =
+        Configured.run(
+            TINY
+                + "run.learners=80 machines.count=80 machines.bandwidth=[1e6] run.updates=500"
+                + " algorithm.compression=adaptive");
+
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1).bits()).isLessThan(9);
+    assertThat(outcome.measured().staleness().mean()).isLessThan(1.3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gossip.control=off",
+        "algorithm.name=dsgd run.topology=ring",
+        "algorithm.name=exchange"
+      })
+  void shouldShareTheLinkWithoutAController(String settings) {
+    VirtualOutcome outcome =
+        Configured.run(THREE + "machines.bandwidth=[1e6] run.updates=0 run.seconds=20 " + settings);
+
+    double perMachine = outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 3.0 / 20;
+    assertThat(perMachine).isBetween(0.6e6, 1.05e6);
+    assertThat(ControlSummary.of(outcome.measured().totals(), 1)).isNull();
+  }
+
+  @Test
+  void shouldShareTheCores() {
+    String run = TINY + "run.learners=8 machines.count=1 machines.mix-time=0s run.updates=500 ";
+
+    // 8 learners make 500 steps of 1 ms each.
+    assertThat(Configured.run(run).seconds()).isCloseTo(4, within(0.2));
+    assertThat(Configured.run(run + "machines.cores=2").seconds()).isCloseTo(2, within(0.2));
+  }
+
+  @Test
+  void shouldGoOnWhileLearnersComeAndGo() {
+    VirtualOutcome outcome =
+        Configured.run(
+            THREE
+                + "machines.bandwidth=[1e6] run.updates=0 run.seconds=30 churn.mean-up=10s"
+                + " churn.mean-down=2s");
+
+    assertThat(outcome.measured().staleness().mean()).isLessThan(1.5);
+  }
+
+  @Test
+  void shouldRefuseMachinesThatCannotExist() {
+    assertThatThrownBy(() -> Configured.run(THREE + "machines.count=16"))
+        .hasMessageContaining("machines.count must be at most the number of learners, 15");
+    assertThatThrownBy(() -> Configured.run(THREE + "machines.regions=4"))
+        .hasMessageContaining("machines.regions must be at most machines.count, 3");
+    assertThatThrownBy(() -> Configured.run(THREE + "network.bandwidth=1e6"))
+        .hasMessageContaining("use machines.bandwidth");
+  }
+
+  private static ControlSummary control(double bandwidth) {
+    String link = "machines.bandwidth=[" + bandwidth + "]";
+    return ControlSummary.of(
+        Configured.run(THREE + "virtual.step-time=2ms run.updates=3000 " + link)
+            .measured()
+            .totals(),
+        1);
+  }
+
+  private static long steps(VirtualOutcome outcome) {
+    return outcome.counters().get(LearnerCounter.STEPS);
+  }
+}
