@@ -178,6 +178,10 @@ final class Machines implements AutoCloseable {
                 .orElse(1));
   }
 
+  Placement placement() {
+    return placement;
+  }
+
   CounterTotals counters() {
     return counters;
   }

@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.gossiprate.Placement;
 import dev.starling.keys.Keys;
 import dev.starling.learning.DeadlineQueue;
 import dev.starling.learning.Learner;
@@ -20,6 +21,7 @@ import dev.starling.summary.ChurnSummary;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -367,6 +369,11 @@ public final class VirtualCluster implements AutoCloseable {
     wakes.clear(slot(id, Wake.STEP));
     wakes.clear(slot(id, Wake.GOSSIP));
     network.abandonSending(id);
+  }
+
+  /** Returns where the learners live; empty if the simulation has no machines. */
+  public Optional<Placement> placement() {
+    return Optional.ofNullable(machines).map(Machines::placement);
   }
 
   /** Returns the machines; null if the simulation has none. */

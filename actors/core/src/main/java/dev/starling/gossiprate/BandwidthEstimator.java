@@ -56,8 +56,9 @@ final class BandwidthEstimator {
     boolean isSuspect = blockedShare > SUSPECT + beyondWindow * (SUSPECT_IF_LARGE - SUSPECT);
     boolean isCertain = blockedShare > CERTAIN + beyondWindow * (CERTAIN_IF_LARGE - CERTAIN);
     if (sent > 0 && (isCertain || (isSuspect && wasSuspect))) {
-      // A peer that stalls says little about the link, so one period at most halves the budget.
-      double floor = Double.isInfinite(budget) ? 0 : budget / 2;
+      // A peer that stalls says little about the link, so the first period at most halves the
+      // budget.
+      double floor = Double.isInfinite(budget) || wasSuspect ? 0 : budget / 2;
       budget = Math.min(budget, Math.max(floor, BACK_OFF * sent));
       calmPeriods = 0;
     } else if (!isSuspect && budget < MAX_HEADROOM * sent) {

@@ -15,8 +15,8 @@ import java.util.function.IntToDoubleFunction;
  * <p><b>Limits.</b> Three resources limit the updates per second. The link allows its budget
  * ({@link BandwidthEstimator}) over the bytes per update. Latency allows the rate at which δ takes
  * half of the target. The CPU allows gossip twice the time of training. When the learners could go
- * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates up to
- * {@value #MAX_UPDATE_LENGTH}, and last slows the learners down.
+ * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates, and last
+ * slows the learners down.
  *
  * <p><b>Agreement.</b> A machine that pushed less often than the others would lose weight in the
  * objective. Nodes therefore exchange a {@link NodeDemand}, and all use the largest k, the lowest
@@ -25,8 +25,17 @@ import java.util.function.IntToDoubleFunction;
  * <p>Used by one thread at a time.
  */
 public final class NodeController {
-  /** Beyond about ten steps of staleness, learners with non-IID data hardly mix. */
-  public static final int MAX_UPDATE_LENGTH = 8;
+  /**
+   * Bounds the update length times the number of learners: the steps that a model lacks, over all
+   * learners. Among 16 learners with non-IID data, a length of 8 costs clearly more accuracy than
+   * 4.
+   */
+  private static final int MAX_UNSEEN_STEPS = 64;
+
+  /** The update length that is allowed however many learners there are. */
+  private static final int SAFE_LENGTH = 4;
+
+  private static final int MAX_LENGTH = 16;
 
   private static final double NS_PER_SECOND = 1e9;
   private static final long MIN_PERIOD_NS = 200_000_000;
@@ -34,6 +43,9 @@ public final class NodeController {
 
   /** Demands that a period waits for, so that rare pushes do not make the decisions noisy. */
   private static final int MIN_DEMANDS = 8;
+
+  /** Share of a period with a blocked push that ends the period without them. */
+  private static final double JAMMED = 0.9;
 
   /** Weight of the latest period in the moving averages. */
   private static final double SMOOTHING = 0.3;
@@ -72,6 +84,9 @@ public final class NodeController {
 
   private static final int MIN_BITS = 8;
 
+  /** Pushes of up to about three packets are never quantized, which would save little. */
+  private static final int SMALL_PUSH_BYTES = 4096;
+
   /** Need below which pushes of twice the size are tried. */
   private static final double AMPLE = 0.4;
 
@@ -79,6 +94,7 @@ public final class NodeController {
   private static final int MAX_PROBE_PERIODS = 320;
 
   private final ControlSettings settings;
+  private final boolean choosesBits;
   private final double target;
   private final IntToDoubleFunction pushBytes;
   private final BandwidthEstimator link = new BandwidthEstimator();
@@ -111,8 +127,9 @@ public final class NodeController {
     this.settings = settings;
     this.target = target;
     this.pushBytes = pushBytes;
+    choosesBits = settings.choosesBits() && pushBytes.applyAsDouble(Float.SIZE) > SMALL_PUSH_BYTES;
     // Until the link is known, the smallest pushes are the safe ones.
-    bits = settings.choosesBits() ? MIN_BITS : Float.SIZE;
+    bits = choosesBits ? MIN_BITS : Float.SIZE;
   }
 
   /** Returns the latest decision. */
@@ -140,7 +157,11 @@ public final class NodeController {
 
   /** Returns whether a period that has lasted {@code elapsedNs} is long enough to decide on. */
   public boolean isDue(NodeMeasurements measured, long elapsedNs) {
-    return elapsedNs >= (measured.demands >= MIN_DEMANDS ? MIN_PERIOD_NS : MAX_PERIOD_NS);
+    // A link that has collapsed delivers few demands, and must not wait for them.
+    boolean isTelling =
+        measured.demands >= MIN_DEMANDS
+            || (measured.updates > 0 && measured.blockedNs > JAMMED * measured.threadNs);
+    return elapsedNs >= (isTelling ? MIN_PERIOD_NS : MAX_PERIOD_NS);
   }
 
   /** Decides on the next period from the last one, and clears {@code measured}. */
@@ -192,7 +213,7 @@ public final class NodeController {
     double speed = settings.choosesPace() && freeRate > 0 ? SUSTAINED_SHARE * freeRate : rate;
     double latencyNeed = speed / latencyRate();
     double cpuNeed = gossipTimeRatio > 0 ? gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME : 0;
-    if (settings.choosesBits()) {
+    if (choosesBits) {
       adaptBits(speed / linkRate(), Math.max(latencyNeed, cpuNeed));
     }
     double linkRate = Math.min(linkRate(), heardLinkRate);
@@ -201,7 +222,7 @@ public final class NodeController {
     int length = 1;
     if (settings.choosesLength()) {
       adaptLength(need);
-      length = Math.min(MAX_UPDATE_LENGTH, Math.max(ownLength, heardLength));
+      length = Math.min(layout.maxLength(), Math.max(ownLength, heardLength));
     }
     double maxRate =
         settings.choosesPace()
@@ -234,10 +255,10 @@ public final class NodeController {
   }
 
   private void adaptLength(double need) {
-    boolean mayGrow = !settings.choosesBits() || choice.bits() == MIN_BITS;
+    boolean mayGrow = !choosesBits || choice.bits() == MIN_BITS;
     if (mayGrow && need > ownLength * (1 + HYSTERESIS)) {
       double wanted = Math.ceil(need / (1 + HYSTERESIS));
-      ownLength = (int) Math.min(MAX_UPDATE_LENGTH, Math.min(2 * ownLength, wanted));
+      ownLength = (int) Math.min(layout.maxLength(), Math.min(2 * ownLength, wanted));
     } else if (ownLength > 1 && need < (ownLength - 1) * (1 - HYSTERESIS / 3)) {
       ownLength--;
     }
@@ -295,6 +316,7 @@ public final class NodeController {
       int machines,
       int hosted,
       int threads,
+      int maxLength,
       int[] neighbours,
       double localPairs,
       double hops,
@@ -307,11 +329,11 @@ public final class NodeController {
       int machines = placement.machines();
       int learners = placement.placed();
       double meanSize = (double) learners / machines;
-      int size = (int) Math.round(meanSize);
-      double localRate = localRate(size, target);
+      TwoLevelLaw law = TwoLevelLaw.of(placement);
+      double localRate = localRate(law.size(), target);
       double machineRate =
           Math.max(
-              TwoLevelLaw.requiredMachineRate(machines, size, localRate, target),
+              law.requiredMachineRate(localRate, target),
               MIN_REMOTE_MIXES / target * meanSize / placement.fanOut());
       // Every pair of learners on different machines gets the same rate in both directions, which
       // keeps the expected mixing matrix doubly stochastic on machines of any size.
@@ -320,12 +342,13 @@ public final class NodeController {
           machines,
           hosted,
           threads,
+          Math.max(SAFE_LENGTH, Math.min(MAX_LENGTH, MAX_UNSEEN_STEPS / learners)),
           neighbours,
           (neighbours.length - 1.0) / (learners - 1),
           StalenessLaw.harmonic(machines - 1),
           localRate(neighbours.length, target),
           perPair * (learners - neighbours.length),
-          TwoLevelLaw.mean(machines, size, localRate, machineRate));
+          law.mean(localRate, machineRate));
     }
 
     private static double localRate(int size, double target) {

@@ -14,8 +14,12 @@ public final class Placement {
   /** The machine and thread of a learner that no node hosts. */
   public static final int NOWHERE = -1;
 
-  /** Limits the weight that the model of a single learner gains on the receiving machine. */
-  private static final int MAX_FAN_OUT = 16;
+  /**
+   * One in this many learners of a thread mixes a push from another machine. If all did, a single
+   * learner's model would replace half of what that machine has learned, and the noise costs
+   * accuracy.
+   */
+  private static final int LEARNERS_PER_TARGET = 4;
 
   private final int[] machineOf;
   private final int[] nextOnThread;
@@ -44,7 +48,8 @@ public final class Placement {
     }
     machines = (int) Arrays.stream(machineOf).filter(id -> id != NOWHERE).distinct().count();
     placed = sizes.values().stream().mapToInt(Integer::intValue).sum();
-    fanOut = sizes.values().stream().reduce(MAX_FAN_OUT, Math::min);
+    int fewest = sizes.values().stream().min(Integer::compare).orElse(1);
+    fanOut = (fewest + LEARNERS_PER_TARGET - 1) / LEARNERS_PER_TARGET;
   }
 
   /** Returns the number of machines that host learners. */
@@ -67,9 +72,9 @@ public final class Placement {
   }
 
   /**
-   * Returns how many learners mix a push from another machine. The number is that of the thread
-   * with the fewest learners, and the same everywhere: a machine that mixed in more than it is
-   * mixed in elsewhere would lose weight in the objective.
+   * Returns how many learners mix a push from another machine. The number follows the thread with
+   * the fewest learners, and the same everywhere: a machine that mixed in more than it is mixed in
+   * elsewhere would lose weight in the objective.
    */
   public int fanOut() {
     return fanOut;

@@ -25,7 +25,19 @@ class NodeControllerTest {
     GossipPlan small = controller(ControlSettings.AUTO).place(UNEVEN, 2, 2, 1).plan();
 
     assertThat(large.remotePushes() / 5).isCloseTo(small.remotePushes() / 9, within(1e-12));
-    assertThat(UNEVEN.fanOut()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldFanOutToAQuarterOfTheSmallestThread() {
+    assertThat(UNEVEN.fanOut()).isEqualTo(1);
+    assertThat(placement(0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1).fanOut()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldNotQuantizeAModelOfAFewPackets() {
+    NodeController controller = new NodeController(ControlSettings.AUTO, 1, bits -> 100.0 * bits);
+
+    assertThat(controller.place(UNEVEN, 0, 6, 1).bits()).isEqualTo(32);
   }
 
   @Test
@@ -39,7 +51,7 @@ class NodeControllerTest {
 
     GossipPlan plan = controller.decide(measured, PERIOD_NS).plan();
 
-    assertThat(plan.updateLength()).isEqualTo(Math.min(5, NodeController.MAX_UPDATE_LENGTH));
+    assertThat(plan.updateLength()).isEqualTo(5);
     assertThat(plan.maxRate()).isEqualTo(4.0 * plan.updateLength());
   }
 
@@ -74,7 +86,7 @@ class NodeControllerTest {
             .isIn(settings.choosesBits() ? new Object[] {8, 16, 32} : new Object[] {32});
         assertThat(choice.plan().updateLength())
             .as(where)
-            .isBetween(1, settings.choosesLength() ? NodeController.MAX_UPDATE_LENGTH : 1);
+            .isBetween(1, settings.choosesLength() ? 5 : 1);
         assertThat(choice.plan().maxRate())
             .as(where)
             .isGreaterThanOrEqualTo(settings.choosesPace() ? 0.1 : Double.POSITIVE_INFINITY);

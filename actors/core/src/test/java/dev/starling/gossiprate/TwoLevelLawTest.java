@@ -14,29 +14,38 @@ class TwoLevelLawTest {
   void shouldEqualTheFlatLawOnOneMachineAndWithOneLearnerPerMachine() {
     double flat = StalenessLaw.mean(1, 16, 3);
 
-    assertThat(TwoLevelLaw.mean(1, 16, 3, 0)).isCloseTo(flat, within(1e-12));
-    assertThat(TwoLevelLaw.mean(16, 1, 0, 3)).isCloseTo(flat, within(1e-12));
+    assertThat(new TwoLevelLaw(1, 16, 1).mean(3, 0)).isCloseTo(flat, within(1e-12));
+    assertThat(new TwoLevelLaw(16, 1, 1).mean(0, 3)).isCloseTo(flat, within(1e-12));
   }
 
   @Test
   void shouldFindTheMachineRateThatMeetsATarget() {
-    double rate = TwoLevelLaw.requiredMachineRate(1000, 16, 6.6, 1);
+    TwoLevelLaw law = new TwoLevelLaw(1000, 16, 6);
+    double rate = law.requiredMachineRate(6.6, 1);
 
-    assertThat(TwoLevelLaw.mean(1000, 16, 6.6, rate)).isCloseTo(1, within(1e-6));
+    assertThat(law.mean(6.6, rate)).isCloseTo(1, within(1e-6));
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 8, 5, 1.2", "3, 5, 4, 2", "8, 4, 4, 4", "16, 8, 5, 6"})
-  void shouldLieWithinTenPercentAboveAnIndependentSimulation(
-      int machines, int size, double localRate, double machineRate) {
-    double measured = meanAge(machines, size, localRate, machineRate);
+  @CsvSource({
+    "2, 8, 3, 5, 1.2",
+    "3, 5, 1, 4, 3",
+    "3, 5, 2, 4, 2",
+    "3, 5, 5, 4, 2",
+    "8, 4, 4, 4, 4",
+    "16, 8, 3, 8, 6"
+  })
+  void shouldLieWithinTenPercentOfAnIndependentSimulation(
+      int machines, int size, int fanOut, double localRate, double machineRate) {
+    double measured = meanAge(machines, size, fanOut, localRate, machineRate);
 
-    assertThat(TwoLevelLaw.mean(machines, size, localRate, machineRate) / measured)
-        .isBetween(0.98, 1.1);
+    assertThat(new TwoLevelLaw(machines, size, fanOut).mean(localRate, machineRate) / measured)
+        .isBetween(0.9, 1.1);
   }
 
   /** Follows the age of learner 0's information at all others, over Poisson pushes. */
-  private static double meanAge(int machines, int size, double localRate, double machineRate) {
+  private static double meanAge(
+      int machines, int size, int fanOut, double localRate, double machineRate) {
     RandomStream random = RandomStream.named(1, "two-level", machines);
     int learners = machines * size;
     double rate = learners * localRate + machines * machineRate;
@@ -53,13 +62,15 @@ class TwoLevelLawTest {
       }
       int source = random.nextInt(learners);
       int first = source / size * size;
-      int from = first + (source - first + 1 + random.nextInt(size - 1)) % size;
+      int from = source + 1 + random.nextInt(size - 1);
       int count = 1;
       if (random.nextDouble() * rate < machines * machineRate) {
-        from = (source / size + 1 + random.nextInt(machines - 1)) % machines * size;
-        count = size;
+        first = (source / size + 1 + random.nextInt(machines - 1)) % machines * size;
+        from = random.nextInt(size);
+        count = fanOut;
       }
-      for (int target = from; target < from + count; target++) {
+      for (int i = 0; i < count; i++) {
+        int target = first + (from + i) % size;
         heardAt[target] = Math.max(heardAt[target], heardAt[source]);
       }
     }

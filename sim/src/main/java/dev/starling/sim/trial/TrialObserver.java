@@ -1,5 +1,6 @@
 package dev.starling.sim.trial;
 
+import dev.starling.gossiprate.Placement;
 import dev.starling.gossiprate.TwoLevelLaw;
 import dev.starling.learning.LearnerState;
 import dev.starling.learning.message.LearnerCounter;
@@ -28,7 +29,10 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   private final TrialPlan plan;
   private final RunDescription run;
   private final DecayProbe decay;
-  private final int machines;
+
+  /** Null without machines. */
+  private Placement placement;
+
   private final SilenceProbe silence = new SilenceProbe();
   private final QuadraticProbe quadratic;
   private final boolean followsDecay;
@@ -41,8 +45,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
   /**
    * @param decay the probe shared with the earlier repeats
    */
-  TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay, int machines) {
-    this.machines = machines;
+  TrialObserver(RunAssembly assembly, TrialPlan plan, DecayProbe decay) {
     this.plan = plan;
     this.decay = decay;
     decay.begin();
@@ -57,6 +60,11 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     followsSettling =
         plan.figures().contains(LearnerFigure.SETTLING)
             || plan.figures().contains(LearnerFigure.OVERSHOOT);
+  }
+
+  @Override
+  public void onPlaced(VirtualCluster cluster) {
+    placement = cluster.placement().orElse(null);
   }
 
   @Override
@@ -137,7 +145,7 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
       case STEPS_PER_UPDATE -> outcome.measured().totals().updateLength() * run.steps().perUpdate();
       case TWO_LEVEL_RATIO -> twoLevelRatio(outcome);
       case LINK_MEGABYTES ->
-          outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 1e6 / machines;
+          outcome.measured().totals().get(LaneCounter.LINK_BYTES) / 1e6 / placement.machines();
     };
   }
 
@@ -177,10 +185,9 @@ final class TrialObserver implements VirtualRunListener, AutoCloseable {
     double updates = (double) totals.get(LearnerCounter.UPDATES);
     double remote = totals.get(LaneCounter.PUSHES_REMOTE) / updates;
     double local = totals.get(LearnerCounter.PUSHES_SENT) / updates - remote;
-    int size = Math.round((float) run.learners() / machines);
+    TwoLevelLaw law = TwoLevelLaw.of(placement);
     return remote == 0
         ? Double.NaN
-        : outcome.measured().staleness().meanVersions()
-            / TwoLevelLaw.mean(machines, size, local, remote * size);
+        : outcome.measured().staleness().meanVersions() / law.mean(local, remote * law.size());
   }
 }

@@ -144,8 +144,7 @@ public final class VirtualTrials implements TrialHost {
         EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
     RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
-    try (TrialObserver observer =
-        new TrialObserver(assembly, plan, decay, options.machines().count())) {
+    try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
       VirtualOutcome outcome = VirtualRun.run(assembly, options, observer);
       double worst =
           outcome.learners().stream()

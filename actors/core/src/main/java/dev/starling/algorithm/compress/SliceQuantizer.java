@@ -9,10 +9,11 @@ import org.agrona.UnsafeApi;
  * {@value #BLOCK} values is rounded to 8 or 16 bits on a grid that spans its largest magnitude. No
  * copy is kept per peer, so any number of peers can be served, and a lost push needs no repair.
  *
- * <p>The decoder uses the receiver's own model as side information, as in Wyner-Ziv coding: of all
- * values that round to a code, it takes the one nearest to its own. The result thus lies between
- * the two models, and equal models stay unchanged. Decoding to the grid point instead would add
- * noise with every push, and would erase the small steps at the end of a run.
+ * <p>A dither u, which both ends derive from the block's spacing Δ, makes the rounding unbiased:
+ * Q(x) = Δ·round(x/Δ + u). Without it, steps smaller than Δ would be lost, which costs accuracy
+ * late in a run. The receiver then subtracts the error that the same rounding makes on its own
+ * model y, and gets y + Q(x) − Q(y). That is unbiased too, and equal models stay equal instead of
+ * drifting.
  *
  * <pre>
  *   word 0     bits per value in the lowest byte, the number of values above it
@@ -27,6 +28,8 @@ public final class SliceQuantizer {
 
   /** Adding 1.5·2²³ to a small float leaves it, rounded, in the low bits of the sum. */
   private static final float ROUNDER = 12_582_912f;
+
+  private static final float MAX_ROUNDED = 1 << 21;
 
   private static final int MAX_VALUES = (1 << 23) - 1;
 
@@ -97,7 +100,7 @@ public final class SliceQuantizer {
    * the caller must check those.
    *
    * @param encoded must have a {@link #count} of 1 or more
-   * @param model the receiver's model; null to decode to the grid points
+   * @param model the receiver's model; null if there is no usable one
    * @param offset the slice's position in {@code model}
    */
   public void decode(
@@ -116,9 +119,11 @@ public final class SliceQuantizer {
     for (int from = 0; from < count; from += BLOCK) {
       int length = Math.min(BLOCK, count - from);
       float spacing = decodeBlock(length, bits, address);
-      if (model != null) {
+      if (model == null) {
+        subtractDither(length, spacing);
+      } else {
         model.copyTo(offset + from, own, 0, length);
-        moveTowardOwn(length, spacing / 2);
+        subtractOwnError(length, spacing);
       }
       target.copyFrom(from, values, 0, length);
       address += Float.BYTES + BLOCK * bits / Byte.SIZE;
@@ -131,13 +136,15 @@ public final class SliceQuantizer {
     for (int i = 0; i < length; i++) {
       largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
     }
+    // One code is spared for the dither.
     float spacing =
-        Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / ((1 << (bits - 1)) - 1));
+        Math.max(Float.MIN_NORMAL, Float.intBitsToFloat(largest) / ((1 << (bits - 1)) - 2));
     float inverse = 1 / spacing;
+    float dither = dither(spacing);
     UnsafeApi.putFloat(address, spacing);
     long codes = address + Float.BYTES;
     for (int i = 0; i < length; i++) {
-      values[i] = values[i] * inverse + ROUNDER;
+      values[i] = values[i] * inverse + dither + ROUNDER;
     }
     if (bits == Byte.SIZE) {
       for (int i = 0; i < length; i++) {
@@ -150,25 +157,43 @@ public final class SliceQuantizer {
     }
   }
 
-  /** Writes the grid points to {@link #values}, and returns their spacing. */
+  /** Writes the codes to {@link #values}, and returns the grid's spacing. */
   private float decodeBlock(int length, int bits, long address) {
     float spacing = UnsafeApi.getFloat(address);
     long codes = address + Float.BYTES;
     if (bits == Byte.SIZE) {
       for (int i = 0; i < length; i++) {
-        values[i] = UnsafeApi.getByte(codes + i) * spacing;
+        values[i] = UnsafeApi.getByte(codes + i);
       }
     } else {
       for (int i = 0; i < length; i++) {
-        values[i] = UnsafeApi.getShort(codes + 2L * i) * spacing;
+        values[i] = UnsafeApi.getShort(codes + 2L * i);
       }
     }
     return spacing;
   }
 
-  private void moveTowardOwn(int length, float reach) {
+  private void subtractDither(int length, float spacing) {
+    float dither = dither(spacing);
     for (int i = 0; i < length; i++) {
-      values[i] = Math.max(values[i] - reach, Math.min(values[i] + reach, own[i]));
+      values[i] = (values[i] - dither) * spacing;
     }
+  }
+
+  private void subtractOwnError(int length, float spacing) {
+    float dither = dither(spacing);
+    float inverse = 1 / spacing;
+    for (int i = 0; i < length; i++) {
+      float exact = Math.max(-MAX_ROUNDED, Math.min(MAX_ROUNDED, own[i] * inverse));
+      float error = exact + dither + ROUNDER - ROUNDER - exact;
+      values[i] = (values[i] - error) * spacing;
+    }
+  }
+
+  /**
+   * Returns a number in [−½, ½) by Fibonacci hashing of the spacing, which changes with the model.
+   */
+  private static float dither(float spacing) {
+    return (Float.floatToRawIntBits(spacing) * 0x9E3779B9 >> Byte.SIZE) * 0x1p-24f;
   }
 }

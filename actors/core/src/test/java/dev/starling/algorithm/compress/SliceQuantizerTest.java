@@ -1,6 +1,7 @@
 package dev.starling.algorithm.compress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -16,7 +17,7 @@ class SliceQuantizerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {8, 16, 32})
-  void shouldDecodeToWithinOneGridStepAndBetweenBothModels(int bits) {
+  void shouldDecodeToWithinOneGridStepAndLeaveEqualModelsEqual(int bits) {
     for (int seed = 0; seed < 50; seed++) {
       RandomStream random = RandomStream.named(seed, "slices", bits);
       int offset = random.nextInt(LENGTH);
@@ -32,25 +33,47 @@ class SliceQuantizerTest {
 
         float[] decoded = roundTrip(sent, own, offset, count, bits);
 
-        float step = bits == 32 ? 0 : 1f / ((1 << (bits - 1)) - 1);
+        float step = bits == 32 ? 0 : 1f / ((1 << (bits - 1)) - 2);
         float rounding = 3e-7f;
         for (int i = 0; i < count; i++) {
           float theirs = sent.get(offset + i);
-          float ours = own.get(offset + i);
+
           assertThat(decoded[i])
               .as("seed %d, value %d", seed, i)
-              .isBetween(theirs - step - rounding, theirs + step + rounding)
-              .isBetween(Math.min(theirs, ours) - rounding, Math.max(theirs, ours) + rounding);
+              .isCloseTo(theirs, within((distance == 0 ? 0 : step) + rounding));
         }
       }
     }
   }
 
   @Test
-  void shouldDecodeZerosToZeros() {
-    try (ParameterVector zeros = ParameterVector.allocate(LENGTH)) {
-      assertThat(roundTrip(zeros, null, 0, LENGTH, 8)).containsOnly(0f);
+  void shouldDecodeZerosWhateverTheReceiverHolds() {
+    try (ParameterVector zeros = ParameterVector.allocate(LENGTH);
+        ParameterVector own = ParameterVector.allocate(LENGTH)) {
+      own.fill(1000);
+
+      assertThat(roundTrip(zeros, own, 0, LENGTH, 8)).containsOnly(new float[] {0}, within(1e-30f));
+      assertThat(roundTrip(zeros, null, 0, LENGTH, 8))
+          .containsOnly(new float[] {0}, within(1e-30f));
     }
+  }
+
+  @Test
+  void shouldKeepADifferenceFarBelowTheGridStepInTheMean() {
+    RandomStream random = RandomStream.named(1, "largest", 0);
+    int pushes = 20_000;
+    double sum = 0;
+    try (ParameterVector sent = ParameterVector.allocate(2);
+        ParameterVector own = ParameterVector.allocate(2)) {
+      sent.set(1, 0.001f);
+      for (int push = 0; push < pushes; push++) {
+        sent.set(0, (float) (1 + 0.001 * random.nextDouble()));
+        sum += roundTrip(sent, own, 0, 2, 8)[1];
+      }
+    }
+
+    // The grid step is 1/126, so the standard error is 0.00002.
+    assertThat(sum / pushes).isCloseTo(0.001, within(0.0001));
   }
 
   @ParameterizedTest
