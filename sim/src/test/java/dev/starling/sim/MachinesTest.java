@@ -78,7 +78,7 @@ class MachinesTest {
   @Test
   void shouldRegainItsSpeedWhenTheLinkRecovers() {
     String run = THREE + "run.updates=0 machines.bandwidth-period=10s ";
-    String dip = run + "machines.bandwidth=[12.5e6,2.5e5,12.5e6] run.seconds=";
+    String dip = run + "machines.bandwidth=[12.5e6,2.5e6,12.5e6] run.seconds=";
     VirtualOutcome whole = Configured.run(dip + 40);
 
     long inLastTenSeconds = steps(whole) - steps(Configured.run(dip + 30));

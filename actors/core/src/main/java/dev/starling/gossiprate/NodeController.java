@@ -15,8 +15,8 @@ import java.util.function.IntToDoubleFunction;
  * <p><b>Limits.</b> Three resources limit the updates per second. The link allows its budget
  * ({@link BandwidthEstimator}) over the bytes per update. Latency allows the rate at which δ takes
  * half of the target. The CPU allows gossip twice the time of training. When the learners could go
- * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates, and last
- * slows the learners down.
+ * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates up to
+ * {@value #MAX_UPDATE_LENGTH}, and last slows the learners down.
  *
  * <p><b>Agreement.</b> A machine that pushed less often than the others would lose weight in the
  * objective. Nodes therefore exchange a {@link NodeDemand}, and all use the largest k, the lowest
@@ -25,20 +25,15 @@ import java.util.function.IntToDoubleFunction;
  * <p>Used by one thread at a time.
  */
 public final class NodeController {
-  /**
-   * Bounds the update length times the number of learners: the steps that a model lacks, over all
-   * learners. Among 16 learners with non-IID data, a length of 8 costs clearly more accuracy than
-   * 4.
-   */
-  private static final int MAX_UNSEEN_STEPS = 64;
-
-  /** The update length that is allowed however many learners there are. */
-  private static final int SAFE_LENGTH = 4;
-
-  private static final int MAX_LENGTH = 16;
+  /** With non-IID data, longer updates cost more than a point of accuracy. */
+  static final int MAX_UPDATE_LENGTH = 4;
 
   private static final double NS_PER_SECOND = 1e9;
-  private static final long MIN_PERIOD_NS = 200_000_000;
+
+  /** The first period is short, because the learners start with no limit; the next ones double. */
+  private static final long FIRST_PERIOD_NS = 25_000_000;
+
+  private static final long PERIOD_NS = 200_000_000;
   private static final long MAX_PERIOD_NS = 5_000_000_000L;
 
   /** Demands that a period waits for, so that rare pushes do not make the decisions noisy. */
@@ -102,6 +97,7 @@ public final class NodeController {
   private Layout layout;
   private NodeChoice choice = NodeChoice.NONE;
   private int bits;
+  private long periodNs = FIRST_PERIOD_NS;
   private int ownLength = 1;
   private double effort = 1;
   private int amplePeriods;
@@ -161,7 +157,7 @@ public final class NodeController {
     boolean isTelling =
         measured.demands >= MIN_DEMANDS
             || (measured.updates > 0 && measured.blockedNs > JAMMED * measured.threadNs);
-    return elapsedNs >= (isTelling ? MIN_PERIOD_NS : MAX_PERIOD_NS);
+    return elapsedNs >= (isTelling ? periodNs : MAX_PERIOD_NS);
   }
 
   /** Decides on the next period from the last one, and clears {@code measured}. */
@@ -170,6 +166,7 @@ public final class NodeController {
     if (layout != null && measured.updates > 0) {
       observe(measured, elapsedNs / NS_PER_SECOND);
       choice = adapt(measured);
+      periodNs = Math.min(PERIOD_NS, 2 * periodNs);
     }
     measured.clear();
     return choice;
@@ -222,7 +219,7 @@ public final class NodeController {
     int length = 1;
     if (settings.choosesLength()) {
       adaptLength(need);
-      length = Math.min(layout.maxLength(), Math.max(ownLength, heardLength));
+      length = Math.min(MAX_UPDATE_LENGTH, Math.max(ownLength, heardLength));
     }
     double maxRate =
         settings.choosesPace()
@@ -258,7 +255,7 @@ public final class NodeController {
     boolean mayGrow = !choosesBits || choice.bits() == MIN_BITS;
     if (mayGrow && need > ownLength * (1 + HYSTERESIS)) {
       double wanted = Math.ceil(need / (1 + HYSTERESIS));
-      ownLength = (int) Math.min(layout.maxLength(), Math.min(2 * ownLength, wanted));
+      ownLength = (int) Math.min(MAX_UPDATE_LENGTH, Math.min(2 * ownLength, wanted));
     } else if (ownLength > 1 && need < (ownLength - 1) * (1 - HYSTERESIS / 3)) {
       ownLength--;
     }
@@ -316,7 +313,6 @@ public final class NodeController {
       int machines,
       int hosted,
       int threads,
-      int maxLength,
       int[] neighbours,
       double localPairs,
       double hops,
@@ -342,7 +338,6 @@ public final class NodeController {
           machines,
           hosted,
           threads,
-          Math.max(SAFE_LENGTH, Math.min(MAX_LENGTH, MAX_UNSEEN_STEPS / learners)),
           neighbours,
           (neighbours.length - 1.0) / (learners - 1),
           StalenessLaw.harmonic(machines - 1),

@@ -47,11 +47,11 @@ class NodeControllerTest {
     NodeMeasurements measured = new NodeMeasurements();
     measured.addWork(120, PERIOD_NS, 0, PERIOD_NS);
     measured.addDemand(new NodeDemand(1, 500, 0).encode());
-    measured.addDemand(new NodeDemand(5, 4, 0).encode());
+    measured.addDemand(new NodeDemand(3, 4, 0).encode());
 
     GossipPlan plan = controller.decide(measured, PERIOD_NS).plan();
 
-    assertThat(plan.updateLength()).isEqualTo(5);
+    assertThat(plan.updateLength()).isEqualTo(3);
     assertThat(plan.maxRate()).isEqualTo(4.0 * plan.updateLength());
   }
 
@@ -86,7 +86,7 @@ class NodeControllerTest {
             .isIn(settings.choosesBits() ? new Object[] {8, 16, 32} : new Object[] {32});
         assertThat(choice.plan().updateLength())
             .as(where)
-            .isBetween(1, settings.choosesLength() ? 5 : 1);
+            .isBetween(1, settings.choosesLength() ? NodeController.MAX_UPDATE_LENGTH : 1);
         assertThat(choice.plan().maxRate())
             .as(where)
             .isGreaterThanOrEqualTo(settings.choosesPace() ? 0.1 : Double.POSITIVE_INFINITY);

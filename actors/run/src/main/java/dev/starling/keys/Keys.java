@@ -248,7 +248,7 @@ public final class Keys {
                   + " data drift further apart.")
           .auto(
               "1",
-              "1; between machines, gossip.control may count several steps as one update, which does not change the number of steps");
+              "1; between machines, gossip.control may count up to 4 steps as one update, which does not change the number of steps");
 
   public static final Key<Integer> BATCH =
       integer("steps.batch", "32", "[1, inf)")
