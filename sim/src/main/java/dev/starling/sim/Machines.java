@@ -112,7 +112,7 @@ final class Machines implements AutoCloseable {
       machine.gossip(message.source, mixSeconds(modelBytes / Float.BYTES), nowNs);
       return bytes;
     }
-    if (machine.choice.plan().isActive()) {
+    if (machine.choice.plan().isActive() && message.parametersKind == FrameKind.PUSH_PARAMETERS) {
       message.choice = machine.choice;
       bytes = (long) pushBytes(machine.choice.bits());
       counters.add(LaneCounter.PUSHES_REMOTE, 1);

@@ -138,6 +138,18 @@ class MachinesTest {
   }
 
   @Test
+  void shouldLearnWithAdamWhoseSecondMomentCrossesTheLinksToo() {
+    VirtualOutcome outcome =
+        Configured.run(
+            "data.source=digits run.model=mlp:16 run.learners=10 run.updates=300 data.split=sorted"
+                + " algorithm.name=anchored-gossip steps.optimizer=adam machines.count=2"
+                + " machines.bandwidth=[1e6]");
+
+    assertThat(outcome.counters().get(LearnerCounter.FRAMES_OUT_OF_ORDER)).isZero();
+    assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.8);
+  }
+
+  @Test
   void shouldShareTheCores() {
     String run = TINY + "run.learners=8 machines.count=1 machines.mix-time=0s run.updates=500 ";
 

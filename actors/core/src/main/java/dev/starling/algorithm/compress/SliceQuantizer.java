@@ -194,6 +194,6 @@ public final class SliceQuantizer {
    * Returns a number in [−½, ½) by Fibonacci hashing of the spacing, which changes with the model.
    */
   private static float dither(float spacing) {
-    return (Float.floatToRawIntBits(spacing) * 0x9E3779B9 >> Byte.SIZE) * 0x1p-24f;
+    return ((Float.floatToRawIntBits(spacing) * 0x9E3779B9) >> Byte.SIZE) * 0x1p-24f;
   }
 }
