@@ -8,15 +8,18 @@ import dev.starling.measure.ModelDistance;
 import dev.starling.measure.ScoredModels;
 import dev.starling.model.Evaluation;
 import dev.starling.random.RandomStream;
+import dev.starling.run.BestModel;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Evaluates learners on the validation set, in zero virtual time. With many learners it evaluates a
- * seeded sample, the same for every row. Used by one thread.
+ * seeded sample, the same for every row, unless early stopping needs the best model of each. Used
+ * by one thread.
  */
 final class Scoring {
   private final RunAssembly assembly;
@@ -24,6 +27,9 @@ final class Scoring {
   private final VirtualCluster cluster;
   private final EvaluatedModels models;
   private final int[] scored;
+
+  /** By learner; null unless the run keeps its best models. */
+  private final BestModel[] best;
 
   Scoring(
       RunAssembly assembly,
@@ -35,7 +41,12 @@ final class Scoring {
     this.workspace = workspace;
     this.cluster = cluster;
     this.models = models;
-    scored = draw(cluster.size(), most, assembly.description().seed());
+    boolean keepsBest = BestModel.isKeptIn(assembly.description());
+    best =
+        keepsBest
+            ? Stream.generate(BestModel::new).limit(cluster.size()).toArray(BestModel[]::new)
+            : null;
+    scored = draw(cluster.size(), keepsBest ? cluster.size() : most, assembly.description().seed());
   }
 
   /** Evaluates the current models. Diverged learners, and those without a model, score NaN. */
@@ -52,12 +63,24 @@ final class Scoring {
       if (!isDiverged && learner.state() != LearnerState.AWAITING_MODEL) {
         evaluation = workspace.evaluate(models.of(learner), assembly.data().validation());
         disagreement.add(models.of(learner));
+        if (best != null) {
+          best[id].offer(evaluation.loss(), learner.model());
+        }
       }
       scores.add(
           new LearnerScore(
               id, learner.updatesMade(), evaluation.loss(), evaluation.accuracy(), isDiverged));
     }
     return new ScoredModels(scores, ConsensusMoments.of(disagreement.moments()));
+  }
+
+  /** Gives each stopped learner its best model back, if the run keeps them. */
+  void restoreBestModels() {
+    for (int id = 0; best != null && id < best.length; id++) {
+      if (cluster.learner(id) != null) {
+        best[id].restore(cluster.learner(id).model());
+      }
+    }
   }
 
   private static int[] draw(int learners, int most, long seed) {

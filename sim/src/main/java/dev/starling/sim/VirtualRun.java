@@ -121,6 +121,7 @@ public final class VirtualRun {
       }
     }
     cluster.stop();
+    scoring.restoreBestModels();
     return outcome(exit);
   }
 

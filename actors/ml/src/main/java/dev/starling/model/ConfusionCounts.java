@@ -24,6 +24,11 @@ public record ConfusionCounts(int samples, int right, int answers) {
     return (double) right / answers;
   }
 
+  /** Returns the harmonic mean of precision and recall; NaN if both are undefined. */
+  public double f1() {
+    return 2.0 * right / (samples + answers);
+  }
+
   /**
    * Counts the predictions for all samples of {@code data}, batch by batch.
    *

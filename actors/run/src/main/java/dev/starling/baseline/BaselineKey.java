@@ -54,6 +54,9 @@ public record BaselineKey(String hex) {
     StringJoiner parts = new StringJoiner("\n");
     parts.add("method " + METHOD).add("cpu " + System.getProperty("os.arch"));
     parts.add("data " + ofData(assembly)).add("split " + assembly.partitions().fingerprint());
+    if (!assembly.partitions().siteNames().isEmpty()) {
+      parts.add("sites " + assembly.data().sites().fingerprint());
+    }
     parts.add("seed " + run.seed()).add("learners " + run.learners());
     parts.add("model " + run.model()).add("common init " + run.commonInit());
     assembly.start().ifPresent(theta -> parts.add("from " + Arrays.hashCode(theta)));

@@ -1,6 +1,7 @@
 package dev.starling.baseline;
 
 import dev.starling.model.Evaluation;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -9,10 +10,19 @@ import java.util.Objects;
  * @param test metrics on the test set, used only for reporting
  * @param validation metrics on the validation set, used for model selection
  * @param fingerprint hash of θ; see {@link Fingerprint}
+ * @param sites scores on the test samples of each site, or of its own site for a local-only model;
+ *     empty unless the partitions are sites
  */
-public record BaselineScore(Evaluation test, Evaluation validation, long fingerprint) {
+public record BaselineScore(
+    Evaluation test, Evaluation validation, long fingerprint, List<SiteScore> sites) {
   public BaselineScore {
     Objects.requireNonNull(test, "test");
     Objects.requireNonNull(validation, "validation");
+    sites = List.copyOf(sites);
+  }
+
+  /** Creates the score of a run without sites. */
+  public BaselineScore(Evaluation test, Evaluation validation, long fingerprint) {
+    this(test, validation, fingerprint, List.of());
   }
 }

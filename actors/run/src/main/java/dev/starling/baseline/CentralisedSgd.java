@@ -7,6 +7,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
+import java.util.stream.IntStream;
 
 /**
  * The centralised baseline (upper bound): plain SGD by one learner on the pooled training set. It
@@ -35,7 +36,11 @@ public final class CentralisedSgd {
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
-          Fingerprint.of(learner.parameters()));
+          Fingerprint.of(learner.parameters()),
+          IntStream.range(0, assembly.partitions().siteNames().size())
+              .mapToObj(
+                  site -> SiteScore.of(workspace, learner.parameters(), assembly.data(), site))
+              .toList());
     }
   }
 

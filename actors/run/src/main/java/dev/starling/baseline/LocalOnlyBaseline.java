@@ -6,6 +6,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.run.LearningRates;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.Workspace;
+import java.util.List;
 
 /**
  * The local-only baseline (lower bound): the run's learners trained without communication. Seeds,
@@ -41,7 +42,10 @@ public final class LocalOnlyBaseline {
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),
           workspace.evaluate(learner.parameters(), assembly.data().validation()),
-          Fingerprint.of(learner.parameters()));
+          Fingerprint.of(learner.parameters()),
+          assembly.partitions().siteNames().isEmpty()
+              ? List.of()
+              : List.of(SiteScore.of(workspace, learner.parameters(), assembly.data(), id)));
     }
   }
 

@@ -72,7 +72,7 @@ public final class Keys {
       integer("run.patience", "0", "[0, inf)")
           .help(
               "Early stopping: ends the run when the worst learner's validation loss has not"
-                  + " improved for this many evaluations; 0 disables it.",
+                  + " improved for this many evaluations, and keeps each learner's best model; 0 disables it.",
               "Evaluations are measuring.evaluation apart. With a small value, noise ends the"
                   + " run.");
 

@@ -7,6 +7,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.model.RankingScore;
 import dev.starling.params.ParameterVector;
 import org.agrona.CloseHelper;
 
@@ -64,6 +65,13 @@ public final class Workspace implements AutoCloseable {
   /** Returns the loss and accuracy of a model on a data set. */
   public Evaluation evaluate(ParameterVector theta, DataSet part) {
     return Evaluator.evaluate(model, theta, part, batch);
+  }
+
+  /** Returns the ROC AUC of a model on a data set; NaN unless there are exactly two classes. */
+  public double rocAuc(ParameterVector theta, DataSet part) {
+    return model.classifies() && part.classes() == 2
+        ? RankingScore.ofClasses(model, theta, part, batch, 2).get(1).rocAuc()
+        : Double.NaN;
   }
 
   Model model() {

@@ -13,6 +13,7 @@ public final class SplitTable {
   private final String spec;
   private final List<String> classes;
   private final int[][] samples;
+  private final List<String> sites;
 
   /**
    * @param spec the partitioner's specification, as shown in captions
@@ -20,6 +21,11 @@ public final class SplitTable {
    * @param samples one row per learner, one count per class; copied
    */
   public SplitTable(String spec, List<String> classes, int[][] samples) {
+    this(spec, classes, samples, List.of());
+  }
+
+  private SplitTable(String spec, List<String> classes, int[][] samples, List<String> sites) {
+    this.sites = List.copyOf(sites);
     this.spec = Objects.requireNonNull(spec, "spec");
     this.classes = List.copyOf(classes);
     this.samples = Arrays.stream(samples).map(int[]::clone).toArray(int[][]::new);
@@ -41,6 +47,16 @@ public final class SplitTable {
   /** Returns the partitioner's specification. */
   public String spec() {
     return spec;
+  }
+
+  /** Returns a copy that names each learner's site. */
+  public SplitTable withSites(List<String> names) {
+    return new SplitTable(spec, classes, samples, names);
+  }
+
+  /** Returns the name of each learner's site; empty unless the partitions are sites. */
+  public List<String> sites() {
+    return sites;
   }
 
   /** Returns the column names. */

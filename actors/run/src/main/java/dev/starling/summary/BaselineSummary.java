@@ -2,6 +2,7 @@ package dev.starling.summary;
 
 import dev.starling.baseline.BaselineScore;
 import dev.starling.baseline.Baselines;
+import dev.starling.model.Evaluation;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -10,12 +11,27 @@ import java.util.function.ToDoubleFunction;
  * @param centralised centralised SGD on the pooled data, with the same number of sample gradients
  * @param isolated local-only training with the same learners, seeds and batches
  * @param measure {@code accuracy} or {@code loss}; null means the same measure as the run itself
+ * @param validation null in the summaries of earlier versions
  */
-public record BaselineSummary(Double centralised, Spread isolated, String measure) {
+public record BaselineSummary(
+    Double centralised, Spread isolated, String measure, Validation validation) {
+
+  /** The same baselines on the validation set, to compare with the learning curves. */
+  public record Validation(Double centralised, Spread isolated) {
+    public Validation {
+      centralised = Finite.orNull(centralised);
+    }
+  }
+
   private static final String ACCURACY = "accuracy";
 
   public BaselineSummary {
     centralised = Finite.orNull(centralised);
+  }
+
+  /** Creates baselines without validation scores. */
+  public BaselineSummary(Double centralised, Spread isolated, String measure) {
+    this(centralised, isolated, measure, null);
   }
 
   /** Returns accuracies if the baselines have them, otherwise losses; null without baselines. */
@@ -24,12 +40,25 @@ public record BaselineSummary(Double centralised, Spread isolated, String measur
       return null;
     }
     boolean accuracy = !Double.isNaN(bounds.centralised().test().accuracy());
-    ToDoubleFunction<BaselineScore> figure =
-        accuracy ? score -> score.test().accuracy() : score -> score.test().loss();
+    ToDoubleFunction<Evaluation> figure = accuracy ? Evaluation::accuracy : Evaluation::loss;
     return of(
-        accuracy,
-        figure.applyAsDouble(bounds.centralised()),
-        Spread.of(bounds.isolated().stream().mapToDouble(figure).toArray()));
+            accuracy,
+            figure.applyAsDouble(bounds.centralised().test()),
+            Spread.of(
+                bounds.isolated().stream().map(BaselineScore::test).mapToDouble(figure).toArray()))
+        .withValidation(
+            figure.applyAsDouble(bounds.centralised().validation()),
+            Spread.of(
+                bounds.isolated().stream()
+                    .map(BaselineScore::validation)
+                    .mapToDouble(figure)
+                    .toArray()));
+  }
+
+  /** Returns a copy with the scores on the validation set. */
+  public BaselineSummary withValidation(Double ofCentralised, Spread ofIsolated) {
+    return new BaselineSummary(
+        centralised, isolated, measure, new Validation(ofCentralised, ofIsolated));
   }
 
   public static BaselineSummary of(boolean accuracy, Double centralised, Spread isolated) {

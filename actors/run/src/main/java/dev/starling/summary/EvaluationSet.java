@@ -8,6 +8,7 @@ import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.model.RankingScore;
 import dev.starling.params.ParameterVector;
 import java.util.List;
 
@@ -20,6 +21,9 @@ public final class EvaluationSet {
   private static final List<String> BINARY = List.of("0", "1");
 
   private static final int BATCH_ROWS = 256;
+
+  /** ROC AUC and PR AUC need all predictions in memory, and are left out beyond this many. */
+  private static final int MAX_RANKED_OUTPUTS = 10_000_000;
 
   private final DataSet samples;
   private final Target target;
@@ -106,19 +110,23 @@ public final class EvaluationSet {
    */
   public ModelScore evaluate(Model model, ParameterVector theta, Batch batch) {
     Evaluation score = Evaluator.evaluate(model, theta, samples, batch);
-    if (model.classifies()) {
-      return ModelScore.ofClasses(score, classesBy(model, theta, batch));
+    if (!model.classifies() && target.isNumber()) {
+      return ModelScore.ofNumbers(score, rmse(score.loss()), r2(score.loss()));
     }
-    return target.isNumber()
-        ? ModelScore.ofNumbers(score, rmse(score.loss()), r2(score.loss()))
-        : ModelScore.ofClasses(score, null);
-  }
-
-  private ClassesSummary classesBy(Model model, ParameterVector theta, Batch batch) {
-    ClassesSummary classes = classes();
-    return classes == null
-        ? null
-        : classes.with(names(), ConfusionCounts.of(model, theta, samples, batch, names().size()));
+    ClassesSummary classes = model.classifies() ? classes() : null;
+    if (classes == null) {
+      return ModelScore.ofClasses(score, null, null);
+    }
+    List<String> names = names();
+    List<ConfusionCounts> counts = ConfusionCounts.of(model, theta, samples, batch, names.size());
+    List<RankingScore> rankings =
+        (long) samples.size() * names.size() <= MAX_RANKED_OUTPUTS
+            ? RankingScore.ofClasses(model, theta, samples, batch, names.size())
+            : List.of();
+    return ModelScore.ofClasses(
+        score,
+        classes.with(names, counts),
+        ClassifierMetrics.of(names, counts, rankings, score.loss()));
   }
 
   private List<String> names() {

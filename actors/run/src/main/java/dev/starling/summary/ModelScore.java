@@ -12,9 +12,16 @@ import dev.starling.model.Evaluation;
  * @param rmse root mean squared error in the target's unit; null for classification
  * @param r2 coefficient of determination; null for classification or a constant target
  * @param classes scores per class; null for regression
+ * @param metrics ROC AUC and the like; null for regression
  */
 public record ModelScore(
-    int samples, Double loss, Double accuracy, Double rmse, Double r2, ClassesSummary classes) {
+    int samples,
+    Double loss,
+    Double accuracy,
+    Double rmse,
+    Double r2,
+    ClassesSummary classes,
+    ClassifierMetrics metrics) {
   public ModelScore {
     loss = Finite.orNull(loss);
     accuracy = Finite.orNull(accuracy);
@@ -22,8 +29,15 @@ public record ModelScore(
     r2 = Finite.orNull(r2);
   }
 
-  static ModelScore ofClasses(Evaluation score, ClassesSummary classes) {
-    return new ModelScore(score.samples(), score.loss(), score.accuracy(), null, null, classes);
+  /** Creates a score without {@link #metrics}. */
+  public ModelScore(
+      int samples, Double loss, Double accuracy, Double rmse, Double r2, ClassesSummary classes) {
+    this(samples, loss, accuracy, rmse, r2, classes, null);
+  }
+
+  static ModelScore ofClasses(Evaluation score, ClassesSummary classes, ClassifierMetrics metrics) {
+    return new ModelScore(
+        score.samples(), score.loss(), score.accuracy(), null, null, classes, metrics);
   }
 
   static ModelScore ofNumbers(Evaluation score, double rmse, double r2) {

@@ -21,7 +21,9 @@ import java.util.Objects;
  * @param rmse root mean squared test error in the target's unit, over learners; regression only
  * @param r2 R² on the test set, over learners; regression with a non-constant target only
  * @param classes class distribution of the test set, and the saved model's scores per class
+ * @param metrics ROC AUC, PR AUC, F1 and log loss of the saved model on the test set
  * @param fit training against test score of the saved model
+ * @param sites the scores of each site, in learner order; null unless the partitions are sites
  * @param consensus distance between the final models
  * @param bounds the centralised and local-only baselines, if they were computed
  * @param updates number and rate of updates
@@ -52,7 +54,9 @@ public record RunSummary(
     Spread rmse,
     Spread r2,
     ClassesSummary classes,
+    ClassifierMetrics metrics,
     FitSummary fit,
+    List<SiteSummary> sites,
     ConsensusSummary consensus,
     BaselineSummary bounds,
     UpdateSummary updates,
@@ -76,6 +80,7 @@ public record RunSummary(
   public RunSummary {
     Objects.requireNonNull(run, "run");
     problems = problems == null ? null : List.copyOf(problems);
+    sites = sites == null ? null : List.copyOf(sites);
     departures = departures == null ? null : List.copyOf(departures);
     arrivals = arrivals == null ? null : List.copyOf(arrivals);
     outages = outages == null ? null : List.copyOf(outages);
@@ -88,6 +93,11 @@ public record RunSummary(
 
   public RunSummaryBuilder toBuilder() {
     return RunSummaryBuilder.builder(this);
+  }
+
+  /** Returns the name of each learner's site; empty unless the partitions are sites. */
+  public List<String> siteNames() {
+    return sites == null ? List.of() : sites.stream().map(SiteSummary::name).toList();
   }
 
   /** Returns the number of learners whose final model had diverged. */

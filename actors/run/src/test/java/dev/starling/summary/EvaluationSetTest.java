@@ -68,7 +68,10 @@ class EvaluationSetTest {
     assertThat(SummaryJson.write(score))
         .startsWith("{\"samples\":4,\"loss\":")
         .contains("\"accuracy\":0.75,\"classes\":{\"largest\":\"cat\",\"largestShare\":0.75,")
-        .endsWith("{\"name\":\"<b>eel</b>\",\"samples\":0}]}}");
+        .contains("{\"name\":\"<b>eel</b>\",\"samples\":0}]},\"metrics\":{");
+    // The mean of cat (4/5) and dog (2/3); the class without samples does not count.
+    assertThat(score.metrics().f1()).isCloseTo(11.0 / 15, within(1e-12));
+    assertThat(score.metrics().logLossOfShares()).isCloseTo(0.5623, within(1e-4));
   }
 
   @Test

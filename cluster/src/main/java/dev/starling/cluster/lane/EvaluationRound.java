@@ -75,6 +75,9 @@ final class EvaluationRound implements Runnable {
         hasModel ? run.evaluate(learner, part) : new Evaluation(Double.NaN, Double.NaN, 0);
     if (hasModel && !slot.isQuarantined()) {
       consensus.add(learner.id(), learner.model());
+      if (run.selectsModelsOn(part)) {
+        slot.best().offer(evaluation.loss(), learner.model());
+      }
     }
     scores.add(
         new LearnerScore(

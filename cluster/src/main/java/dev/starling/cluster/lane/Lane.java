@@ -239,6 +239,17 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
         });
   }
 
+  /** Gives each learner its best model back, after the clocks have stopped. */
+  public CompletionStage<Boolean> restoreBestModels() {
+    return ask(
+        () -> {
+          if (run != null) {
+            run.learnerSlots().taken().forEach(LearnerSlot::restoreBestModel);
+          }
+          return true;
+        });
+  }
+
   /**
    * Saves a final checkpoint of every learner after the clocks have stopped.
    *

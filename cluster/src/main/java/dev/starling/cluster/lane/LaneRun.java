@@ -26,6 +26,7 @@ import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LinkLog;
 import dev.starling.measure.StalenessGrid;
 import dev.starling.model.Evaluation;
+import dev.starling.run.BestModel;
 import dev.starling.run.InputLog;
 import dev.starling.run.RunDescription;
 import dev.starling.run.Workspace;
@@ -363,6 +364,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     // This may be the run's last event, and another lane may begin the next run first.
     log.track().flush();
     return evaluation;
+  }
+
+  /** Returns whether an evaluation on {@code part} decides which models early stopping keeps. */
+  boolean selectsModelsOn(DataSet part) {
+    return BestModel.isKeptIn(prepared.description())
+        && part.equals(prepared.assembly().curvePart());
   }
 
   @Override

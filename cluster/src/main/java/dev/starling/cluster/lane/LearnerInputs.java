@@ -19,6 +19,8 @@ final class LearnerInputs {
   /** Null for most learners. */
   private final InputLog log;
 
+  private boolean hasEnded;
+
   private final LearnerEffects effects;
 
   /**
@@ -105,9 +107,10 @@ final class LearnerInputs {
     learner.stop(nowNs);
   }
 
-  /** Completes the log after the learner has stopped and before it is closed. */
+  /** Completes the log after the learner has stopped and before it is closed; idempotent. */
   void end() {
-    if (log != null) {
+    if (log != null && !hasEnded) {
+      hasEnded = true;
       log.onEnd(learner);
     }
   }

@@ -19,6 +19,7 @@ import dev.starling.learning.message.PeerMessage;
 import dev.starling.learning.message.Wake;
 import dev.starling.measure.LaneCounter;
 import dev.starling.measure.LearnerActivity;
+import dev.starling.run.BestModel;
 import dev.starling.run.InputLog;
 import dev.starling.run.LearnerPace;
 import dev.starling.timeline.Occupation;
@@ -41,6 +42,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private final LaneClock laneClock;
   private final LaneLog log;
   private final LearnerPace pace = new LearnerPace();
+  private final BestModel best = new BestModel();
   private final int incarnation;
   private final SlotInitialState beginning;
   private final SlotPresence presence;
@@ -194,6 +196,19 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     presence.stop(learner.state());
     stopLearner(nowNs);
     run.learnerSlots().clearClocks(this);
+  }
+
+  BestModel best() {
+    return best;
+  }
+
+  /** Gives the stopped learner its best model back. */
+  void restoreBestModel() {
+    if (learner.state() == LearnerState.STOPPED) {
+      // The recording ends with the model that its inputs lead to.
+      inputs.end();
+      best.restore(learner.model());
+    }
   }
 
   /** Closes a departing learner and discards its model. */

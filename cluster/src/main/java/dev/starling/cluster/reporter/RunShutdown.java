@@ -7,6 +7,7 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.ScoredModels;
+import dev.starling.run.BestModel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +90,8 @@ final class RunShutdown {
         quietNs -> {
           boolean drained = quietNs.stream().allMatch(ns -> ns >= QUIET_NS);
           if (drained || node.clock().nanoTime() - stopNs > MAX_DRAIN_NS) {
-            tasks.whenDone(save(isToBeSaved), done -> measure());
+            tasks.whenDone(
+                save(isToBeSaved).thenCompose(done -> restoreBestModels()), done -> measure());
           } else {
             tasks.later(() -> awaitQuiet(isToBeSaved), DRAIN_CHECK);
           }
@@ -100,6 +102,14 @@ final class RunShutdown {
     return isToBeSaved
         ? node.onEachLane(Lane::saveLast).thenCompose(done -> run.flushCheckpoints())
         : CompletableFuture.completedFuture(null);
+  }
+
+  /** Lets the last models compete too, then restores the best. Checkpoints keep the last ones. */
+  private CompletionStage<List<Boolean>> restoreBestModels() {
+    return BestModel.isKeptIn(run.description())
+        ? node.score(run.assembly().curvePart(), () -> {})
+            .thenCompose(scored -> node.onEachLane(Lane::restoreBestModels))
+        : CompletableFuture.completedFuture(List.of());
   }
 
   private void measure() {

@@ -3,6 +3,7 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
+import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
@@ -84,7 +85,10 @@ final class FileSplit {
     Optional<double[]> times =
         heldBy.name().isEmpty()
             ? Optional.empty()
-            : heldBy.times(file.name(), file.cells(heldBy.name()));
+            : heldBy.times(
+                file.name(),
+                file.cells(heldBy.name()),
+                DateOrder.parse(source.options().getOrDefault("dates", DateOrder.AUTO.text())));
     if (times.isPresent()) {
       // Unlike the id of a group, a time is a useful feature of unseen rows.
       open("");

@@ -1,13 +1,15 @@
 package dev.starling.data.source;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DateOrder;
 import dev.starling.data.text.NumberText;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
+import dev.starling.data.text.TimeText;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The value of {@code --holdout-by}: {@code COLUMN}, {@code time:COLUMN} or {@code group:COLUMN}.
@@ -36,11 +38,11 @@ record HoldOutColumn(String name, Kind kind) {
    *
    * @throws DataException if a cell of a time column is not a time
    */
-  Optional<double[]> times(String file, List<String> cells) {
+  Optional<double[]> times(String file, List<String> cells, DateOrder order) {
     if (kind == Kind.GROUP) {
       return Optional.empty();
     }
-    double[] dates = cells.stream().mapToDouble(HoldOutColumn::epochSeconds).toArray();
+    double[] dates = dates(cells, order);
     boolean areDates = Arrays.stream(dates).filter(Double::isNaN).count() * 2 < dates.length;
     if (kind == Kind.AUTO && !areDates) {
       return Optional.empty();
@@ -57,11 +59,16 @@ record HoldOutColumn(String name, Kind kind) {
     return Optional.of(times);
   }
 
-  private static double epochSeconds(String cell) {
-    try {
-      return LocalDate.parse(cell).toEpochDay() * 86_400.0;
-    } catch (DateTimeParseException notADate) {
-      return Double.NaN;
-    }
+  /**
+   * Parses the cells in the order that fits most; reading the column as a feature rejects a tie.
+   */
+  private static double[] dates(List<String> cells, DateOrder order) {
+    return (order == DateOrder.AUTO
+            ? Stream.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST)
+            : Stream.of(order))
+        .map(
+            each -> cells.stream().mapToDouble(cell -> TimeText.epochSeconds(cell, each)).toArray())
+        .min(Comparator.comparingLong(times -> Arrays.stream(times).filter(Double::isNaN).count()))
+        .orElseThrow();
   }
 }

@@ -4,11 +4,13 @@ import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.PredictionInputs;
+import dev.starling.data.text.TextCell;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.predict.DecimalMark;
 import dev.starling.ops.predict.OutputFile;
 import dev.starling.ops.predict.Predictions;
 import dev.starling.ops.predict.ResultStream;
+import dev.starling.ops.predict.Threshold;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.StandardOutput;
 import dev.starling.ops.terminal.Console;
@@ -19,7 +21,9 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,6 +98,13 @@ public final class PredictCommand implements Callable<Integer> {
   private DecimalMark decimal;
 
   @Option(
+      names = "--threshold",
+      paramLabel = "[CLASS=]P",
+      description =
+          "For two classes: predicts CLASS, or else the second class, where its probability is at least P. Default: the more probable class.")
+  private String threshold;
+
+  @Option(
       names = "--header",
       paramLabel = "yes|no",
       description = "Whether the first row is a header. Default: detected.")
@@ -117,10 +128,12 @@ public final class PredictCommand implements Callable<Integer> {
     }
     JvmFlags.require();
     SavedModel saved = SavedModel.open(model);
+    Optional<Threshold> decision = decision(saved);
     PredictionInput input = input(saved);
     input.notes().forEach(note -> console.people().println("starling: " + note));
     if (out != null) {
-      OutputFile.write(out, rows -> Predictions.write(saved, input, format, decimal, rows));
+      OutputFile.write(
+          out, rows -> Predictions.write(saved, input, format, decimal, decision, rows));
     } else {
       Writer rows =
           new BufferedWriter(
@@ -129,13 +142,27 @@ public final class PredictCommand implements Callable<Integer> {
                   StandardCharsets.UTF_8),
               BUFFER_CHARS);
       try {
-        Predictions.write(saved, input, format, decimal, rows);
+        Predictions.write(saved, input, format, decimal, decision, rows);
       } catch (ResultStream.ReaderLeftException enough) {
         return ExitCode.OK.number();
       }
     }
     input.warnings().forEach(warning -> console.people().println("starling: " + warning));
     return ExitCode.OK.number();
+  }
+
+  private Optional<Threshold> decision(SavedModel saved) {
+    if (threshold == null) {
+      return Optional.empty();
+    }
+    List<String> classes = saved.description().classes();
+    Threshold parsed = Threshold.parse(threshold, classes);
+    console
+        .people()
+        .println(
+            "starling: predicting '%s' where its probability is at least %s"
+                .formatted(TextCell.plain(classes.get(parsed.label())), parsed.probability()));
+    return Optional.of(parsed);
   }
 
   private PredictionInput input(SavedModel saved) {

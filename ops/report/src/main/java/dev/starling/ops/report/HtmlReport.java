@@ -4,12 +4,15 @@ import dev.starling.data.text.TextCell;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
+import dev.starling.ops.text.ScoreText;
+import dev.starling.ops.text.SiteTable;
 import dev.starling.ops.text.SummaryLines.Line;
 import dev.starling.ops.text.SummaryText;
 import dev.starling.rundir.SplitTable;
 import dev.starling.rundir.StalenessDetail;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
 import dev.starling.summary.RunIdentity;
@@ -69,7 +72,8 @@ public final class HtmlReport {
     RunSummary summary = input.summary();
     PageHead.open(page, title(summary));
     header(summary);
-    classes(summary.classes());
+    sites(summary);
+    classes(summary.classes(), summary.metrics());
     learning();
     comparison();
     staleness(summary);
@@ -190,13 +194,27 @@ public final class HtmlReport {
         .collect(Collectors.joining(" · "));
   }
 
-  private void classes(ClassesSummary classes) {
+  private void sites(RunSummary summary) {
+    if (summary.sites() != null) {
+      SiteTable table = new SiteTable(summary.sites());
+      section("Sites");
+      paragraph(
+          sentence(table.caption()) + ". With few test samples, a small gain or loss is noise.");
+      LearnerTables.sites(page, table);
+      page.close("section").line();
+    }
+  }
+
+  private void classes(ClassesSummary classes, ClassifierMetrics metrics) {
     if (classes != null && classes.rows() != null) {
       section("Classes");
       paragraph(
           "Test-set results of model.npy, the median learner's model. Its balanced accuracy (mean recall per class) is "
               + NumberFormats.share(classes.balancedAccuracy())
               + ".");
+      if (metrics != null) {
+        paragraph(ScoreText.metrics(metrics) + ". " + sentence(ScoreText.logLoss(metrics)) + ".");
+      }
       LearnerTables.classes(page, classes.rows());
       page.close("section").line();
     }
@@ -285,7 +303,7 @@ public final class HtmlReport {
     if (detail != null && !detail.links().rows().isEmpty()) {
       section("Links");
       figure("links", Size.WIDE);
-      LearnerTables.links(page, detail.links());
+      LearnerTables.links(page, detail.links(), input.summary().siteNames());
       page.close("section").line();
     }
   }
@@ -310,7 +328,7 @@ public final class HtmlReport {
     if (split.learners() > SPLIT_ROWS_MAX || split.classes().size() > SPLIT_CLASSES_MAX) {
       figure("split", Size.WIDE);
     } else {
-      LearnerTables.split(page, split);
+      LearnerTables.split(page, split, input.summary().siteNames());
     }
     page.close("section").line();
   }
@@ -318,7 +336,7 @@ public final class HtmlReport {
   private void learners() {
     if (!input.learners().isEmpty()) {
       section("Learners");
-      LearnerTables.learners(page, input.learners());
+      LearnerTables.learners(page, input.learners(), input.summary().siteNames());
       page.close("section").line();
     }
   }
@@ -329,7 +347,7 @@ public final class HtmlReport {
       section("Membership changes");
       table(lines);
       if (summary.returns() != null && !summary.returns().learners().isEmpty()) {
-        LearnerTables.returns(page, summary.returns().learners());
+        LearnerTables.returns(page, summary.returns().learners(), summary.siteNames());
       }
       page.close("section").line();
     }

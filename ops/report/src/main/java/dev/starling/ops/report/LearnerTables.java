@@ -2,9 +2,11 @@ package dev.starling.ops.report;
 
 import dev.starling.data.text.TextCell;
 import dev.starling.measure.LinkTable;
+import dev.starling.ops.text.SiteTable;
 import dev.starling.rundir.LearnerRow;
 import dev.starling.rundir.SplitTable;
 import dev.starling.summary.ClassScore;
+import dev.starling.summary.LearnerNames;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.ReturnedLearner;
 import java.util.Comparator;
@@ -20,12 +22,12 @@ final class LearnerTables {
   private LearnerTables() {}
 
   /** Adds the sample counts by learner and class, shaded by count. */
-  static void split(Markup page, SplitTable split) {
+  static void split(Markup page, SplitTable split, List<String> sites) {
     page.open("table", "class", "split").open("thead").open("tr").element("th", "learner");
     split.classes().forEach(name -> name(page, name, "label"));
     page.element("th", "all", "class", "all").close("tr").close("thead").open("tbody").line();
     for (int learner = 0; learner < split.learners(); learner++) {
-      page.open("tr").element("th", Integer.toString(learner));
+      page.open("tr").element("th", LearnerNames.of(learner, sites));
       for (int label = 0; label < split.classes().size(); label++) {
         splitCell(page, split.samples(learner, label), split.largest());
       }
@@ -61,7 +63,7 @@ final class LearnerTables {
   }
 
   /** Adds the scores by learner, highlighting the worst. */
-  static void learners(Markup page, List<LearnerRow> rows) {
+  static void learners(Markup page, List<LearnerRow> rows, List<String> sites) {
     if (rows.size() > ROWS_MAX) {
       page.element(
           "p",
@@ -78,13 +80,13 @@ final class LearnerTables {
         "test loss",
         "staleness as holder",
         "state");
-    rows.stream().limit(ROWS_MAX).forEach(row -> learner(page, row, row.learner() == worst));
+    rows.stream().limit(ROWS_MAX).forEach(row -> learner(page, row, sites, row.learner() == worst));
     page.closeTable();
   }
 
-  private static void learner(Markup page, LearnerRow row, boolean isWorst) {
+  private static void learner(Markup page, LearnerRow row, List<String> sites, boolean isWorst) {
     page.open("tr", "class", isWorst ? "worst" : "plain");
-    page.element("th", row.learner() + (isWorst ? " (worst)" : ""));
+    page.element("th", LearnerNames.of(row.learner(), sites) + (isWorst ? " (worst)" : ""));
     Stream.of(
             row.samples() == null ? NumberFormats.ABSENT : NumberFormats.count(row.samples()),
             NumberFormats.count(row.updates()),
@@ -97,8 +99,27 @@ final class LearnerTables {
     page.close("tr").line();
   }
 
+  /** Adds the scores by site. */
+  static void sites(Markup page, SiteTable table) {
+    List<List<String>> rows = table.rows();
+    if (rows.size() > ROWS_MAX) {
+      page.element(
+          "p",
+          "The first %d of %s sites; summary.json has all."
+              .formatted(ROWS_MAX, NumberFormats.count(rows.size())));
+    }
+    page.openTable("classes", table.header().toArray(String[]::new));
+    for (List<String> row : rows.subList(0, Math.min(ROWS_MAX, rows.size()))) {
+      page.open("tr");
+      name(page, row.get(0), "name");
+      row.stream().skip(1).forEach(cell -> page.element("td", cell));
+      page.close("tr").line();
+    }
+    page.closeTable();
+  }
+
   /** Adds the links with the highest staleness. */
-  static void links(Markup page, LinkTable links) {
+  static void links(Markup page, LinkTable links, List<String> sites) {
     List<LinkTable.Link> stalest = links.stalest(LINK_ROWS_MAX);
     page.element(
         "p",
@@ -119,7 +140,7 @@ final class LearnerTables {
         "last heard (s of run time)");
     for (LinkTable.Link link : stalest) {
       page.row(
-          link.source() + " → " + link.target(),
+          LearnerNames.of(link.source(), sites) + " → " + LearnerNames.of(link.target(), sites),
           NumberFormats.fixed(link.staleness(), 2),
           NumberFormats.count(link.sent()),
           NumberFormats.count(link.mixed()),
@@ -157,7 +178,7 @@ final class LearnerTables {
   }
 
   /** Adds the recoveries of learners that were lost or migrated. */
-  static void returns(Markup page, List<ReturnedLearner> all) {
+  static void returns(Markup page, List<ReturnedLearner> all, List<String> sites) {
     page.element(
             "p",
             "A version is written incarnation.updates. 'Accuracy before' is the last evaluation before the event, with its age in the next column. 'Accuracy after' is that of the restored model, before its first step or mixing."
@@ -178,7 +199,7 @@ final class LearnerTables {
         "recovery time (s)");
     for (ReturnedLearner each : all.subList(0, Math.min(ROWS_MAX, all.size()))) {
       page.row(
-          Integer.toString(each.learner()),
+          LearnerNames.of(each.learner(), sites),
           each.cause(),
           each.from(),
           each.to(),

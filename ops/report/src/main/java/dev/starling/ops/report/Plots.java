@@ -85,7 +85,7 @@ public final class Plots {
         axis == XAxis.SECONDS
             ? "Validation accuracy against seconds: the band spans all learners, each with its own"
                 + " model. Numbers are the last values"
-                + (bounds == null ? "." : "; the baselines are measured on the test set.")
+                + (bounds == null ? "." : "; the baselines are measured on the validation set too.")
             : "Validation accuracy against " + axis.words() + ".");
   }
 
@@ -283,11 +283,13 @@ public final class Plots {
   }
 
   private static Double centralised(BaselineSummary bounds) {
-    return bounds == null ? null : bounds.centralised();
+    return bounds == null || bounds.validation() == null ? null : bounds.validation().centralised();
   }
 
   private static Double isolated(BaselineSummary bounds) {
-    return bounds == null || bounds.isolated() == null ? null : bounds.isolated().median();
+    return bounds == null || bounds.validation() == null || bounds.validation().isolated() == null
+        ? null
+        : bounds.validation().isolated().median();
   }
 
   private static Double percent(Double share) {

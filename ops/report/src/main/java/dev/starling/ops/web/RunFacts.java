@@ -114,6 +114,9 @@ public record RunFacts(
     ArrayNode samples = json.putArray("samples");
     if (table != null) {
       table.classes().forEach(classes::add);
+      if (!table.sites().isEmpty()) {
+        table.sites().forEach(json.putArray("sites")::add);
+      }
       for (int i = 0; i < Math.min(table.learners(), MAX_LEARNERS_SPLIT); i++) {
         ArrayNode row = samples.addArray();
         for (int k = 0; k < table.classes().size(); k++) {

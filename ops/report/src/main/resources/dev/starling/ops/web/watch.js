@@ -112,7 +112,9 @@
     }));
   }
 
-  const behindText = ({what, learner, why}) => learner === undefined ? `${what}: ${why}` : `${what}: learner ${learner} – ${why}`;
+  let split = null;
+  const learnerName = (i) => split && split.sites ? `${i} (${split.sites[i]})` : i;
+  const behindText = ({what, learner, why}) => learner === undefined ? `${what}: ${why}` : `${what}: learner ${learnerName(learner)} – ${why}`;
   const fill = (selector, lines) => {
     show(selector, lines.length > 0);
     $(selector + ' ul').replaceChildren(...lines.map((line) => make('li', line)));
@@ -173,12 +175,11 @@
   $('#learners canvas').addEventListener('pointermove', (event) => {
     const i = Math.floor(event.offsetY / map.cell) * map.columns + Math.floor(event.offsetX / map.cell);
     if (i < map.staleness.length) {
-      $('#learners .hint').textContent = `learner ${i}: ${round(map.staleness[i])} updates behind the others`;
+      $('#learners .hint').textContent = `learner ${learnerName(i)}: ${round(map.staleness[i])} updates behind the others`;
     }
   });
 
   const ROW = 17.6; // 1.1rem, as the names beside it
-  let split = null;
   function drawSplit() {
     if (!split || !split.samples.length) return;
     show('#split', true);
@@ -195,7 +196,7 @@
     const wide = Math.min(40, event.target.clientWidth / split.samples.length);
     const i = Math.floor(event.offsetX / wide), k = Math.floor(event.offsetY / ROW);
     if (i < split.samples.length && k < split.classes.length) {
-      $('#split .hint').textContent = `learner ${i}: ${count(split.samples[i][k])} samples of ${split.classes[k]}`;
+      $('#split .hint').textContent = `learner ${learnerName(i)}: ${count(split.samples[i][k])} samples of ${split.classes[k]}`;
     }
   });
   async function loadSplit() {

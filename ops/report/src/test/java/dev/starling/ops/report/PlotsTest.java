@@ -6,6 +6,8 @@ import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.results.ReportInput;
+import dev.starling.summary.BaselineSummary;
+import dev.starling.summary.Spread;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
@@ -36,6 +38,32 @@ class PlotsTest {
             "gossip-rate-seconds",
             "consensus-seconds",
             "split");
+  }
+
+  @Test
+  void shouldDrawTheValidationScoresOfTheBaselinesBesideValidationCurves() {
+    BaselineSummary bounds = BaselineSummary.of(true, 0.5, new Spread(0.1, 0.2, 0.3));
+    BaselineSummary otherTest = BaselineSummary.of(true, 0.9, new Spread(0.5, 0.6, 0.7));
+    Spread local = new Spread(0.3, 0.4, 0.5);
+
+    assertThat(accuracyWith(bounds.withValidation(0.8, local)))
+        .isEqualTo(accuracyWith(otherTest.withValidation(0.8, local)))
+        .isNotEqualTo(accuracyWith(bounds.withValidation(0.7, local)));
+  }
+
+  private static String accuracyWith(BaselineSummary bounds) {
+    ReportInput run = SampleRun.input();
+    ReportInput input =
+        new ReportInput(
+            run.summary().toBuilder().bounds(bounds).build(),
+            run.metrics(),
+            run.others(),
+            run.split(),
+            run.learners(),
+            run.config(),
+            run.versions(),
+            run.command());
+    return Plots.accuracy(input, XAxis.SECONDS).orElseThrow().toSvg();
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Streaming batch inference: writes each input row with its prediction, buffering at most {@value
@@ -58,6 +59,18 @@ public final class Predictions {
   public static void write(
       SavedModel model, PredictionInput input, Format format, DecimalMark decimal, Writer out)
       throws IOException {
+    write(model, input, format, decimal, Optional.empty(), out);
+  }
+
+  /** Predicts and writes all rows, deciding between two classes by {@code threshold} if given. */
+  public static void write(
+      SavedModel model,
+      PredictionInput input,
+      Format format,
+      DecimalMark decimal,
+      Optional<Threshold> threshold,
+      Writer out)
+      throws IOException {
     PredictionWriter writer =
         format == Format.CSV
             ? new CsvPredictions(out, input.columns(), decimal)
@@ -65,6 +78,7 @@ public final class Predictions {
     try (Predictor predictor = new Predictor(model.description(), model.theta())) {
       int width = model.description().data().features();
       Predictions predictions = new Predictions(predictor, writer, out, width);
+      predictor.decideBy(threshold);
       writer.begin(predictor);
       input.forEach(predictions::add);
       predictions.answer();

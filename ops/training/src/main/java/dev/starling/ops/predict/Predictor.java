@@ -9,6 +9,7 @@ import dev.starling.saved.ModelDescription;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
@@ -31,6 +32,7 @@ public final class Predictor implements AutoCloseable {
   private final ParameterVector theta;
   private final Batch batch;
   private final float[] outputs;
+  private Optional<Threshold> threshold = Optional.empty();
 
   /**
    * @param theta the parameters, which are copied
@@ -65,6 +67,11 @@ public final class Predictor implements AutoCloseable {
     return batch.capacity();
   }
 
+  /** Sets the decision threshold; without one, the most probable class is predicted. */
+  void decideBy(Optional<Threshold> decision) {
+    threshold = decision;
+  }
+
   /** Returns true for classification, false for regression. */
   public boolean classifies() {
     return model.classifies();
@@ -91,7 +98,10 @@ public final class Predictor implements AutoCloseable {
 
   /** Returns the predicted class of sample {@code row}; "" if the model has diverged. */
   public String label(int row) {
-    int answer = Evaluator.predictedClass(outputs, row, model.outputs());
+    int answer =
+        threshold.isPresent()
+            ? threshold.get().decide(probability(row, threshold.get().label()))
+            : Evaluator.predictedClass(outputs, row, model.outputs());
     return answer < 0 ? "" : classes.get(answer);
   }
 

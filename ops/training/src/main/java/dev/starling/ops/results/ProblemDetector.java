@@ -5,6 +5,7 @@ import dev.starling.metrics.MetricsRow;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.BaselineSummary;
 import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.Problem;
@@ -72,13 +73,38 @@ public final class ProblemDetector {
     } else if (summary.accuracy() != null && summary.classes() != null) {
       Spread accuracy = summary.accuracy().spread();
       double guessed = summary.classes().largestShare();
-      if (accuracy.min() <= guessed && accuracy.min() < 1) {
+      if (accuracy.median() <= guessed && ranksBetterThanChance()) {
+        problems.add(
+            new Problem(
+                guessing(accuracy, summary.classes()),
+                "one class is rare: the model ranks the samples (ROC AUC %s), but seldom finds that class the more probable"
+                    .formatted(NumberFormats.fixed(summary.metrics().rocAuc(), 3)),
+                "--class-weights balanced, or predict --threshold"));
+      } else if (accuracy.min() <= guessed && accuracy.min() < 1) {
         problems.add(useless(guessing(accuracy, summary.classes()), accuracy.median() > guessed));
       }
     } else if (summary.r2() != null && summary.r2().min() <= 0) {
       problems.add(useless(answeringTheMean(summary.r2()), summary.r2().median() > 0));
     }
     return problems;
+  }
+
+  /**
+   * Returns whether a binary classifier beats the class shares in log loss, and chance in ROC AUC
+   * by three standard errors of the Mann-Whitney statistic.
+   */
+  private boolean ranksBetterThanChance() {
+    ClassifierMetrics metrics = summary.metrics();
+    if (metrics == null
+        || metrics.positive() == null
+        || metrics.rocAuc() == null
+        || metrics.logLoss() == null) {
+      return false;
+    }
+    double share = summary.classes().largestShare();
+    double standardError = Math.sqrt(1 / (12 * evaluationSet.size() * share * (1 - share)));
+    return metrics.logLoss() < metrics.logLossOfShares()
+        && metrics.rocAuc() > 0.5 + 3 * standardError;
   }
 
   private Problem diverged() {

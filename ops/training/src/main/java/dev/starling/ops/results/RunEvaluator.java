@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import dev.starling.baseline.Baselines;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -7,10 +8,12 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.model.ModelSpec;
 import dev.starling.model.Models;
+import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.ModelScore;
@@ -37,16 +40,20 @@ public final class RunEvaluator {
   private final String data;
   private Optional<Path> model = Optional.empty();
   private final Optional<DataSet> train;
+  private final SiteEvaluator sites;
   private ClassesSummary classes;
+  private ClassifierMetrics metrics;
   private FitSummary fit;
 
-  /** Creates the evaluator, which keeps a reference to {@code data}. */
-  public RunEvaluator(RunDescription run, DataSplit data) {
-    this.run = run;
+  /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
+  public RunEvaluator(RunAssembly assembly) {
+    run = assembly.description();
+    DataSplit data = assembly.data();
     // Parse now, because a model file may change during training.
     kind = Models.parse(run.model());
     this.data = DataFingerprint.of(data, !run.data().placement().isLocal());
     evaluationSet = new EvaluationSet(data.test(), data.schema().target());
+    sites = new SiteEvaluator(assembly, evaluationSet);
     train = Optional.of(data.train()).filter(part -> !run.data().placement().isLocal());
   }
 
@@ -55,7 +62,10 @@ public final class RunEvaluator {
     return data;
   }
 
-  /** Evaluates the saved model for the sections {@code classes} and {@code fit}. */
+  /**
+   * Evaluates the saved models for the sections {@code classes}, {@code metrics}, {@code fit} and
+   * {@code sites}.
+   */
   public void evaluateSavedModel(RunDirectory directory, Outcome outcome) {
     // If all learners diverged, any saved model is from an earlier part of the run.
     boolean isOfThisRun =
@@ -65,6 +75,8 @@ public final class RunEvaluator {
       float[] theta = NpyFile.read(directory.model());
       ModelScore test = evaluationSet.evaluate(kind, theta);
       classes = test.classes();
+      metrics = test.metrics();
+      sites.evaluate(directory, outcome);
       fit = train.map(part -> FitSummary.of(seen(part).evaluate(kind, theta), test)).orElse(null);
     }
   }
@@ -86,10 +98,15 @@ public final class RunEvaluator {
   }
 
   /** Returns the summary with the sections that need the test set, and with its problems. */
-  RunSummary complete(RunSummary measured, Outcome outcome, List<MetricsRow> rows) {
+  RunSummary complete(
+      RunSummary measured, Outcome outcome, List<MetricsRow> rows, Baselines baselines) {
     String target = evaluationSet.target().name();
     RunSummaryBuilder builder =
-        measured.toBuilder().fit(fit).target(target.isEmpty() ? null : target);
+        measured.toBuilder()
+            .metrics(metrics)
+            .fit(fit)
+            .sites(sites.summaries(baselines))
+            .target(target.isEmpty() ? null : target);
     if (measured.accuracy() != null) {
       builder.classes(classes == null ? evaluationSet.classes() : classes);
     } else if (evaluationSet.target().isNumber()) {

@@ -31,7 +31,8 @@ public record Split(String text, String shown, SplitTable table, List<String> no
     return new Split(
         partitions.toTable(target, Integer.MAX_VALUE),
         partitions.toTable(target, columns),
-        table(assembly.description().data().split(), partitions, target),
+        table(assembly.description().data().split(), partitions, target)
+            .withSites(partitions.siteNames()),
         assembly.data().notes());
   }
 

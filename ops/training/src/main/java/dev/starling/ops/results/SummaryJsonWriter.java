@@ -39,7 +39,7 @@ record SummaryJsonWriter(
             .settling(SettlingAnalysis.analyse(metrics.rows(), request.run()))
             .resumed(request.resumed().orElse(null))
             .build();
-    RunSummary summary = evaluator.complete(measured, outcome, metrics.rows());
+    RunSummary summary = evaluator.complete(measured, outcome, metrics.rows(), baselines);
     directory.writeSummary(summary);
     return summary;
   }

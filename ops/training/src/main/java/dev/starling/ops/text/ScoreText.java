@@ -4,6 +4,7 @@ import dev.starling.data.Target;
 import dev.starling.data.text.TextCell;
 import dev.starling.summary.ClassScore;
 import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.NumberFormats;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public final class ScoreText {
     if (score.classes() != null) {
       lines.add("", "%s", largest(score.classes()));
       addClasses(score.classes(), lines);
+      addMetrics(score.metrics(), lines);
     }
     if (score.rmse() != null) {
       lines.add("rmse", "%s%s", NumberFormats.compact(score.rmse()), unit(target.name()));
@@ -104,6 +106,32 @@ public final class ScoreText {
           rows.size(),
           NumberFormats.count(classes.rows().size()));
     }
+  }
+
+  /** Appends the line of {@link #metrics}, unless {@code metrics} is null. */
+  static void addMetrics(ClassifierMetrics metrics, SummaryLines lines) {
+    if (metrics != null) {
+      lines.add("metrics", "%s", metrics(metrics));
+      lines.add("", "%s", logLoss(metrics));
+    }
+  }
+
+  /** Formats ROC AUC, PR AUC and F1, and says which class they refer to. */
+  public static String metrics(ClassifierMetrics metrics) {
+    return "ROC AUC %s  PR AUC %s  F1 %s  %s"
+        .formatted(
+            NumberFormats.fixed(metrics.rocAuc(), 3),
+            NumberFormats.fixed(metrics.prAuc(), 3),
+            NumberFormats.fixed(metrics.f1(), 3),
+            metrics.positive() == null ? "macro average" : "for class " + name(metrics.positive()));
+  }
+
+  /** Formats the log loss beside its trivial baseline. */
+  public static String logLoss(ClassifierMetrics metrics) {
+    return "log loss %s; predicting the class shares gives %s"
+        .formatted(
+            NumberFormats.fixed(metrics.logLoss(), 3),
+            NumberFormats.fixed(metrics.logLossOfShares(), 3));
   }
 
   private static List<ClassScore> shown(List<ClassScore> rows) {

@@ -7,6 +7,7 @@ import dev.starling.summary.MeasuredStaleness;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.Settling;
+import java.util.List;
 
 /** Formats the staleness section of a run summary. Not thread-safe. */
 final class StalenessText {
@@ -20,14 +21,14 @@ final class StalenessText {
   static void add(RunSummary summary, SummaryLines lines) {
     StalenessText text = new StalenessText(lines);
     if (summary.staleness() != null) {
-      text.staleness(summary.staleness());
+      text.staleness(summary.staleness(), summary.siteNames());
     }
     if (summary.settling() != null) {
       text.settling(summary.settling());
     }
   }
 
-  private void staleness(MeasuredStaleness staleness) {
+  private void staleness(MeasuredStaleness staleness, List<String> sites) {
     if (staleness.mean() == null) {
       lines.add("staleness", "not measured: the run was too short");
       return;
@@ -62,6 +63,7 @@ final class StalenessText {
       lines.last(
           "stalest",
           staleness.stalest(),
+          sites,
           NumberFormats.fixed(staleness.stalest().staleness(), 2) + " updates");
     }
   }

@@ -2,6 +2,7 @@ package dev.starling.ops.text;
 
 import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.LatenessMillis;
+import dev.starling.summary.LearnerNames;
 import dev.starling.summary.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +34,13 @@ public final class SummaryLines {
   }
 
   /** Adds a detail line that names a straggler and the cause. */
-  void last(String name, LaggingLearner last, String how) {
-    detail(name, "learner %d: %s, %s", last.learner(), how, Symptoms.why(last));
+  void last(String name, LaggingLearner last, List<String> sites, String how) {
+    detail(
+        name,
+        "learner %s: %s, %s",
+        LearnerNames.of(last.learner(), sites),
+        how,
+        Symptoms.why(last));
   }
 
   void addAll(List<Line> more) {

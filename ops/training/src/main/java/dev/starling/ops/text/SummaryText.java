@@ -45,6 +45,10 @@ public final class SummaryText {
     if (summary.classes() != null) {
       ScoreText.addClasses(summary.classes(), lines);
     }
+    ScoreText.addMetrics(summary.metrics(), lines);
+    if (summary.sites() != null) {
+      new SiteTable(summary.sites()).addTo(lines);
+    }
     lines.addAll(lifecycle(summary));
     lines.addAll(staleness(summary));
     lines.addAll(membershipEvents(summary));
@@ -171,6 +175,7 @@ public final class SummaryText {
       lines.last(
           "slowest",
           updates.slowest(),
+          summary.siteNames(),
           "%s updates while the median learner made %s"
               .formatted(
                   NumberFormats.count(updates.slowest().updates()),

@@ -103,7 +103,7 @@ public final class TrainingRun {
     RunAssembly assembly =
         hostsAllLearners() ? RunAssembly.openForAllLearners(run) : RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
-    evaluator = new RunEvaluator(run, assembly.data());
+    evaluator = new RunEvaluator(assembly);
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
       stayOpen(page);

@@ -1,0 +1,171 @@
+package dev.starling.ops.text;
+
+import dev.starling.data.text.TextCell;
+import dev.starling.summary.NumberFormats;
+import dev.starling.summary.SiteSummary;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * The table that shows whom collaboration helps and whom it harms: each site's score on its own
+ * test samples beside its baselines. Sites are compared by ROC AUC for two classes, because
+ * accuracy says little about a rare class; otherwise by accuracy, or by RMSE for regression.
+ * Immutable.
+ */
+public final class SiteTable {
+
+  private static final int TERMINAL_ROWS_MAX = 20;
+  private static final int NAME_COLUMNS_MAX = 24;
+  private static final int DECIMALS = 3;
+
+  private enum Measure {
+    ROC_AUC("ROC AUC"),
+    ACCURACY("accuracy"),
+    RMSE("rmse");
+
+    private final String label;
+
+    Measure(String label) {
+      this.label = label;
+    }
+
+    Double of(SiteSummary.Scores scores) {
+      if (scores == null) {
+        return null;
+      }
+      return switch (this) {
+        case ROC_AUC -> scores.rocAuc();
+        case ACCURACY -> scores.accuracy();
+        case RMSE -> scores.rmse();
+      };
+    }
+
+    String text(SiteSummary.Scores scores) {
+      return this == RMSE
+          ? NumberFormats.compact(of(scores))
+          : NumberFormats.fixed(of(scores), DECIMALS);
+    }
+  }
+
+  private final List<SiteSummary> sites;
+  private final Measure measure;
+  private final boolean hasBaselines;
+
+  public SiteTable(List<SiteSummary> sites) {
+    this.sites = List.copyOf(sites);
+    // With very small sites, most lack one of the two classes, and so have no ROC AUC.
+    long withAuc = count(Measure.ROC_AUC);
+    long withAccuracy = count(Measure.ACCURACY);
+    measure =
+        2 * withAuc > withAccuracy
+            ? Measure.ROC_AUC
+            : count(Measure.RMSE) > 0 ? Measure.RMSE : Measure.ACCURACY;
+    hasBaselines = sites.stream().anyMatch(site -> site.localOnly() != null);
+  }
+
+  private long count(Measure wanted) {
+    return sites.stream().filter(site -> wanted.of(site.collaborative()) != null).count();
+  }
+
+  /** Returns the improvement over the local-only baseline; null if either score is unknown. */
+  private Double gain(SiteSummary site) {
+    Double joined = measure.of(site.collaborative());
+    Double local = measure.of(site.localOnly());
+    if (joined == null || local == null) {
+      return null;
+    }
+    return measure == Measure.RMSE ? local - joined : joined - local;
+  }
+
+  /** Returns a sentence that names the measure and counts the sites that gain and lose. */
+  public String caption() {
+    String what = measure.label + " of each site's model on its own test samples";
+    List<Double> gains = sites.stream().map(this::gain).filter(Objects::nonNull).toList();
+    return gains.isEmpty()
+        ? what
+        : "%s; collaboration helps %d and harms %d of %d"
+            .formatted(
+                what,
+                gains.stream().filter(gain -> gain > 0).count(),
+                gains.stream().filter(gain -> gain < 0).count(),
+                sites.size());
+  }
+
+  public List<String> header() {
+    List<String> header = new ArrayList<>(List.of("site", "train", "test", "collaborative"));
+    header.addAll(hasBaselines ? List.of("local-only", "gain", "centralised") : List.of());
+    return header;
+  }
+
+  /** Returns the cells of each site, from the most harmed to the most helped. */
+  public List<List<String>> rows() {
+    return sites.stream()
+        .sorted(Comparator.comparing(this::gain, Comparator.nullsLast(Comparator.naturalOrder())))
+        .map(this::row)
+        .toList();
+  }
+
+  private List<String> row(SiteSummary site) {
+    List<String> cells =
+        new ArrayList<>(
+            List.of(
+                site.name(),
+                NumberFormats.count(site.trainSamples()),
+                NumberFormats.count(site.testSamples()),
+                measure.text(site.collaborative())));
+    if (hasBaselines) {
+      Double gain = gain(site);
+      cells.add(measure.text(site.localOnly()));
+      cells.add(
+          (gain != null && gain > 0 ? "+" : "")
+              + (measure == Measure.RMSE
+                  ? NumberFormats.compact(gain)
+                  : NumberFormats.fixed(gain, DECIMALS)));
+      cells.add(measure.text(site.centralised()));
+    }
+    return cells;
+  }
+
+  /** Appends the table; of many sites only the most harmed and the most helped. */
+  void addTo(SummaryLines lines) {
+    if (sites.stream().allMatch(site -> site.collaborative() == null)) {
+      return;
+    }
+    List<List<String>> all = rows();
+    List<List<String>> shown = new ArrayList<>(List.of(header()));
+    int half = TERMINAL_ROWS_MAX / 2;
+    int compared = (int) sites.stream().map(this::gain).filter(Objects::nonNull).count();
+    int end = Math.max(compared, Math.min(all.size(), TERMINAL_ROWS_MAX));
+    shown.addAll(all.subList(0, Math.min(half, end)));
+    shown.addAll(all.subList(Math.max(Math.min(half, end), end - half), end));
+    int[] widths =
+        IntStream.range(0, header().size())
+            .map(
+                column ->
+                    shown.stream()
+                        .mapToInt(
+                            row -> TextCell.width(TextCell.cut(row.get(column), NAME_COLUMNS_MAX)))
+                        .max()
+                        .orElseThrow())
+            .toArray();
+    lines.add("sites", "%s", caption());
+    for (List<String> row : shown) {
+      StringBuilder line = new StringBuilder(TextCell.left(row.get(0), widths[0]));
+      for (int column = 1; column < widths.length; column++) {
+        line.append("  ").append(TextCell.right(row.get(column), widths[column]));
+      }
+      lines.add("", "%s", line);
+    }
+    if (all.size() > TERMINAL_ROWS_MAX) {
+      lines.add(
+          "",
+          "showing %d of %s sites%s; summary.json has all",
+          TERMINAL_ROWS_MAX,
+          NumberFormats.count(all.size()),
+          hasBaselines ? ", the most harmed and the most helped" : "");
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.starling.ops.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.summary.SiteSummary;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SiteTableTest {
+
+  private static SiteSummary site(String name, double rmse, double localRmse) {
+    return new SiteSummary(
+        name,
+        0,
+        70,
+        20,
+        new SiteSummary.Scores(1.0, null, null, rmse),
+        new SiteSummary.Scores(1.0, null, null, localRmse),
+        null);
+  }
+
+  @Test
+  void shouldCountALowerErrorAsAGainAndListTheHarmedFirst() {
+    SiteTable table =
+        new SiteTable(
+            List.of(
+                site("helped", 2, 3),
+                new SiteSummary("untested", 1, 5, 0, null, null, null),
+                site("harmed", 3, 2)));
+
+    assertThat(table.caption()).startsWith("rmse").endsWith("helps 1 and harms 1 of 3");
+    assertThat(table.rows())
+        .extracting(row -> row.get(0))
+        .containsExactly("harmed", "helped", "untested");
+  }
+
+  @Test
+  void shouldShowTheExtremesOfManySites() {
+    SummaryLines lines = new SummaryLines();
+
+    new SiteTable(IntStream.range(0, 50).mapToObj(i -> site("<" + i + ">", 25, i)).toList())
+        .addTo(lines);
+
+    assertThat(lines.text(false))
+        .contains("<0>", "<9>", "<40>", "<49>", "showing 20 of 50 sites")
+        .doesNotContain("<10>", "<39>");
+  }
+}
