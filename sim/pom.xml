@@ -40,6 +40,9 @@
         </includes>
         <targetPath>dev/starling/sim/experiment</targetPath>
       </resource>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
     </resources>
   </build>
 </project>

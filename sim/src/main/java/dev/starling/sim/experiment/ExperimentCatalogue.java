@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Looks up experiments by bundled name or by file path. Stateless. */
@@ -38,11 +39,18 @@ public final class ExperimentCatalogue {
           "teleportation",
           "noloco",
           "stages",
+          "shortlist",
           "algorithms",
           "algorithms-64");
 
-  /** Experiments that take half an hour each. */
-  private static final List<String> LONG = List.of("algorithms", "algorithms-64");
+  /** Experiments that take half an hour of CPU time or more. */
+  private static final List<String> LONG = List.of("shortlist", "algorithms", "algorithms-64");
+
+  /**
+   * Experiments whose columns have changed since a release, which defined them as in {@code
+   * earlier/}.
+   */
+  private static final List<String> REDEFINED = List.of("algorithms", "algorithms-64");
 
   private static final String FOLDER = "dev/starling/sim/experiment/";
 
@@ -84,6 +92,20 @@ public final class ExperimentCatalogue {
               + "?");
     }
     return ExperimentFile.read(file, sets, seeds, engines);
+  }
+
+  /**
+   * Loads a bundled experiment as an earlier release defined it, to resume that release's rows;
+   * empty if the definition has not changed. The parameters are those of {@link #open}.
+   */
+  public static Optional<Experiment> openEarlier(
+      String name, List<String> sets, OptionalInt seeds, TrialHost host) {
+    if (!REDEFINED.contains(name)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ExperimentFile.readResource(
+            name, FOLDER + "earlier/" + name + ".conf", sets, seeds, engines(host)));
   }
 
   /** Returns the engines by name, in display order. */

@@ -28,8 +28,8 @@ import java.util.Set;
  *   <li>{@code engine}: {@code staleness} (versions only) or {@code learners} (real training)
  *   <li>{@code measure}: the metrics
  *   <li>{@code across}: the key on the x axis
- *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values, the simplest
- *       first among ties
+ *   <li>{@code ranking}: a sweep key; the arms are ranked for each of its values and each value of
+ *       {@code across}, the simplest first among ties
  *   <li>{@code horizontal} and {@code vertical}: {@code linear} or {@code logarithmic}; a metric
  *       that spans more than two decades is always logarithmic
  *   <li>{@code seed} and {@code seeds}
@@ -39,6 +39,7 @@ import java.util.Set;
  *   <li>{@code arms}: blocks with a {@code label}, which several may share, {@code seeds}, and keys
  *       that override those of {@code sweep}
  *   <li>{@code from}: blocks with a learner count, and overrides that apply from that count on
+ *   <li>{@code templates}: blocks that are not read, but that arms can share by HOCON substitution
  * </ul>
  */
 public final class ExperimentFile {
@@ -58,6 +59,7 @@ public final class ExperimentFile {
           "sweep",
           "arms",
           "from",
+          "templates",
           "refusals");
   private static final List<String> SCALES = List.of("linear", "logarithmic");
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Builds a {@link LearnerTrial} from the settings of an experiment file. Errors name the value's
@@ -31,6 +32,8 @@ final class LearnerReader {
           "algorithm.outer-momentum",
           "algorithm.share",
           "algorithm.least-share");
+
+  private static final String OPTIONAL_COMPRESSION = "algorithm.compression?=";
 
   private final Map<String, ConfigValue> settings;
   private final Function<ConfigOrigin, String> place;
@@ -72,7 +75,8 @@ final class LearnerReader {
               (int) number(LearnerSweep.REPEATS, learners, lambda, 1),
               Set.copyOf(wanted),
               stepSizes(),
-              condition());
+              number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
+              condition(texts.getOrDefault("algorithm.name", "gossip")));
       LearnerTrial trial = new LearnerTrial(host, plan, texts);
       trial.check(seed);
       return trial;
@@ -108,15 +112,26 @@ final class LearnerReader {
 
   /**
    * Returns the overrides that follow the name in a condition such as "loss: network.loss=0.2;
-   * network.latency=fixed:0.1"; null if there is no condition.
+   * network.latency=fixed:0.1"; null if there is no condition. {@code algorithm.compression?=X} is
+   * left out for an algorithm that cannot compress.
    */
-  private List<String> condition() {
+  private List<String> condition(String algorithm) {
     ConfigValue value = settings.get(LearnerSweep.CONDITION);
     if (value == null) {
       return null;
     }
     String[] parts = ExperimentText.text(value).split(":", 2);
-    return parts.length == 1 ? List.of() : List.of(parts[1].strip().split("\\s*;\\s*"));
+    if (parts.length == 1) {
+      return List.of();
+    }
+    boolean compresses =
+        AlgorithmRegistry.find(algorithm)
+            .filter(spec -> spec.has(AlgorithmSpec.Capability.COMPRESSION))
+            .isPresent();
+    return Stream.of(parts[1].strip().split("\\s*;\\s*"))
+        .filter(override -> compresses || !override.startsWith(OPTIONAL_COMPRESSION))
+        .map(override -> override.replace(OPTIONAL_COMPRESSION, "algorithm.compression="))
+        .toList();
   }
 
   private TrialMethod method() {

@@ -7,6 +7,7 @@ import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.config.AlgorithmKeys;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +27,7 @@ final class LearnerSweep implements SweepEngine {
   static final String REPEATS = "trial.repeats";
 
   static final String STEP_SIZES = "trial.step-sizes";
+  static final String STEP_SIZE_FACTOR = "trial.step-size-factor";
   static final String CONDITION = "trial.condition";
 
   private static final String LEARNERS = "run.learners";
@@ -35,6 +37,8 @@ final class LearnerSweep implements SweepEngine {
           BURN_IN, "seconds excluded from time averages",
           REPEATS, "runs averaged per seed",
           STEP_SIZES, "candidate learning rates; the best on the validation set is used",
+          STEP_SIZE_FACTOR,
+              "factor by which the candidates are extended until the best is not at an edge",
           CONDITION, "fault or load scenario; the learning rate is tuned without it");
 
   private final TrialHost host;
@@ -49,7 +53,8 @@ final class LearnerSweep implements SweepEngine {
     known.remove("run.seed");
     // The learner count varies fastest, so that the points of a curve are adjacent.
     known.remove(LEARNERS);
-    known.addAll(List.of(METHOD, BURN_IN, REPEATS, STEP_SIZES, CONDITION, LEARNERS));
+    known.addAll(
+        List.of(METHOD, BURN_IN, REPEATS, STEP_SIZES, STEP_SIZE_FACTOR, CONDITION, LEARNERS));
     return known;
   }
 
@@ -122,6 +127,11 @@ final class LearnerSweep implements SweepEngine {
     return trial;
   }
 
+  @Override
+  public void resumeIn(Path directory) {
+    host.resumeIn(directory);
+  }
+
   private String meaning(String key) {
     if (AlgorithmKeys.isSetting(key)) {
       return key;
@@ -138,7 +148,8 @@ final class LearnerSweep implements SweepEngine {
             "trial.burn-in",
             "trial.repeats",
             "trial.method",
-            "trial.step-sizes");
+            "trial.step-sizes",
+            "trial.step-size-factor");
 
     /** Returns the first clause of the key's description. */
     @Override

@@ -36,6 +36,11 @@ record LearnerTrial(TrialHost host, TrialPlan plan, Map<String, String> settings
    */
   void check(long seed) {
     RunDescription run = plan.config(seed).describe("trial");
+    if (plan.stepSizeFactor() > 0 && seed < 1) {
+      throw new IllegalArgumentException(
+          "trial.step-size-factor tunes with the seeds 0, -1 and -2, so seed must be at least 1, was "
+              + seed);
+    }
     if (plan.method() == TrialMethod.GOSSIP) {
       host.check(plan);
       return;

@@ -3,6 +3,7 @@ package dev.starling.sim.experiment;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import dev.starling.config.RunConfigException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,6 +50,9 @@ public interface SweepEngine {
       long seed,
       Set<SweptFigure> wanted,
       Function<ConfigOrigin, String> place);
+
+  /** Names the directory for intermediate results, and loads those of an earlier start. */
+  default void resumeIn(Path directory) {}
 
   /** A diagnostic column of the rows, as opposed to a metric. */
   record SweepCheck(String column, String meaning) {}

@@ -1,5 +1,7 @@
 package dev.starling.sim.experiment;
 
+import java.nio.file.Path;
+
 /** Trains learners in virtual time for experiments. Thread-safe. */
 public interface TrialHost {
   /**
@@ -19,4 +21,7 @@ public interface TrialHost {
 
   /** Returns the theoretical predictions, indexed like {@link #run}; NaN where there is none. */
   double[] theory(TrialPlan plan, long seed);
+
+  /** Names the directory for the results of tuning, and loads those of an earlier start. */
+  default void resumeIn(Path directory) {}
 }

@@ -16,8 +16,10 @@ import java.util.Set;
  * @param figures the metrics to measure
  * @param stepSizes candidate learning rates; the one that minimizes the worst learner's validation
  *     loss is used. Empty to use the configured rate
- * @param condition further overrides that are not applied while the learning rate is tuned; null to
- *     tune it anew in each run
+ * @param stepSizeFactor factor, from 1.1 to 2, by which the candidates are extended until the best
+ *     is neither the smallest nor the largest; 0 to try only {@code stepSizes}
+ * @param condition further overrides that are not applied while the learning rate is tuned; null if
+ *     there is none. Without a condition or a factor, the rate is tuned anew in each run
  */
 public record TrialPlan(
     List<String> overrides,
@@ -26,11 +28,12 @@ public record TrialPlan(
     int repeats,
     Set<LearnerFigure> figures,
     List<String> stepSizes,
+    double stepSizeFactor,
     List<String> condition) {
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
-  /** Validates the burn-in and the number of repeats. */
+  /** Validates the burn-in, the number of repeats and the factor. */
   public TrialPlan {
     overrides = List.copyOf(overrides);
     figures = Set.copyOf(figures);
@@ -42,6 +45,11 @@ public record TrialPlan(
     if (repeats < 1) {
       throw new IllegalArgumentException("trial.repeats must be at least 1, was " + repeats);
     }
+    if (stepSizeFactor != 0 && !(stepSizeFactor >= 1.1 && stepSizeFactor <= 2)) {
+      throw new IllegalArgumentException(
+          "trial.step-size-factor must be from 1.1 to 2, or 0 for a fixed grid, was "
+              + stepSizeFactor);
+    }
   }
 
   /** Creates a plan that uses the configured learning rate. */
@@ -51,7 +59,7 @@ public record TrialPlan(
       double burnInSeconds,
       int repeats,
       Set<LearnerFigure> figures) {
-    this(overrides, method, burnInSeconds, repeats, figures, List.of(), null);
+    this(overrides, method, burnInSeconds, repeats, figures, List.of(), 0, null);
   }
 
   /** Returns a copy with one more override and no learning-rate search. */
@@ -60,24 +68,27 @@ public record TrialPlan(
     List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
     all.addAll(overrides);
     all.add(override);
-    return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), condition);
+    return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), 0, condition);
   }
 
   /** Returns a copy with more overrides, which take precedence over those of the condition. */
   public TrialPlan under(String... more) {
     List<String> all = new ArrayList<>(condition);
     all.addAll(List.of(more));
-    return new TrialPlan(overrides, method, burnInSeconds, repeats, figures, stepSizes, all);
+    return new TrialPlan(
+        overrides, method, burnInSeconds, repeats, figures, stepSizes, stepSizeFactor, all);
   }
 
   /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
   public boolean keepsStepSize() {
-    return condition != null && !stepSizes.isEmpty();
+    return (condition != null || stepSizeFactor > 0) && !stepSizes.isEmpty();
   }
 
-  /** Returns a copy with an empty condition. */
+  /** Returns a copy without the overrides of its condition. */
   public TrialPlan quiet() {
-    return new TrialPlan(overrides, method, burnInSeconds, repeats, figures, stepSizes, List.of());
+    List<String> none = condition == null ? null : List.of();
+    return new TrialPlan(
+        overrides, method, burnInSeconds, repeats, figures, stepSizes, stepSizeFactor, none);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */

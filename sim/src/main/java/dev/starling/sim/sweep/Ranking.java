@@ -1,46 +1,69 @@
 package dev.starling.sim.sweep;
 
+import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepKey;
 import dev.starling.sim.experiment.SweptFigure;
 import dev.starling.sim.staleness.Estimate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Ranking of a sweep's arms under one condition. Arms within two standard errors of the best are
- * tied with it, and keep the order of the experiment file, which lists simpler arms first.
- * Immutable.
+ * Ranking of a sweep's arms under one condition, on one task. Arms within two standard errors of
+ * the best are tied with it, and keep the order of the experiment file, which lists simpler arms
+ * first. Immutable.
  *
  * @param condition the value of the ranking key
+ * @param task the value of the {@code across} key, such as the model; empty if it has only one
  * @param figure the metric by which the arms are ranked
  * @param groups groups of tied arms, best first; an arm whose metric is NaN in any run is omitted
  */
-public record Ranking(String condition, SweptFigure figure, List<List<SweepResult>> groups) {
+public record Ranking(
+    String condition, String task, SweptFigure figure, List<List<SweepResult>> groups) {
   private static final double STANDARD_ERRORS = 2;
 
   public Ranking {
     groups = List.copyOf(groups);
   }
 
-  /** Returns one ranking for each value of {@code key}. */
-  public static List<Ranking> of(SweepKey key, SweptFigure figure, List<SweepResult> results) {
-    return results.stream()
-        .map(result -> result.point().setting(key))
-        .distinct()
-        .map(condition -> of(condition, key, figure, results))
-        .toList();
+  /**
+   * Returns one ranking for each condition and task, grouped by condition; none if the experiment
+   * does not rank its arms.
+   */
+  public static List<Ranking> of(
+      Experiment experiment, SweptFigure figure, List<SweepResult> results) {
+    if (experiment.ranking().isEmpty()) {
+      return List.of();
+    }
+    SweepKey key = experiment.ranking().get();
+    SweepKey across = experiment.across();
+    boolean hasTasks =
+        !across.equals(key)
+            && results.stream().map(result -> result.point().setting(across)).distinct().count()
+                > 1;
+    Map<String, Map<String, List<SweepResult>>> cells = new LinkedHashMap<>();
+    for (SweepResult result : results) {
+      if (result.figure() == figure) {
+        cells
+            .computeIfAbsent(result.point().setting(key), condition -> new LinkedHashMap<>())
+            .computeIfAbsent(
+                hasTasks ? result.point().setting(across) : "", task -> new ArrayList<>())
+            .add(result);
+      }
+    }
+    List<Ranking> rankings = new ArrayList<>();
+    cells.forEach(
+        (condition, tasks) ->
+            tasks.forEach((task, arms) -> rankings.add(of(condition, task, figure, arms))));
+    return rankings;
   }
 
   private static Ranking of(
-      String condition, SweepKey key, SweptFigure figure, List<SweepResult> results) {
-    List<SweepResult> left =
-        new ArrayList<>(
-            results.stream()
-                .filter(result -> result.figure() == figure)
-                .filter(result -> result.point().setting(key).equals(condition))
-                .filter(result -> !Double.isNaN(result.measured().mean()))
-                .toList());
+      String condition, String task, SweptFigure figure, List<SweepResult> arms) {
+    List<SweepResult> left = new ArrayList<>(arms);
+    left.removeIf(result -> Double.isNaN(result.measured().mean()));
     Comparator<SweepResult> byMean = Comparator.comparingDouble(each -> each.measured().mean());
     List<List<SweepResult>> groups = new ArrayList<>();
     while (!left.isEmpty()) {
@@ -51,7 +74,7 @@ public record Ranking(String condition, SweptFigure figure, List<List<SweepResul
       groups.add(group);
       left.removeAll(group);
     }
-    return new Ranking(condition, figure, groups);
+    return new Ranking(condition, task, figure, groups);
   }
 
   private static boolean isAsGood(Estimate one, Estimate best) {
@@ -59,6 +82,11 @@ public record Ranking(String condition, SweptFigure figure, List<List<SweepResul
     // A single run has no standard error, so only equal means tie.
     double tolerance = Double.isNaN(error) ? 0 : STANDARD_ERRORS * error;
     return Math.abs(one.mean() - best.mean()) <= tolerance;
+  }
+
+  /** Returns the condition, followed by the task if there are several. */
+  public String title() {
+    return task.isEmpty() ? condition : condition + ", " + task;
   }
 
   /** Returns the labels of the best arms, comma-separated; a dash if no arm is ranked. */

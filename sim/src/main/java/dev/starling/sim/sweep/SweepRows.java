@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The resumable result log of a sweep, {@code rows.csv}. A row is appended when its run finishes,
@@ -52,6 +53,26 @@ public final class SweepRows {
       throw new UncheckedIOException("cannot use " + rows.file + ": " + e.getMessage(), e);
     }
     return rows;
+  }
+
+  /**
+   * Returns whether {@code directory} holds rows whose columns {@code experiment} cannot continue.
+   */
+  public static boolean hasOtherColumns(Path directory, Experiment experiment) {
+    Path file = directory.resolve(FILE);
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (Stream<String> lines = Files.lines(file)) {
+      String header = CommaLine.of(SweepRow.header(experiment));
+      return lines.findFirst().filter(stored -> !header.startsWith(stored)).isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot use " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  Path directory() {
+    return file.toAbsolutePath().getParent();
   }
 
   /** Returns the row of one run; null if the run has not finished yet. */

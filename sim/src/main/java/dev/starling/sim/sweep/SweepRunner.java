@@ -23,6 +23,7 @@ public final class SweepRunner {
 
   public static void run(Experiment experiment, SweepRows rows, int jobs, SweepListener listener)
       throws InterruptedException {
+    experiment.engine().resumeIn(rows.directory());
     List<Run> open = open(experiment, rows);
     double work = open.stream().mapToDouble(run -> run.point().trial().work()).sum();
     int total = experiment.runs();

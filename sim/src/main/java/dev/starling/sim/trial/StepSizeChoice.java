@@ -1,6 +1,10 @@
 package dev.starling.sim.trial;
 
 import dev.starling.sim.experiment.TrialPlan;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,8 +13,8 @@ import java.util.function.ToDoubleBiFunction;
 
 /**
  * Cached grid search for a plan's learning rate: picks the rate with the lowest mean loss over
- * dedicated tuning seeds. Thread-safe; threads that request the same plan divide its runs among
- * themselves.
+ * dedicated tuning seeds, and extends the grid if the plan has a factor. Thread-safe; threads that
+ * request the same plan divide its runs among themselves.
  */
 final class StepSizeChoice {
   /**
@@ -18,6 +22,11 @@ final class StepSizeChoice {
    * Experiments count their seeds from 1, so tuning and evaluation use different seeds.
    */
   private static final List<Long> SEEDS = List.of(0L, -1L, -2L);
+
+  /** The ratio to the smallest given rate at which a search gives up. */
+  private static final double MAX_RANGE = 10_000;
+
+  private static final String KEY = "steps.size=";
 
   private final Map<TrialPlan, List<Attempt>> attempts = new ConcurrentHashMap<>();
   private final ToDoubleBiFunction<TrialPlan, Long> lossOfRun;
@@ -29,18 +38,89 @@ final class StepSizeChoice {
     this.lossOfRun = lossOfRun;
   }
 
-  /** Returns the plan's best learning rate as an override; the first one in case of a tie. */
-  String of(TrialPlan plan) {
-    List<String> sizes = plan.stepSizes().stream().map(number -> "steps.size=" + number).toList();
-    if (sizes.size() == 1) {
-      return sizes.get(0);
+  /**
+   * Validates the start of a grid that extends itself.
+   *
+   * @throws IllegalArgumentException unless there is a rate, and all rates are positive numbers
+   */
+  static void check(TrialPlan plan) {
+    List<String> rates = plan.stepSizes();
+    if (plan.stepSizeFactor() > 0
+        && (rates.isEmpty() || !rates.stream().allMatch(rate -> numberOrNaN(rate) > 0))) {
+      throw new IllegalArgumentException(
+          "trial.step-sizes must be one or more positive learning rates, from which"
+              + " trial.step-size-factor extends the grid; was '"
+              + String.join(", ", rates)
+              + "'");
     }
-    sizes.forEach(size -> attemptsAt(plan.with(size)).forEach(Attempt::makeUnlessTaken));
-    String best = sizes.get(0);
-    for (String size : sizes) {
-      best = loss(plan.with(size)) < loss(plan.with(best)) ? size : best;
+  }
+
+  /**
+   * Returns the plan's best learning rate as an override; the first one in case of a tie.
+   *
+   * @throws IllegalArgumentException if the loss still falls far from the given rates
+   */
+  String of(TrialPlan plan) {
+    if (plan.stepSizeFactor() > 0) {
+      return KEY + bestOfExtendedGrid(plan);
+    }
+    List<String> rates = plan.stepSizes();
+    return KEY + (rates.size() == 1 ? rates.get(0) : best(plan, rates));
+  }
+
+  /** Extends the grid on the side of its best rate until that rate has two neighbours. */
+  private String bestOfExtendedGrid(TrialPlan plan) {
+    List<String> grid = new ArrayList<>(plan.stepSizes());
+    grid.sort(Comparator.comparingDouble(Double::parseDouble));
+    double start = Double.parseDouble(grid.get(0));
+    while (true) {
+      String best = best(plan, grid);
+      double lowest = loss(plan.with(KEY + best));
+      // A tie with an edge is a plateau, unless all rates diverge.
+      for (int i = 1; i < grid.size() - 1 && Double.isFinite(lowest); i++) {
+        if (loss(plan.with(KEY + grid.get(i))) == lowest) {
+          return grid.get(i);
+        }
+      }
+      double rate = Double.parseDouble(best);
+      if (rate > start * MAX_RANGE || rate < start / MAX_RANGE) {
+        throw new IllegalArgumentException(
+            "trial.step-sizes: found no best learning rate between "
+                + grid.get(0)
+                + " and "
+                + grid.get(grid.size() - 1)
+                + "; start from another rate, or check the run: "
+                + String.join("; ", plan.overrides()));
+      }
+      String largest = grid.get(grid.size() - 1);
+      boolean isLargestAsGood = Double.isFinite(lowest) && loss(plan.with(KEY + largest)) == lowest;
+      if (isLargestAsGood) {
+        grid.add(rounded(Double.parseDouble(largest) * plan.stepSizeFactor()));
+      } else {
+        grid.add(0, rounded(rate / plan.stepSizeFactor()));
+      }
+    }
+  }
+
+  private String best(TrialPlan plan, List<String> rates) {
+    rates.forEach(rate -> attemptsAt(plan.with(KEY + rate)).forEach(Attempt::makeUnlessTaken));
+    String best = rates.get(0);
+    for (String rate : rates) {
+      best = loss(plan.with(KEY + rate)) < loss(plan.with(KEY + best)) ? rate : best;
     }
     return best;
+  }
+
+  private static String rounded(double rate) {
+    return BigDecimal.valueOf(rate).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+  }
+
+  private static double numberOrNaN(String text) {
+    try {
+      return new BigDecimal(text).doubleValue();
+    } catch (NumberFormatException e) {
+      return Double.NaN;
+    }
   }
 
   private double loss(TrialPlan plan) {

@@ -11,6 +11,7 @@ import dev.starling.sim.VirtualRun;
 import dev.starling.sim.experiment.LearnerFigure;
 import dev.starling.sim.experiment.TrialHost;
 import dev.starling.sim.experiment.TrialPlan;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -21,11 +22,20 @@ public final class VirtualTrials implements TrialHost {
   private static final String TWO_MEANS = "synthetic:two-means";
   private static final String ID = "trial";
 
+  private final TuningLog log = new TuningLog();
   private final StepSizeChoice choice =
-      new StepSizeChoice((plan, seed) -> runOnce(plan, seed, new DecayProbe()).validationLoss());
+      new StepSizeChoice(
+          (plan, seed) ->
+              log.loss(plan, seed, () -> runOnce(plan, seed, new DecayProbe()).validationLoss()));
+
+  @Override
+  public void resumeIn(Path directory) {
+    log.open(directory);
+  }
 
   @Override
   public void check(TrialPlan plan) {
+    StepSizeChoice.check(plan);
     RunConfig config = plan.config(0);
     RunDescription run = config.describe(ID);
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
@@ -98,11 +108,7 @@ public final class VirtualTrials implements TrialHost {
     if (plan.stepSizes().isEmpty()) {
       return runOnce(plan, seed, decay).figures();
     }
-    if (plan.keepsStepSize()) {
-      String size = choice.of(plan.quiet());
-      return runOnce(plan.with(size), seed, decay).figures();
-    }
-    Chosen best = best(plan, seed, decay);
+    Chosen best = plan.keepsStepSize() ? tuned(plan, seed, decay) : best(plan, seed, decay);
     if (plan.figures().contains(LearnerFigure.STRAGGLER_SECONDS)) {
       int learners = plan.config(seed).describe(ID).learners();
       String speeds = "0.1" + ",1".repeat(learners - 1);
@@ -111,6 +117,12 @@ public final class VirtualTrials implements TrialHost {
           runOnce(slowed, seed, decay).figures()[LearnerFigure.SECONDS.ordinal()];
     }
     return best.measured().figures();
+  }
+
+  /** Runs {@code plan} with the learning rate that is best on the tuning seeds. */
+  private Chosen tuned(TrialPlan plan, long seed, DecayProbe decay) {
+    String size = choice.of(plan.quiet());
+    return new Chosen(size, runOnce(plan.with(size), seed, decay));
   }
 
   /**

@@ -48,6 +48,7 @@ class EqualWorkTest {
         1,
         Set.of(),
         List.of(),
+        0,
         List.of(condition.split(";")));
   }
 }

@@ -8,10 +8,12 @@ import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.ExperimentCatalogue;
+import dev.starling.sim.sweep.SweepRows;
 import dev.starling.sim.trial.VirtualTrials;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -107,7 +109,8 @@ public final class ExperimentCommand implements Callable<Integer> {
       runAll(out == null ? Path.of(RUNS) : out);
     } else {
       Experiment experiment = open(name);
-      run(experiment, name, out == null ? Path.of(RUNS, experiment.name()) : out);
+      Path directory = out == null ? Path.of(RUNS, experiment.name()) : out;
+      run(asStartedIn(directory, experiment), name, directory);
     }
     console.result().flush();
     return ExitCode.OK.number();
@@ -125,11 +128,32 @@ public final class ExperimentCommand implements Callable<Integer> {
   }
 
   private Experiment open(String nameOrFile) {
-    return ExperimentCatalogue.open(
-        nameOrFile,
-        sets,
-        seeds == null ? OptionalInt.empty() : OptionalInt.of(seeds),
-        new VirtualTrials());
+    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), new VirtualTrials());
+  }
+
+  private OptionalInt seedCount() {
+    return seeds == null ? OptionalInt.empty() : OptionalInt.of(seeds);
+  }
+
+  /**
+   * Returns an earlier release's definition if the directory holds its rows, else {@code current}.
+   */
+  private Experiment asStartedIn(Path directory, Experiment current) {
+    if (!SweepRows.hasOtherColumns(directory, current)) {
+      return current;
+    }
+    Optional<Experiment> earlier =
+        ExperimentCatalogue.openEarlier(name, sets, seedCount(), new VirtualTrials())
+            .filter(each -> !SweepRows.hasOtherColumns(directory, each));
+    if (earlier.isPresent()) {
+      console
+          .result()
+          .println(
+              directory
+                  + " was started by an earlier release and continues with that release's arms, seeds and"
+                  + " learning rates. Choose another directory with --out for the current experiment.");
+    }
+    return earlier.orElse(current);
   }
 
   private void run(Experiment experiment, String typed, Path directory)

@@ -8,12 +8,13 @@ import dev.starling.sim.experiment.ExperimentCatalogue;
 import dev.starling.sim.trial.VirtualTrials;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of algorithms, so small that it says nothing of them. */
+/** Runs the comparison of algorithms at a size that tests the ranking, not the algorithms. */
 class RankingTest {
   private static final List<String> SMALL =
       List.of(
@@ -21,7 +22,7 @@ class RankingTest {
           "sweep.run.learners=4",
           "sweep.run.topology=complete",
           "sweep.run.updates=12",
-          "sweep.trial.step-sizes=\"0.001, 0.3\"",
+          "sweep.trial.step-sizes=\"0.3\"",
           "sweep.trial.condition=[quiet, \"stragglers: clock.speeds=[0.1,1,1,1]\"]",
           "arms=[{label=swift, algorithm.name=swift}, {label=dsgd, algorithm.name=dsgd},"
               + " {label=\"dsgd, again\", algorithm.name=dsgd}]");
@@ -35,10 +36,7 @@ class RankingTest {
     ExperimentRun.run(experiment, directory, 1, "again", (done, total, share) -> {});
     SweepRows rows = SweepRows.open(directory, experiment);
     List<Ranking> rankings =
-        Ranking.of(
-            experiment.ranking().orElseThrow(),
-            experiment.figures().get(0),
-            SweepResult.all(experiment, rows));
+        Ranking.of(experiment, experiment.figures().get(0), SweepResult.all(experiment, rows));
 
     assertThat(rankings).extracting(Ranking::condition).containsExactly("quiet", "stragglers");
     // In rounds all have made the same updates in either case, however long that took.
@@ -53,6 +51,31 @@ class RankingTest {
     assertThat(Files.readString(directory.resolve("results.md")))
         .contains("| stragglers | worst-accuracy | " + rankings.get(1).winners() + " |");
     assertThat(directory.resolve("algorithms-stragglers.svg")).isNotEmptyFile();
+  }
+
+  @Test
+  void shouldRankEachTaskSeparately() throws Exception {
+    List<String> sets = new ArrayList<>(SMALL);
+    sets.addAll(
+        List.of(
+            "sweep.run.model=[softmax, \"mlp:4\"]",
+            "sweep.trial.condition=[quiet]",
+            "sweep.trial.step-size-factor=0"));
+    Experiment experiment =
+        ExperimentCatalogue.open("algorithms", sets, OptionalInt.of(1), new VirtualTrials());
+    ExperimentRun.run(experiment, directory, 1, "again", (done, total, share) -> {});
+    List<Ranking> rankings =
+        Ranking.of(
+            experiment,
+            experiment.figures().get(0),
+            SweepResult.all(experiment, SweepRows.open(directory, experiment)));
+
+    assertThat(rankings)
+        .extracting(Ranking::title)
+        .containsExactly("quiet, softmax", "quiet, mlp:4");
+    assertThat(rankings).allSatisfy(each -> assertThat(accuracies(each, "dsgd")).hasSize(1));
+    assertThat(Files.readString(directory.resolve("algorithms-quiet.svg")))
+        .contains("quiet, softmax", "quiet, mlp:4");
   }
 
   private static List<Double> accuracies(Ranking ranking, String arm) {

@@ -3,7 +3,6 @@ package dev.starling.ops.report.experiment;
 import dev.starling.ops.report.Plot;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweptFigure;
-import dev.starling.sim.sweep.Ranking;
 import dev.starling.sim.sweep.SweepListener;
 import dev.starling.sim.sweep.SweepResult;
 import dev.starling.sim.sweep.SweepRows;
@@ -74,14 +73,10 @@ public final class ExperimentRun {
 
   /** Returns one plot per metric, or one per condition if the arms are ranked. */
   private static List<Plot> pictures(Experiment experiment, List<SweepResult> results) {
-    List<Plot> pictures = new ArrayList<>();
     if (experiment.ranking().isPresent()) {
-      for (Ranking ranking :
-          Ranking.of(experiment.ranking().get(), experiment.figures().get(0), results)) {
-        pictures.add(RankingPicture.plot(experiment.name() + "-" + ranking.condition(), ranking));
-      }
-      return pictures;
+      return RankingPicture.plots(experiment, results);
     }
+    List<Plot> pictures = new ArrayList<>();
     for (SweptFigure figure : experiment.figures()) {
       String name = experiment.name() + (pictures.isEmpty() ? "" : "-" + figure.key());
       pictures.add(SweepChart.plot(name, experiment, figure, results));

@@ -64,14 +64,11 @@ final class ResultsSection {
             .flatMap(key -> results.stream().map(result -> result.point().setting(key)))
             .distinct()
             .toList();
-    return experiment.ranking().stream()
-        .flatMap(
-            key ->
-                experiment.figures().stream()
-                    .filter(SweptFigure::isRanked)
-                    .flatMap(figure -> Ranking.of(key, figure, results).stream()))
+    return experiment.figures().stream()
+        .filter(SweptFigure::isRanked)
+        .flatMap(figure -> Ranking.of(experiment, figure, results).stream())
         .sorted(Comparator.comparingInt(each -> conditions.indexOf(each.condition())))
-        .map(each -> List.of(each.condition(), each.figure().key(), each.winners()))
+        .map(each -> List.of(each.title(), each.figure().key(), each.winners()))
         .toList();
   }
 
