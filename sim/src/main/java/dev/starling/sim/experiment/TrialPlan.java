@@ -64,9 +64,7 @@ public record TrialPlan(
 
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
-    // An experiment that names no algorithm is about the paper's method.
-    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
-    all.addAll(overrides);
+    List<String> all = new ArrayList<>(overrides);
     all.add(override);
     return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), 0, condition);
   }
@@ -98,7 +96,9 @@ public record TrialPlan(
 
   /** Returns the run configuration for this seed. */
   public RunConfig config(long seed) {
-    List<String> all = new ArrayList<>(overrides);
+    // An experiment that names no algorithm is about the paper's method.
+    List<String> all = new ArrayList<>(List.of("algorithm.name=gossip"));
+    all.addAll(overrides);
     if (condition != null) {
       all.addAll(condition);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.sim.trial.VirtualTrials;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ComparisonExperimentsTest {
@@ -24,5 +25,12 @@ class ComparisonExperimentsTest {
         .allMatch(point -> point.setting(shortlist.ranking().orElseThrow()).equals("links"))
         .extracting(SweepPoint::arm)
         .containsOnly("gossip", "gossip+ema", "anchored-gossip", "choco");
+  }
+
+  @Test
+  void shouldMeanPlainGossipIfNoAlgorithmIsNamed() {
+    TrialPlan plan = new TrialPlan(List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of());
+
+    assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }
 }
