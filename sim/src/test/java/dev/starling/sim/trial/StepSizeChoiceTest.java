@@ -29,7 +29,7 @@ class StepSizeChoiceTest {
   @ParameterizedTest
   @CsvSource({"0.02, 0.0157", "0.9, 1", "50, 64"})
   void shouldExtendTheGridUntilTheBestRateHasTwoNeighbours(double optimum, double nearest) {
-    double best = choose(plan(2, "1"), rate -> Math.abs(Math.log(rate / optimum)));
+    double best = choose(plan(2, "1"), rate -> Math.abs(StrictMath.log(rate / optimum)));
 
     assertThat(best).isEqualTo(nearest);
     assertThat(tried.lower(best)).isBetween(best / 2.01, best);
