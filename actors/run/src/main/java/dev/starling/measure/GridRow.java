@@ -1,5 +1,6 @@
 package dev.starling.measure;
 
+import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
 
@@ -45,6 +46,15 @@ final class GridRow {
   /** Returns how many counted updates formed one update at the time of this row. */
   int updateLength() {
     return updateLength;
+  }
+
+  /**
+   * Counts the updates that end among the last {@code versions} up to {@code newest}: one at every
+   * multiple of {@link #updateLength()}.
+   */
+  long updatesAmong(long versions, long newest) {
+    long count = Version.count(newest);
+    return updateLength == 1 ? versions : count / updateLength - (count - versions) / updateLength;
   }
 
   long index() {

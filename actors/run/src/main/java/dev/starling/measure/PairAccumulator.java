@@ -40,7 +40,8 @@ final class PairAccumulator {
         int origin = origins.learnerAt(column);
         if (origin != j && live.get(origin)) {
           int pair = j * columns + column;
-          sums[pair] += Version.behind(known[column], row.newest(column));
+          long newest = row.newest(column);
+          sums[pair] += row.updatesAmong(Version.behind(known[column], newest), newest);
           rows[pair]++;
         }
       }

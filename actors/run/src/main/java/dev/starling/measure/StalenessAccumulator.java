@@ -165,7 +165,7 @@ final class StalenessAccumulator {
       long known = knownHere[column];
       long versions = Version.behind(known, newest);
       rowVersionSum += versions;
-      long staleness = length == 1 ? versions : updatesAmong(versions, newest, length);
+      long staleness = row.updatesAmong(versions, newest);
       sum += staleness;
       pairs++;
       rowOriginSum[column] += staleness;
@@ -183,14 +183,6 @@ final class StalenessAccumulator {
     rowSum += sum;
     rowPairs += pairs;
     rowHolderMean[holder] = (double) sum / pairs;
-  }
-
-  /**
-   * Counts the updates that end among the last {@code versions}: one at every multiple of length.
-   */
-  private static long updatesAmong(long versions, long newest, int length) {
-    long count = Version.count(newest);
-    return count / length - (count - versions) / length;
   }
 
   private void addUncommon(int column, long known, long newest, long staleness) {

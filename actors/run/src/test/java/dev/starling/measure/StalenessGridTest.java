@@ -13,6 +13,18 @@ class StalenessGridTest {
   private final StalenessGrid grid = new StalenessGrid(3, origins, 100, 1000);
 
   @Test
+  void shouldCountLongerUpdatesAndKeepTheStalenessInVersions() {
+    grid.setUpdateLength(4);
+    grid.record(0, 0, vector(0, 10, 4, 2));
+    grid.record(1, 0, vector(1, 7, 5, 1));
+    grid.record(2, 0, vector(2, 9, 5, 6));
+
+    // The pairs lack 1, 4, 3, 5, 1 and 0 versions, of which 0, 1, 1, 1, 0 and 0 are multiples of 4.
+    assertThat(grid.summary().meanVersions()).isEqualTo(14.0 / 6);
+    assertThat(grid.summary().mean()).isEqualTo(3.0 / 6);
+  }
+
+  @Test
   void shouldJoinARowWhenAllLearnersAreThere() {
     grid.record(0, 0, vector(0, 10, 4, 2));
     grid.record(1, 0, vector(1, 7, 5, 0));
