@@ -58,18 +58,18 @@ final class AutoValues {
   private final DataPreview preview;
   private Config config;
 
-  private AutoValues(Settings settings, AlgorithmKeys algorithm) {
+  private AutoValues(Settings settings, AlgorithmKeys algorithm, DataPreview preview) {
     this.algorithm = algorithm.spec();
     this.settings = settings;
     config = algorithm.resolve(settings.config());
     isTable = settings.checked(SOURCE, () -> DataSources.isTable(settings.text(SOURCE)));
     isLocal = settings.text("data.placement").equals("local");
-    preview = new DataPreview(settings);
+    this.preview = preview;
   }
 
   /** Returns the configuration with the {@code auto} values of this class resolved. */
-  static Config in(Settings settings, AlgorithmKeys algorithm) {
-    AutoValues values = new AutoValues(settings, algorithm);
+  static Config in(Settings settings, AlgorithmKeys algorithm, DataPreview preview) {
+    AutoValues values = new AutoValues(settings, algorithm, preview);
     values.decideLearners();
     values.decideLead();
     values.decideSteps();
@@ -105,9 +105,7 @@ final class AutoValues {
     boolean hasMomentum = !isAuto(MOMENTUM) && settings.get(Keys.MOMENTUM) > 0;
     // An algorithm with its own momentum keeps the rate of the SGD variants it is compared with.
     boolean isOfAlgorithm = isAuto(OPTIMIZER) && algorithm.has(Capability.MOMENTUM_BY_DEFAULT);
-    if (!isOfSgd && !config.getString(OPTIMIZER).equals("adam")) {
-      preview.sparseDefaults().ifPresent(this::decideSparseSteps);
-    }
+    preview.sparseDefaults().ifPresent(this::decideSparseSteps);
     if (isOfAlgorithm) {
       decide(OPTIMIZER, "momentum");
     } else if (isOfSgd) {
@@ -138,7 +136,8 @@ final class AutoValues {
 
   private void decideSparseSteps(SparseDefaults sparse) {
     decide(OPTIMIZER, "momentum");
-    decide(SIZE, sparse.stepSize(settings.get(Keys.MODEL), settings.get(Keys.BATCH)));
+    boolean isAnchored = algorithm.name().equals(AlgorithmSettings.ANCHORED_GOSSIP);
+    decide(SIZE, sparse.stepSize(settings.get(Keys.MODEL), settings.get(Keys.BATCH), isAnchored));
     // With local data, the file is only the held-out set and does not give the number of samples.
     decide(DECAY, isLocal ? "0" : sparse.weightDecay());
   }

@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.source.DataSources;
+import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -81,10 +82,16 @@ final class DataPreview {
     return Math.max(MIN_ADAM_DECAY, Math.min(MAX_ADAM_DECAY, decay));
   }
 
-  /** Returns the defaults for a built-in linear model on sparse data; empty for any other run. */
+  /**
+   * Returns the defaults for a built-in linear model on sparse data; empty for any other run, or if
+   * the user chose Adam, a learning rate or a momentum.
+   */
   Optional<SparseDefaults> sparseDefaults() {
     boolean applies =
         LINEAR_MODELS.contains(settings.get(Keys.MODEL))
+            && settings.text(Keys.STEP_SIZE.name()).equals(Key.AUTO)
+            && settings.text(Keys.MOMENTUM.name()).equals(Key.AUTO)
+            && !settings.text(Keys.OPTIMIZER.name()).equals("adam")
             && settings.get(Keys.READING) >= ReadingVersion.V3.number()
             && settings.get(Keys.FROM).isEmpty()
             && isLibsvm();

@@ -22,7 +22,7 @@ final class DefaultAlgorithm {
    *
    * @param layers the file, then each override
    */
-  static Config in(Settings settings, List<Config> layers) {
+  static Config in(Settings settings, List<Config> layers, DataPreview preview) {
     if (!settings.text(AlgorithmKeys.NAME).equals(Key.AUTO)) {
       return settings.config();
     }
@@ -30,6 +30,7 @@ final class DefaultAlgorithm {
         usesPlainGossip(settings, layers)
                 || isWithoutGossip(settings)
                 || endsWithFewLearnersAtFullRate(settings)
+                || preview.sparseDefaults().isPresent()
             ? AlgorithmSettings.GOSSIP.name()
             : AlgorithmSettings.ANCHORED_GOSSIP;
     return settings

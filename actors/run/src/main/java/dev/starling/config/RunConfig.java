@@ -48,11 +48,13 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings named =
-        new Settings(DefaultAlgorithm.in(new Settings(WarmStartDefaults.in(typed)), layers));
+    Settings started = new Settings(WarmStartDefaults.in(typed));
+    DataPreview preview = new DataPreview(started);
+    Settings named = new Settings(DefaultAlgorithm.in(started, layers, preview));
     Settings given = new Settings(ControlKeys.in(named));
     AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
-    RunConfig config = new RunConfig(new Settings(AutoValues.in(given, algorithm)), algorithm);
+    RunConfig config =
+        new RunConfig(new Settings(AutoValues.in(given, algorithm, preview)), algorithm);
     config.requireValid();
     return config;
   }

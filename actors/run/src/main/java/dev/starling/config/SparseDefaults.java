@@ -33,15 +33,18 @@ record SparseDefaults(int samples, double squaredNorm) {
    * wider margin. Smaller batches have noisier gradients and get a proportionally lower rate.
    *
    * @param model linear, logistic or softmax
+   * @param isAnchored whether the run uses anchored gossip, whose delayed steps oscillate at the
+   *     full rate; plain gossip is therefore the default with these settings
    */
-  String stepSize(String model, int batch) {
+  String stepSize(String model, int batch, boolean isAnchored) {
     double factor =
         switch (model) {
-          case "logistic" -> 12;
-          case "softmax" -> 6;
+          case "logistic" -> 15;
+          case "softmax" -> 7.5;
           default -> 0.5;
         };
-    return rounded(factor / (squaredNorm + 1) * Math.min(batch, FULL_BATCH) / FULL_BATCH);
+    double rate = factor / (squaredNorm + 1) / (isAnchored ? 3 : 1);
+    return rounded(rate * Math.min(batch, FULL_BATCH) / FULL_BATCH);
   }
 
   /** Returns the L2 penalty, which follows the scale of the rows. */

@@ -17,29 +17,32 @@ class SparseDefaultsTest {
   /** The 100 training rows have norm 1. */
   @ParameterizedTest
   @CsvSource({
-    "run.model=logistic, momentum, 6, 0.001",
-    "run.model=softmax, momentum, 3, 0.001",
-    "run.model=linear, momentum, 0.25, 0.001",
-    "run.model=logistic steps.batch=8, momentum, 1.5, 0.001",
-    "run.model=logistic steps.optimizer=sgd, sgd, 6, 0.001",
-    "run.model=logistic steps.weight-decay=0, momentum, 6, 0",
-    "run.model=logistic data.placement=local, momentum, 6, 0",
-    "run.model=logistic steps.optimizer=adam, adam, 0.01, 0.1",
-    "run.model=logistic steps.size=0.1, sgd, 0.1, 0",
-    "run.model=logistic data.reading=2, adam, 0.01, 0.1",
-    "run.model=mlp:4, adam, 0.01, 0.1"
+    "run.model=logistic, gossip, momentum, 7.5, 0.001",
+    "run.model=softmax steps.batch=64, gossip, momentum, 3.7, 0.001",
+    "run.model=linear, gossip, momentum, 0.25, 0.001",
+    "run.model=logistic steps.batch=8, gossip, momentum, 1.9, 0.001",
+    "run.model=logistic steps.optimizer=sgd, gossip, sgd, 7.5, 0.001",
+    "run.model=logistic steps.weight-decay=0, gossip, momentum, 7.5, 0",
+    "run.model=logistic data.placement=local, gossip, momentum, 7.5, 0",
+    "run.model=logistic algorithm.name=anchored-gossip, anchored-gossip, momentum, 2.5, 0.001",
+    "run.model=logistic steps.optimizer=adam, anchored-gossip, adam, 0.01, 0.1",
+    "run.model=logistic steps.size=0.1, anchored-gossip, sgd, 0.1, 0",
+    "run.model=logistic data.reading=2, anchored-gossip, adam, 0.01, 0.1",
+    "run.model=mlp:4, anchored-gossip, adam, 0.01, 0.1"
   })
   void shouldFitTheStepsOfALinearModelToTheRows(
-      String given, String optimizer, double size, double weightDecay) throws IOException {
+      String given, String algorithm, String optimizer, double size, double weightDecay)
+      throws IOException {
     Path file = folder.resolve("words.svm");
     Files.write(
         file,
         IntStream.range(0, 100).mapToObj(i -> i % 2 + " " + (i + 1) + ":0.6 200:0.8").toList());
     String source = "data.source=%s?validation=%s&test=%s ".formatted(file, file, file);
 
-    RunDescription.Steps steps =
-        AutoValuesTest.set((source + given).split(" ")).describe("run").steps();
+    RunDescription run = AutoValuesTest.set((source + given).split(" ")).describe("run");
 
+    RunDescription.Steps steps = run.steps();
+    assertThat(run.gossip().algorithmName()).isEqualTo(algorithm);
     assertThat(steps.optimizer().rule().name()).isEqualToIgnoringCase(optimizer);
     assertThat(steps.stepSize()).isEqualTo(size);
     assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);

@@ -9,6 +9,7 @@ import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.Scale;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.table.LibsvmRows;
@@ -135,6 +136,15 @@ class SparseReaderTest {
     assertThat(ModelJson.read(json).data().equals(data.schema())).isTrue();
     assertThatThrownBy(() -> ModelJson.read(json.replace("\"1355191\"", "\"1355192\"")))
         .hasMessageContaining("'divisors' has 4.0 for feature 1355192");
+  }
+
+  @Test
+  void shouldRefuseAnIndexWhoseModelCannotFit() throws IOException {
+    String file = counts(2_000_000_000);
+
+    assertThatThrownBy(() -> DataSources.open(file, SEED))
+        .isInstanceOf(HeapFullException.class)
+        .hasMessageContaining("2,000,000,000 features");
   }
 
   @Test
