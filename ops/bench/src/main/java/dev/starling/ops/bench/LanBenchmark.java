@@ -48,7 +48,7 @@ final class LanBenchmark implements Benchmark {
 
   @Override
   public String describe(Pace pace) {
-    return "median (min to max) over the seeds 1 to %d; a run stops after %s s, and then counts with that time"
+    return "median (min to max), one seed per round, rounds: %d; a run stops after %s s, and then counts with that time"
         .formatted(pace.rounds(), Amount.text(pace.seconds()));
   }
 
@@ -67,8 +67,8 @@ final class LanBenchmark implements Benchmark {
             "straggler at a quarter of the speed, unlimited links, IID",
             "slowdown",
             () -> contenders(IID, UNLIMITED, methods(IID).subList(0, 1), Figure.SLOWDOWN, pace),
-            new Target.AtMostShareOf(DDP, 0.5),
-            "the staleness bound, which makes fast learners wait"));
+            new Target.WithoutTimeout(new Target.AtMostShareOf(DDP, 0.5)),
+            "the staleness target and bound, for which fast learners wait"));
     return all;
   }
 
@@ -82,7 +82,9 @@ final class LanBenchmark implements Benchmark {
                 Math.round(100 * workload.accuracy())),
         "seconds",
         () -> contenders(workload, megabits, methods, Figure.SECONDS, pace),
-        megabits == TARGET_MEGABITS ? target(methods) : new Target.None(),
+        megabits == TARGET_MEGABITS
+            ? new Target.WithoutTimeout(target(methods))
+            : new Target.None(),
         "the staleness target, for which the nodes slow their learners down");
   }
 

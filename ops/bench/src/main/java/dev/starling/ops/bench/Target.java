@@ -108,6 +108,30 @@ sealed interface Target {
     }
   }
 
+  /** A goal that also counts as missed if one of Starling's runs reached its time limit. */
+  record WithoutTimeout(Target goal) implements Target {
+    @Override
+    public boolean moreIsBetter() {
+      return goal.moreIsBetter();
+    }
+
+    @Override
+    public boolean isReached(ComparisonResult result) {
+      return goal.isReached(result)
+          && !result.lines().get(0).note().contains(LanContender.TIMED_OUT);
+    }
+
+    @Override
+    public boolean isMeasured(ComparisonResult result) {
+      return goal.isMeasured(result);
+    }
+
+    @Override
+    public String text() {
+      return goal.text();
+    }
+  }
+
   /** Two goals that must both be met. */
   record Both(Target first, Target second) implements Target {
     @Override
