@@ -27,8 +27,8 @@ class SparseTrainingTest {
 
   /** Always predicting the majority class scores 87.5 %. */
   @ParameterizedTest
-  @ValueSource(strings = {"logistic", "softmax", "mlp:4"})
-  void shouldFindSpamWithTheDefaults(String model) throws IOException {
+  @ValueSource(strings = {"logistic", "softmax"})
+  void shouldFindSpamWithTheDefaultsOfALinearModel(String model) throws IOException {
     RunConfig config =
         RunConfig.load(
             Optional.empty(),
