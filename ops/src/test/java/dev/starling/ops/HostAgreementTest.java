@@ -76,9 +76,10 @@ class HostAgreementTest {
           Rule.within(
               "accuracy.(min|median|max)|classes.balancedAccuracy|fit.(training|test)", 0.02),
           Rule.within("bounds.(centralised|isolated.*)", 0.02),
-          Rule.factor("loss.*", 1.1, 0),
+          Rule.within("metrics.(rocAuc|prAuc|f1)", 0.02),
+          Rule.factor("loss.*|metrics.logLoss", 1.1, 0),
           // The validation set has 180 samples, and a class has about 36 test samples.
-          Rule.within("accuracy(Min|Median|Max)", 0.04),
+          Rule.within("accuracy(Min|Median|Max)|bounds.validation.*", 0.04),
           Rule.within("classes.rows.*(recall|precision)", 0.2),
           // The learning rate ends at 0, so gossiping models agree up to a remainder below 1e-4.
           Rule.factor("consensus.rms|consensusRms", 1.2, 1e-4),
