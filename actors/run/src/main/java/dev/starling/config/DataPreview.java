@@ -1,6 +1,7 @@
 package dev.starling.config;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.source.DataSources;
@@ -22,6 +23,7 @@ final class DataPreview {
   private static final long SMALL_TABLE_BYTES = 2_000_000;
 
   private static final Set<String> LINEAR_MODELS = Set.of("linear", "logistic", "softmax");
+  private static final int MAX_COUNTED_PER_COLUMN = 10;
   private static final double MIN_ADAM_DECAY = 0.1;
   private static final double MAX_ADAM_DECAY = 10;
   private static final double MAX_SGD_DECAY = 0.1;
@@ -58,11 +60,13 @@ final class DataPreview {
             && (isRead || isSmallTable());
     return applies
         ? data()
-            .map(DataSplit::train)
             .map(
-                train ->
+                split ->
                     weightDecay(
-                        optimizer.equals("adam"), isNetwork, train.size(), train.features()))
+                        optimizer.equals("adam"),
+                        isNetwork,
+                        split.train().size(),
+                        countedFeatures(split.schema())))
             .map(
                 decay ->
                     new BigDecimal(decay, new MathContext(2)).stripTrailingZeros().toPlainString())
@@ -76,7 +80,7 @@ final class DataPreview {
    */
   static double weightDecay(boolean isAdam, boolean isNetwork, int samples, int features) {
     if (!isAdam) {
-      return Math.min(MAX_SGD_DECAY, (isNetwork ? 4.0 : 1.0) / samples);
+      return Math.min(MAX_SGD_DECAY, (isNetwork ? 6.0 : 1.0) / samples);
     }
     double decay = (isNetwork ? 20.0 * features + 50 : 3.0 * features) / samples;
     return Math.max(MIN_ADAM_DECAY, Math.min(MAX_ADAM_DECAY, decay));
@@ -106,6 +110,16 @@ final class DataPreview {
     } catch (DataException reportedByTheRun) {
       return false;
     }
+  }
+
+  /**
+   * Counts the features, but few for a column with many categories: each of those is 0 in nearly
+   * all rows, and a large decay would erase its weights.
+   */
+  private static int countedFeatures(DataSchema schema) {
+    return schema.columns().stream()
+        .mapToInt(column -> Math.min(column.features(), MAX_COUNTED_PER_COLUMN))
+        .sum();
   }
 
   private boolean isSmallTable() {
