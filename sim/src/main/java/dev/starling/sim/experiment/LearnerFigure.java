@@ -64,7 +64,7 @@ public enum LearnerFigure implements SweptFigure {
    */
   @Override
   public Kind kind(Kind ofTheRun) {
-    return this == GOSSIP_RATIO ? Kind.ESTIMATE : ofTheRun;
+    return this == GOSSIP_RATIO || this == TWO_LEVEL_RATIO ? Kind.ESTIMATE : ofTheRun;
   }
 
   /**
