@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Not thread-safe.
  */
 public final class SweepRows {
-  static final String FILE = "rows.csv";
+  public static final String FILE = "rows.csv";
   private static final String END = "\n";
 
   private final Path file;

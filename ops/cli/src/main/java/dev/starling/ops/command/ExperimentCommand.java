@@ -4,6 +4,7 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
+import dev.starling.ops.results.BehaviourVersion;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.sim.experiment.Experiment;
@@ -158,6 +159,8 @@ public final class ExperimentCommand implements Callable<Integer> {
 
   private void run(Experiment experiment, String typed, Path directory)
       throws InterruptedException {
+    BehaviourVersion.recordForExperiment(directory.resolve(SweepRows.FILE))
+        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
     console.result().println(experiment.claim());

@@ -6,6 +6,7 @@ import dev.starling.rundir.RunDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ public final class BehaviourVersion {
 
   /** The line of {@code versions.txt}, with its line break. */
   static final String LINE = PREFIX + "2\n";
+
+  private static final String EXPERIMENT_FILE = "behaviour-version.txt";
 
   private BehaviourVersion() {}
 
@@ -54,6 +57,33 @@ public final class BehaviourVersion {
     return corrections.stream()
         .map(each -> "the run has behaviour version 1; corrected since: " + each)
         .toList();
+  }
+
+  /**
+   * Records the version in the directory of an experiment that has no results yet.
+   *
+   * @param rows the file with a header and one line per finished run; need not exist
+   * @return a warning if the file holds runs of another version
+   */
+  public static Optional<String> recordForExperiment(Path rows) {
+    Path record = rows.resolveSibling(EXPERIMENT_FILE);
+    try {
+      if (!Files.exists(rows) || Files.readAllLines(rows).size() < 2) {
+        Files.createDirectories(record.toAbsolutePath().getParent());
+        Files.writeString(record, LINE);
+      }
+      if (Files.exists(record) && Files.readString(record).strip().equals(LINE.strip())) {
+        return Optional.empty();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot write to " + rows.getParent() + ": " + e.getMessage(), e);
+    }
+    return Optional.of(
+        rows
+            + " holds runs of another behaviour version, which are kept. Results with message loss,"
+            + " churn, gradient-tracking or age-aware may differ from those of new runs; to repeat"
+            + " all runs, choose another directory with --out");
   }
 
   private static boolean isFirst(RunDirectory directory) {

@@ -1,0 +1,104 @@
+package dev.starling.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.ops.process.ExitCode;
+import dev.starling.rundir.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs and experiments of behaviour version 1, which recorded no version. */
+class OlderBehaviourTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({"exchange, 1s", "dsgd, 50ms"})
+  void shouldReplayARunWithTheFixedTimeoutOfItsVersion(String algorithm, String timeout)
+      throws IOException {
+    RunDirectory run = simulate(algorithm, "network.loss=0.1", "gossip.timeout=" + timeout);
+    // Version 1 had this timeout built in, and no key for it.
+    Files.writeString(run.config(), "\ngossip.timeout = 0s\n", StandardOpenOption.APPEND);
+    Capture asCurrent = replay();
+    assertThat(asCurrent.exit()).as(asCurrent.err()).isEqualTo(ExitCode.FAILED);
+    assertThat(asCurrent.err()).doesNotContain("behaviour version");
+
+    removeVersion(run);
+    Capture asOlder = replay();
+    assertThat(asOlder.exit()).as(asOlder.err()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void shouldNameTheCorrectionWhenAReplayDiffers() throws IOException {
+    RunDirectory run = simulate("age-aware");
+    removeVersion(run);
+    Files.writeString(
+        run.versions(),
+        Files.readString(run.versions())
+            .replaceAll("trace-hash \\w+", "trace-hash 0000000000000001"));
+    Capture replay = replay();
+    assertThat(replay.exit()).as(replay.err()).isEqualTo(ExitCode.FAILED);
+    assertThat(replay.err()).contains("behaviour version 1", "age-aware now measures");
+  }
+
+  @Test
+  void shouldWarnEachTimeAnExperimentResumesFromOlderRuns() throws IOException {
+    assertThat(experiment(1)).doesNotContain("behaviour version");
+    assertThat(experiment(2)).doesNotContain("behaviour version");
+    Files.delete(folder.resolve("out/behaviour-version.txt"));
+    assertThat(experiment(3)).contains("rows.csv holds runs of another behaviour version");
+    assertThat(experiment(3)).contains("rows.csv holds runs of another behaviour version");
+  }
+
+  /** Returns the standard error of an experiment with the given number of seeds. */
+  private String experiment(int seeds) throws IOException {
+    Path file = folder.resolve("tiny.conf");
+    Files.writeString(
+        file,
+        """
+        claim = c
+        refuted-by = r
+        engine = learners
+        measure = worst-accuracy
+        seed = 1
+        sweep { run { learners = 2, model = softmax, updates = 20 }, data.source = digits }
+        arms = [{ label = a }]
+        """);
+    String out = folder.resolve("out").toString();
+    Capture run = Capture.of("experiment", file.toString(), "--seeds", "" + seeds, "--out", out);
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return run.err();
+  }
+
+  private RunDirectory simulate(String algorithm, String... keys) {
+    Path out = folder.resolve("run");
+    List<String> arguments = new ArrayList<>(List.of("simulate", "--data", "digits"));
+    arguments.addAll(List.of("--model", "softmax", "--updates", "100", "--no-bounds"));
+    arguments.addAll(List.of("--algorithm", algorithm, "--out", out.toString()));
+    arguments.addAll(List.of("--set", "run.learners=4", "--set", "clock.kind=paced"));
+    arguments.addAll(List.of("--set", "clock.update-rate=20"));
+    arguments.addAll(List.of("--set", "network.latency=fixed:0.005"));
+    for (String key : keys) {
+      arguments.addAll(List.of("--set", key));
+    }
+    Capture run = Capture.of(arguments.toArray(String[]::new));
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    return RunDirectory.open(out);
+  }
+
+  private Capture replay() {
+    return Capture.of("replay", folder.resolve("run").toString(), "--quiet");
+  }
+
+  private static void removeVersion(RunDirectory run) throws IOException {
+    Files.writeString(
+        run.versions(), Files.readString(run.versions()).replaceAll("behaviour-version .*\n", ""));
+  }
+}
