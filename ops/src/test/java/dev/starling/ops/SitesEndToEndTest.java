@@ -161,7 +161,7 @@ class SitesEndToEndTest {
                 "--model",
                 "logistic",
                 "--updates",
-                "300",
+                "2000",
                 "--no-bounds",
                 "--set",
                 "output.report=false")
