@@ -30,7 +30,7 @@ final class ModelMemory {
    */
   static void require(RunDescription run, int parameters, int learners, long machineBytes) {
     long learnerBytes = (long) parameters * Float.BYTES / run.stages();
-    long bytes = learnerBytes * (1 + (long) learners * vectors(run.steps().optimizer()));
+    long bytes = learnerBytes * (1 + (long) learners * vectors(run));
     if (bytes > machineBytes) {
       String need =
           " has %,d parameters, and %,d of its learners need at least %,d MB off the heap, but this"
@@ -49,7 +49,12 @@ final class ModelMemory {
         () -> "model %s has %,d parameters, and saving it".formatted(run.model(), parameters));
   }
 
-  /** Returns the number of vectors of a learner: θ and the optimizer's state. */
+  /** Returns the number of vectors of a learner: θ, the optimizer's state, and any anchor. */
+  private static int vectors(RunDescription run) {
+    // An anchor owns its model and the pending steps.
+    return vectors(run.steps().optimizer()) + (run.gossip().algorithm().isAnchored() ? 2 : 0);
+  }
+
   private static int vectors(OptimizerSettings optimizer) {
     if (optimizer.rule() == OptimizerSettings.Rule.ADAM) {
       return 3;

@@ -13,13 +13,21 @@ class ModelMemoryTest {
 
   @Test
   void shouldCountTheGradientAndThreeVectorsPerLearnerWithAdam() {
-    RunDescription run = run("steps.optimizer=adam", "run.model=softmax");
+    RunDescription run = run("steps.optimizer=adam", "run.model=softmax", "algorithm.name=gossip");
 
     assertThatCode(() -> ModelMemory.require(run, 1 << 20, 8, 100 * MEGABYTE))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 8, 99 * MEGABYTE))
         .hasMessageStartingWith("model softmax has 1,048,576 parameters")
         .hasMessageContaining("8 of its learners need at least 100 MB off the heap");
+  }
+
+  @Test
+  void shouldCountTwoMoreVectorsPerLearnerWithAnAnchor() {
+    RunDescription run = run("steps.optimizer=adam", "algorithm.name=anchored-gossip");
+
+    assertThatThrownBy(() -> ModelMemory.require(run, 1 << 20, 8, 163 * MEGABYTE))
+        .hasMessageContaining("need at least 164 MB");
   }
 
   @Test
