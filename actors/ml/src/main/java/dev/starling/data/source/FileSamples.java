@@ -70,7 +70,7 @@ final class FileSamples {
       JoinedTable joined = SiteFiles.join(source);
       return TableFile.like(joined.text(), joined.options(), schema);
     }
-    TextFile text = text(source.path(), source);
+    TextFile text = text(source.path(), source).decodedFor(schema);
     return isTable
         ? TableFile.like(text, source, schema)
         : LibsvmSamples.like(text, schema, ReadingVersion.of(source));

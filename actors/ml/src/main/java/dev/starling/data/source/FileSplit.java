@@ -56,9 +56,6 @@ final class FileSplit {
     this.known = known;
     FileSamples.requireKnownOptions(source, isTable);
     joined = isTable && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
-    if (joined != null) {
-      notes.addAll(joined.notes());
-    }
   }
 
   /**
@@ -126,6 +123,7 @@ final class FileSplit {
               ? TableFile.open(joined.text(), spec, notes)
               : TableFile.like(joined.text(), spec, known);
       notes.replaceAll(joined::withOwnRows);
+      notes.addAll(0, joined.notes());
     } else {
       file =
           known == null

@@ -44,7 +44,7 @@ public final class PredictionInputs {
     }
     source.requireOptionsAmong(OPTIONS);
     FileKind.requireText(source.path());
-    TextFile text = TextFile.of(source.path(), encoding(source));
+    TextFile text = TextFile.of(source.path(), encoding(source)).decodedFor(schema);
     return of(text, text, source, source.kind().equals("libsvm"), schema);
   }
 
@@ -60,7 +60,7 @@ public final class PredictionInputs {
     try {
       StreamStart start = StreamStart.of(STANDARD_INPUT, in);
       OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
-      TextFile head = TextFile.of(STANDARD_INPUT, start::head, encoding(source));
+      TextFile head = TextFile.of(STANDARD_INPUT, start::head, encoding(source)).decodedFor(schema);
       boolean isLibsvm = FileKind.of(head) == FileKind.LIBSVM;
       return of(head, head.from(start::all), source, isLibsvm, schema);
     } catch (IOException error) {

@@ -72,7 +72,7 @@ public final class JoinedTable {
       hasHeader = format.hasHeader();
     }
     int[] places = places(path, own);
-    NumberText numbers = new NumberText(true);
+    NumberText numbers = options.numbers(format);
     TableSurvey.forEachRow(
         file,
         format,

@@ -82,7 +82,9 @@ record NonSamples(List<String> header, List<List<String>> units, Set<Long> total
   }
 
   private static boolean isMissing(String cell) {
-    return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
+    char[] text = cell.toCharArray();
+    return NumberText.isMissingNumber(text, 0, text.length)
+        || NumberText.isWordForMissing(text, 0, text.length);
   }
 
   private static boolean isText(String cell, NumberText numbers) {

@@ -92,7 +92,8 @@ public final class TableFormatGuess {
     }
     int titles = titles(guess);
     boolean decimalComma = decimalComma(guess);
-    NumberText numbers = new NumberText(decimalComma);
+    NumberText numbers =
+        isStrict ? NumberText.withAnyMinus(decimalComma) : new NumberText(decimalComma);
     List<String> names = names(guess, titles, numbers);
     NonSamples nonSamples =
         isStrict && !names.isEmpty()

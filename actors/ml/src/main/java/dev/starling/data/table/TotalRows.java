@@ -42,6 +42,12 @@ final class TotalRows {
   /** Means are usually shown with few digits. */
   private static final double MEAN_TOLERANCE = 1e-2;
 
+  /** In a column such as a year or an air pressure, every value is within 1 % of the mean. */
+  private static final double MEAN_TOLERANCE_IN_DEVIATIONS = 0.1;
+
+  /** A smaller relative deviation is rounding error. A constant column is no evidence of a mean. */
+  private static final double CONSTANT_DEVIATION = 1e-6;
+
   /** With fewer terms, a row without a label may equal a sum by chance. */
   private static final int MIN_TERMS_UNLABELLED = 5;
 
@@ -55,8 +61,8 @@ final class TotalRows {
   private boolean isLastASum;
   private String lastNewLabel = "";
 
-  private TotalRows(TableFormat format) {
-    numbers = new NumberText(format.decimalComma());
+  private TotalRows(TableFormat format, TableOptions options) {
+    numbers = options.numbers(format);
     values = new double[Math.min(MAX_COLUMNS, format.columns())];
     all = new Sums(values.length);
     group = new Sums(values.length);
@@ -67,7 +73,7 @@ final class TotalRows {
     if (!(format.syntax() instanceof CheckedQuotes)) {
       return format;
     }
-    TotalRows totals = new TotalRows(format);
+    TotalRows totals = new TotalRows(format, options);
     List<Long> headers = new ArrayList<>();
     TableSurvey.forEachRow(
         file,
@@ -149,11 +155,13 @@ final class TotalRows {
   /** Running sums per column. */
   private static final class Sums {
     private final double[] sums;
+    private final double[] squares;
     private final long[] counts;
     private final long[] nonZero;
 
     Sums(int columns) {
       sums = new double[columns];
+      squares = new double[columns];
       counts = new long[columns];
       nonZero = new long[columns];
     }
@@ -162,6 +170,7 @@ final class TotalRows {
       for (int column = 0; column < values.length; column++) {
         if (!Double.isNaN(values[column])) {
           sums[column] += values[column];
+          squares[column] += values[column] * values[column];
           counts[column]++;
           nonZero[column] += values[column] == 0 ? 0 : 1;
         }
@@ -173,17 +182,27 @@ final class TotalRows {
       int compared = 0;
       int summed = 0;
       int averaged = 0;
+      int constant = 0;
       for (int column = 0; column < values.length; column++) {
         if (!Double.isNaN(values[column]) && nonZero[column] >= 2) {
           compared++;
           if (isNear(values[column], sums[column], TOLERANCE)) {
             summed++;
           } else if (isNear(values[column], sums[column] / counts[column], MEAN_TOLERANCE)) {
-            averaged++;
+            double mean = sums[column] / counts[column];
+            double deviation =
+                Math.sqrt(Math.max(0, squares[column] / counts[column] - mean * mean));
+            if (deviation <= CONSTANT_DEVIATION * Math.abs(mean)) {
+              constant++;
+            } else if (Math.abs(values[column] - mean)
+                <= MEAN_TOLERANCE_IN_DEVIATIONS * deviation) {
+              averaged++;
+            }
           }
         }
       }
-      return compared > 0 && (2 * summed >= compared || summed + averaged == compared);
+      return compared > constant
+          && (2 * summed >= compared || summed + averaged + constant == compared);
     }
 
     /** Returns whether all numbers are sums: two at least, or one in a row with empty cells. */

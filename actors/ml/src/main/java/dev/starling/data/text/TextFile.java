@@ -1,6 +1,7 @@
 package dev.starling.data.text;
 
 import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
 import dev.starling.data.ReadingVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -82,6 +83,17 @@ public final class TextFile {
    */
   public TextFile from(Opener bytes) {
     return new TextFile(name, bytes, charset, certain);
+  }
+
+  /** Returns this text, or the one in the {@link EarlierEncoding} if {@code schema} needs that. */
+  public TextFile decodedFor(DataSchema schema) {
+    if (certain) {
+      return this;
+    }
+    TextFile earlier = of(name, opener, "", ReadingVersion.V2);
+    return !earlier.charset.equals(charset) && EarlierEncoding.fitsBetter(earlier, this, schema)
+        ? earlier
+        : this;
   }
 
   private static InputStream limited(String name, Opener opener) throws IOException {
