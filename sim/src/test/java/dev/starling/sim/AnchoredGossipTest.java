@@ -72,6 +72,15 @@ class AnchoredGossipTest {
   }
 
   @Test
+  void shouldNotFollowTheLastLearnersAtAConstantLearningRate() {
+    String keys =
+        "run.model=softmax run.learners=16 run.updates=300 clock.kind=paced run.seed=1"
+            + " steps.schedule=constant algorithm.name=";
+    assertThat(worstAccuracy(keys + "anchored-gossip"))
+        .isGreaterThan(worstAccuracy(keys + "gossip"));
+  }
+
+  @Test
   void shouldTrainWithAdamUnderLabelSkew() {
     String adam = SMALL + "data.split=sorted steps.optimizer=adam";
     assertThat(worstAccuracy(adam)).isGreaterThan(worstAccuracy(adam + " algorithm.name=gossip"));

@@ -64,14 +64,19 @@ final class LocalTraining implements AutoCloseable {
    * Fixes the learning rate for the update that is starting.
    *
    * @param updates mean number of updates made per learner
+   * @param taper further factor on the learning rate, in [0, 1]
    */
-  void beginUpdate(double updates, long elapsedNs) {
+  void beginUpdate(double updates, long elapsedNs, double taper) {
     double factor =
         anchor == null
             ? scale.next()
             : scale.next(Math.max(Objective.DEFAULT_SCALE_CAP, anchor.absorbableScale()));
     optimizer.observeScale(factor);
-    stepSize = schedule.rateAt(updates, elapsedNs) * factor;
+    stepSize = schedule.rateAt(updates, elapsedNs) * factor * taper;
+  }
+
+  boolean isAnchoredAtConstantRate() {
+    return anchor != null && schedule.shape() == StepSchedule.Shape.CONSTANT;
   }
 
   /**

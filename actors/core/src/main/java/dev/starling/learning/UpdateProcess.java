@@ -174,6 +174,22 @@ final class UpdateProcess implements AutoCloseable {
     return updatesMade() + lead + rates.ahead();
   }
 
+  /**
+   * Returns a factor on the learning rate that falls from 1 as peers reach the update limit. Paced
+   * learners reach it at different times, and the remaining ones minimise the loss of their own
+   * data only. Under plain gossip a learner's model drifts toward its data, which shrinks its
+   * gradient. A gradient at the anchor stays large until every model has followed. Free-running
+   * learners need no factor, because the lead keeps them together. Decaying schedules are left as
+   * they are.
+   */
+  private double taper() {
+    if (!training.isAnchoredAtConstantRate() || !clock.isPaced() || settings.limit() == 0) {
+      return 1;
+    }
+    double stillTraining = versions.shareBelow(settings.limit());
+    return stillTraining * stillTraining;
+  }
+
   /** Whether the learner has reached its update limit. */
   boolean isFinished() {
     return settings.isLast(updatesMade());
@@ -189,7 +205,7 @@ final class UpdateProcess implements AutoCloseable {
     held = false;
     isAhead = false;
     if (stepsDone == 0) {
-      training.beginUpdate(progress(), nowNs - startedNs);
+      training.beginUpdate(progress(), nowNs - startedNs, taper());
     }
     int until = settings.atomic() ? settings.stepsPerUpdate() : stepsDone + 1;
     double loss = 0;

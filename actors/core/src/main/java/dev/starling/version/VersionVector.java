@@ -238,6 +238,22 @@ public final class VersionVector {
   }
 
   /**
+   * Returns the share of the tracked origins, including the owner, that are not known to have made
+   * {@code updates} updates in their newest incarnation.
+   */
+  public double shareBelow(long updates) {
+    int below = Version.count(own) < updates ? 1 : 0;
+    int all = 1;
+    for (int i = 0; i < count; i++) {
+      if (i != ownColumn) {
+        all++;
+        below += column(i) == Version.NONE || Version.count(column(i)) < updates ? 1 : 0;
+      }
+    }
+    return (double) below / all;
+  }
+
+  /**
    * Returns the median update count of the other known origins, each in its newest incarnation; 0
    * if none is known.
    */

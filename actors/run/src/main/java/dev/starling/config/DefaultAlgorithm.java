@@ -55,8 +55,8 @@ final class DefaultAlgorithm {
 
   /**
    * Paced learners reach an update limit at different times. At a constant learning rate the last
-   * ones then pull all models toward their own data, and further with the anchor's delayed
-   * feedback.
+   * ones then pull all models toward their own data. Anchored gossip lowers its learning rate
+   * against that, but too few runs have been measured to make it the default here.
    */
   private static boolean endsWithFewLearnersAtFullRate(Settings settings) {
     return settings.get(Keys.CLOCK).equals("paced")
