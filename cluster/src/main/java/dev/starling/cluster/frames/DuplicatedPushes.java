@@ -1,5 +1,6 @@
 package dev.starling.cluster.frames;
 
+import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import java.util.ArrayList;
@@ -23,6 +24,13 @@ final class DuplicatedPushes {
     this.held = held;
   }
 
+  /** Returns whether frames of this kind belong to a push, within a machine or between two. */
+  static boolean handles(FrameKind kind) {
+    return kind == FrameKind.PUSH_VERSIONS
+        || kind == FrameKind.PUSH_PARAMETERS
+        || RemotePushes.handles(kind);
+  }
+
   /**
    * Copies one frame of a push from {@code offset} of {@code buffer}. After the last frame, all
    * copies are scheduled for {@code dueNs}. If one frame does not fit, the whole duplicate is
@@ -43,8 +51,7 @@ final class DuplicatedPushes {
       return lost;
     }
     copy.frames.add(next);
-    if (frame.kind() == FrameKind.PUSH_PARAMETERS
-        && frame.offset() + frame.length() == parameters) {
+    if (isLast(frame, parameters)) {
       copy.frames.forEach(each -> held.deliverAt(each, dueNs));
       copy.frames.clear();
     }
@@ -54,6 +61,14 @@ final class DuplicatedPushes {
   /** Forgets all partial duplicates, after the delay queue has been cleared. */
   void clear() {
     bySource.clear();
+  }
+
+  private static boolean isLast(FrameView frame, int parameters) {
+    // The length of a quantized frame counts words, not parameters.
+    return frame.kind() == FrameKind.NODE_PARAMETERS
+        ? frame.offset() + SliceQuantizer.count(frame.parameters()) == parameters
+        : frame.kind() == FrameKind.PUSH_PARAMETERS
+            && frame.offset() + frame.length() == parameters;
   }
 
   /** A source has one push in flight at a time, and a session keeps its frames in order. */

@@ -129,7 +129,7 @@ public final class FrameReceiver implements FragmentHandler {
     long delayNs = run.faults().delayNs(frame);
     if (run.faults().isDoubled(frame)) {
       long dueNs = nowNs + delayNs + InjectedFaults.SECOND_COPY_LAG_NS;
-      if (frame.kind() == FrameKind.PUSH_VERSIONS || frame.kind() == FrameKind.PUSH_PARAMETERS) {
+      if (DuplicatedPushes.handles(frame.kind())) {
         countHeld(copies.keep(frame, taker.parameters(), buffer, offset, length, dueNs));
       } else {
         hold(buffer, offset, length, session, dueNs);

@@ -2,7 +2,10 @@ package dev.starling.cluster.frames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
 import java.nio.ByteBuffer;
@@ -57,6 +60,33 @@ class DuplicatedPushesTest {
     assertThat(parameters(1, 0, 0)).as("this frame and the one before").isEqualTo(2);
     assertThat(parameters(1, 2, 0)).isEqualTo(1);
     assertThat(held.pollDue(Long.MAX_VALUE - 1)).isNull();
+  }
+
+  @Test
+  void shouldHoldTheCopyOfAQuantizedPushUntilItsLastParameter() {
+    keep(writer(1).encodeVersions(buffer, 0, FrameKind.NODE_VERSIONS, new long[] {1}, 0, 1), 0);
+    assertThat(DuplicatedPushes.handles(frame.kind())).isTrue();
+    // Three words from parameter 1 on must not be taken for the end of four parameters.
+    quantized(0, 1);
+    quantized(1, 1);
+    assertThat(DuplicatedPushes.handles(frame.kind())).isTrue();
+    assertThat(held.pollDue(Long.MAX_VALUE)).isNull();
+
+    quantized(2, 2);
+
+    assertThat(new int[] {nextOffset(), nextOffset(), nextOffset(), nextOffset()})
+        .containsExactly(0, 0, 1, 2);
+    assertThat(held.isEmpty()).isTrue();
+  }
+
+  private void quantized(int from, int count) {
+    try (ParameterVector model = ParameterVector.allocate(PARAMETERS)) {
+      int words = SliceQuantizer.words(count, Byte.SIZE);
+      ParameterView payload = new ParameterView();
+      writer(1).encodeQuantizedHeader(buffer, 0, from, words, payload);
+      new SliceQuantizer().encode(model, from, count, Byte.SIZE, payload);
+      keep(FrameWriter.parameterFrameBytes(words), 0);
+    }
   }
 
   private int versions(long sequence, long nowNs) {

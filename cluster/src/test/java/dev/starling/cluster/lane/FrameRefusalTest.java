@@ -1,11 +1,15 @@
 package dev.starling.cluster.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.learning.Learner;
+import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
+import dev.starling.params.ParameterView;
 import dev.starling.run.RunDescription;
 import dev.starling.wire.FrameWriter;
 import io.aeron.logbuffer.Header;
@@ -132,6 +136,56 @@ class FrameRefusalTest {
     deliver(parameters);
     assertThat(lane.totals().get(LaneCounter.DROPPED_MISFIT)).isEqualTo(1);
     assertThat(target.parameters().toArray()).isEqualTo(mixed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 16, 32})
+  void shouldMixAQuantizedPush(int bits) {
+    quantize(bits);
+    deliver(versions);
+    deliver(parameters);
+    assertThat(lane.totals().get(LearnerCounter.PUSHES_MIXED)).isEqualTo(1);
+    // The error is at most one step of the 8-bit grid, 1/126, and is mixed in with the weight 1/2.
+    assertThat(target.parameters().get(0)).isCloseTo((before[0] + 1) / 2, within(1f / 252));
+  }
+
+  @ParameterizedTest
+  @ValueSource(floats = {Float.NaN, Float.POSITIVE_INFINITY, 1e30f})
+  void shouldDropAndCountAQuantizedFrameOfADivergedModel(float value) {
+    lane.models.get(SOURCE).learner().parameters().fill(value);
+    quantize(Byte.SIZE);
+    requireDropped(LaneCounter.DROPPED_INSANE, parameters);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, -1, 1 << 8 | 4, 1 << 30 | 8})
+  void shouldDropAndCountAQuantizedFrameWithAnInvalidFirstWord(int word) {
+    quantize(Byte.SIZE);
+    requireDropped(
+        LaneCounter.DROPPED_MALFORMED, FrameMutator.withInt(parameters, FIRST_VALUE, word));
+  }
+
+  @Test
+  void shouldDropAndCountAQuantizedFrameThatEndsBeyondTheModel() {
+    quantize(Byte.SIZE);
+    requireDropped(
+        LaneCounter.DROPPED_MALFORMED, FrameMutator.withInt(parameters, RawFrame.OFFSET, 1));
+  }
+
+  /** Replaces the push with the one that a node sends to another machine. */
+  private void quantize(int bits) {
+    FrameWriter writer = new FrameWriter().push(lane.key(), SOURCE, TARGET, 1, 0, 0);
+    int words = SliceQuantizer.words(before.length, bits);
+    parameters = new byte[FrameWriter.parameterFrameBytes(words)];
+    UnsafeBuffer room =
+        new UnsafeBuffer(BufferUtil.allocateDirectAligned(versions.length + parameters.length, 8));
+    writer.encodeVersions(room, 0, FrameKind.NODE_VERSIONS, new long[2], 0, 2);
+    room.getBytes(0, versions);
+    ParameterView payload = new ParameterView();
+    writer.encodeQuantizedHeader(room, 0, 0, words, payload);
+    new SliceQuantizer()
+        .encode(lane.models.get(SOURCE).learner().parameters(), 0, before.length, bits, payload);
+    room.getBytes(0, parameters);
   }
 
   private void requireDropped(LaneCounter reason, byte[] frame) {
