@@ -49,7 +49,7 @@ class MisreadsTest {
   void shouldKeepAFirstSampleWhoseNumbersAreUnknown() {
     String table = "a,b,y\nunknown,unknown,rare\n" + "1,2,x\n3,5,z\n".repeat(10);
 
-    assertThat(ReadSamples.ofTable(table, "").targets()).hasSize(21);
+    assertThat(ReadSamples.ofTable(table, "?task=classification").targets()).hasSize(21);
   }
 
   @Test
