@@ -360,9 +360,14 @@ public final class Learner implements AutoCloseable {
     }
   }
 
-  /** Returns the anchor, for measurements; empty unless the algorithm is anchored gossip. */
-  public Optional<Anchor> anchor() {
-    return parts.anchor();
+  /** Returns the updates by which the anchor trails the pushed models; NaN without an anchor. */
+  public double anchorLagUpdates() {
+    return parts.anchor().isPresent() ? parts.anchor().get().lagUpdates() : Double.NaN;
+  }
+
+  /** Returns the steps that anchored gossip has not yet applied to θ; NaN without an anchor. */
+  public double pendingSteps() {
+    return parts.anchor().isPresent() ? parts.anchor().get().pendingSteps() : Double.NaN;
   }
 
   /**

@@ -41,10 +41,9 @@ public record AchievedGossip(
         rateSum + learner.gossip().clampedRate(),
         predicting + (predicts ? 1 : 0),
         predictedSum + (predicts ? predicted : 0),
-        learner
-            .anchor()
-            .map(each -> anchors.plus(new Anchors(1, each.lagUpdates(), each.pendingSteps())))
-            .orElse(anchors));
+        Double.isNaN(learner.anchorLagUpdates())
+            ? anchors
+            : anchors.plus(new Anchors(1, learner.anchorLagUpdates(), learner.pendingSteps())));
   }
 
   /** Returns the sum with samples of other learners, or of the same learners at another time. */
