@@ -3,6 +3,7 @@ package dev.starling.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.GossipPlan;
 import dev.starling.learning.VirtualHost.Matrix;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
@@ -35,6 +36,8 @@ class DecisionsWithoutMatrixTest {
           FrameView.class,
           Offer.class,
           BitSet.class,
+          // The node controller measures links and received pushes, not the exact staleness.
+          GossipPlan.class,
           StateReader.class,
           StateWriter.class);
 

@@ -33,7 +33,7 @@ class ChurnPlanTest {
     assertThatThrownBy(() -> new ChurnPlan(List.of(COMES), 0).requireFits(2, 10))
         .hasMessage("churn of learner 2 in a run whose learners are 0 to 1");
     assertThatThrownBy(() -> new ChurnPlan(List.of(COMES), 0).requireFits(3, 0))
-        .hasMessageContaining("needs run.seconds above 0");
+        .hasMessageContaining("needs a time limit: run.seconds above 0");
     ChurnEvent first = ChurnEvent.of(1, 0, ChurnEvent.Kind.JOIN);
     assertThatThrownBy(() -> new ChurnPlan(List.of(first), 0).requireFits(1, 10))
         .hasMessage("churn must leave at least one learner at the start");

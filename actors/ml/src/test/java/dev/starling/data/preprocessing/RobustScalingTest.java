@@ -31,8 +31,10 @@ class RobustScalingTest {
     assertThat(scale(data).apply(60) - scale(data).apply(40)).as("seed %d", SEED).isGreaterThan(1);
     assertThat(data.schema().columns().get(0).imputedValue()).isCloseTo(50, within(2.0));
     assertThat(data.notes()).anyMatch(note -> note.contains("asinh in 'x'"));
-    assertThat(scale(DataSources.open(table + "?scale=robust&reading=2", SEED)))
-        .isEqualTo(scale(data));
+    assertThat(scale(DataSources.open(table + "?scale=robust", SEED))).isEqualTo(scale(data));
+    // Version 2 holds out other rows, so its statistics differ.
+    assertThat(scale(DataSources.open(table + "?scale=robust&reading=2", SEED)).isLinear())
+        .isFalse();
     assertThat(scale(DataSources.open(table + "?scale=standard", SEED)).isLinear()).isTrue();
     assertThat(scale(DataSources.open(table + "?reading=2", SEED)).isLinear()).isTrue();
   }
