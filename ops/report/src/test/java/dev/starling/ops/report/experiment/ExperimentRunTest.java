@@ -115,7 +115,7 @@ class ExperimentRunTest {
     Path stored = Files.createDirectory(directory.resolve("stored"));
     // As commit 2459f93 wrote them, whose last figure was megabytes.
     String text = Files.readString(directory.resolve("whole").resolve("rows.csv"));
-    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){14}$", "")).toList();
+    List<String> lines = text.lines().map(line -> line.replaceFirst("(,[^,]*){22}$", "")).toList();
     assertThat(lines.get(0)).endsWith(",megabytes_theory");
     Files.writeString(stored.resolve("rows.csv"), String.join("\n", lines) + "\n");
     run(experiment, stored, 1);
@@ -164,8 +164,8 @@ class ExperimentRunTest {
             .collect(Collectors.joining(", "));
     run(accuracy("ranking = run.learners", arms, 1), directory, 1);
     String svg = Files.readString(directory.resolve("accuracy-2.svg"));
-    // 44 px of heading and 20 px for each of 35 arms and the margin.
-    assertThat(svg).contains(" 764\"");
+    // 36 px of heading, 20 px for each of 35 arms, and a margin of 10 px.
+    assertThat(svg).contains(" 746\"");
     assertThat(Files.readString(directory.resolve("report.html"))).contains(svg);
   }
 
