@@ -102,12 +102,71 @@ class EvaluateEndToEndTest {
                 .replace(old.resolve("model.npy").toString(), ""));
   }
 
+  @Test
+  void shouldReadAnotherFileByTheReadingVersionOfTheRun() throws IOException {
+    Path old = simulated("reading-2", plants, "--model", "softmax", "--set", "data.reading=2");
+    Path copy = Files.copy(plants, folder.resolve("copy.csv"));
+    String[] arguments = {"evaluate", old.toString(), "--part", "test", "--format", "json"};
+    String ownScore = output(arguments);
+
+    assertThat(output(arguments, "--data", copy.toString())).isEqualTo(ownScore);
+    assertThat(output(arguments, "--data", copy + "?reading=3")).isNotEqualTo(ownScore);
+  }
+
+  @Test
+  void shouldPredictAndEvaluateWithNumberedFeatures() throws IOException {
+    Path words =
+        Files.writeString(
+            folder.resolve("words.svm"), "1 2:0.5 120000:40\n0 2:0.5 7:40\n".repeat(30));
+    Path wide = simulated("wide", words, "--model", "logistic");
+    assertThat(Files.readString(wide.resolve("model.json"))).contains("\"numbered\"");
+    // The model has no feature 130,000, which is therefore ignored.
+    Path other =
+        Files.writeString(
+            folder.resolve("other.svm"), "0 2:0.5 7:40\n1 2:0.5 120000:40 130000:9\n");
+
+    assertThat(output(new String[] {"evaluate", wide.toString()}))
+        .contains("accuracy 100.0 %", "on 12 samples");
+    assertThat(output(new String[] {"evaluate", wide.toString()}, "--data", other.toString()))
+        .contains("accuracy 100.0 %", "on 2 samples");
+    assertThat(
+            output(new String[] {"predict", wide.toString(), other.toString()}, "--format", "json")
+                .lines())
+        .satisfiesExactly(
+            first -> assertThat(first).containsPattern("\"prediction\": ?\"0\""),
+            second -> assertThat(second).containsPattern("\"prediction\": ?\"1\""));
+  }
+
+  private static Path simulated(String name, Path data, String... options) {
+    Path out = folder.resolve(name);
+    String[] arguments = {
+      "simulate",
+      "--data",
+      data.toString(),
+      "--learners",
+      "2",
+      "--updates",
+      "20",
+      "--no-bounds",
+      "--set",
+      "output.report=false",
+      "--out",
+      out.toString()
+    };
+    output(arguments, options);
+    return out;
+  }
+
   private static String evaluated(String... options) {
-    Capture evaluation =
+    return output(new String[] {"evaluate", run.toString()}, options);
+  }
+
+  /** Runs a command that must succeed, and returns its standard output. */
+  private static String output(String[] arguments, String... options) {
+    Capture command =
         Capture.of(
-            Stream.concat(Stream.of("evaluate", run.toString()), Arrays.stream(options))
-                .toArray(String[]::new));
-    assertThat(evaluation.exit()).as(evaluation.err()).isEqualTo(ExitCode.OK);
-    return evaluation.out();
+            Stream.concat(Arrays.stream(arguments), Arrays.stream(options)).toArray(String[]::new));
+    assertThat(command.exit()).as(command.err()).isEqualTo(ExitCode.OK);
+    return command.out();
   }
 }

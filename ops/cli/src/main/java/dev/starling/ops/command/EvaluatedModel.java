@@ -5,6 +5,8 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSources;
 import dev.starling.data.source.HeldOutData;
 import dev.starling.model.Models;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -90,7 +93,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     String own = run.data().source();
     DataSchema known = model.description().data();
     if (config.isEmpty() || !(wanted.data() == null || DataSources.areSame(wanted.data(), own))) {
-      return new EvaluatedModel(model, others(wanted, run.seed(), known));
+      return new EvaluatedModel(model, others(wanted, run, known));
     }
     if (run.data().placement().isLocal()) {
       return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
@@ -105,10 +108,21 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
             : Optional.empty());
   }
 
-  private static DataSet others(Wanted wanted, long seed, DataSchema known) {
-    return wanted.part() == null && DataSources.isTable(wanted.data())
-        ? DataSources.like(wanted.data(), known)
-        : wanted.partOrTest().of(DataSources.like(wanted.data(), seed, null, known));
+  /**
+   * Reads other data by the run's {@code data.reading}, so that a stored model keeps its scores.
+   */
+  private static DataSet others(Wanted wanted, RunDescription run, DataSchema known) {
+    String source = wanted.data();
+    boolean isTable = DataSources.isTable(source);
+    ReadingVersion reading = ReadingVersion.of(SourceSpec.parse(run.data().source()));
+    if (isTable && reading != ReadingVersion.LATEST) {
+      source =
+          DataSources.with(
+              source, Map.of(ReadingVersion.OPTION, Integer.toString(reading.number())));
+    }
+    return wanted.part() == null && isTable
+        ? DataSources.like(source, known)
+        : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {
