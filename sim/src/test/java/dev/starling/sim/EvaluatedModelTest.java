@@ -38,6 +38,16 @@ class EvaluatedModelTest {
   }
 
   @Test
+  void shouldEvaluateTheCurrentModelAfterASingleUpdate() {
+    String run = RUN + "run.seconds=0 run.updates=1 data.split=iid algorithm.name=gossip ";
+    double plain = Configured.worstAccuracy(Configured.run(run));
+    double averaged = Configured.worstAccuracy(Configured.run(run + "measuring.ema-decay=0.9"));
+
+    assertThat(plain).as("above chance, unlike the initial model").isGreaterThan(0.15);
+    assertThat(averaged).isEqualTo(plain);
+  }
+
+  @Test
   void shouldLeaveOutTheLocalStepsSinceTheLastMixing() {
     LearnerSettings settings =
         BowlCluster.paced(1)

@@ -347,7 +347,7 @@ public final class Learner implements AutoCloseable {
    * {@link ModelAverage} if one is configured. Owned like {@link #parameters()}.
    */
   public ParameterVector model() {
-    return average == null ? currentModel() : average.model();
+    return average == null ? currentModel() : average.model(currentModel());
   }
 
   private ParameterVector currentModel() {

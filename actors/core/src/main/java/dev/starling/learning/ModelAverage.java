@@ -44,8 +44,12 @@ final class ModelAverage implements AutoCloseable {
         : null;
   }
 
-  ParameterVector model() {
-    return average;
+  /**
+   * Returns the average, or {@code current} if an asynchronous learner has added no model yet. Such
+   * a learner adds its first model at its second update, which a run of one update never reaches.
+   */
+  ParameterVector model(ParameterVector current) {
+    return count == 0 && !isSynchronous ? current : average;
   }
 
   /** Forgets all earlier models. */
