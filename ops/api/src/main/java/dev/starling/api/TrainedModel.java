@@ -80,7 +80,8 @@ public final class TrainedModel {
    *
    * @param cells values by column name: a {@link Number}, or text, which is read like a cell of a
    *     file. A column of dates also takes the types of {@code java.time}, or a number of seconds
-   *     since 1970. An absent column is a missing value.
+   *     since 1970. In a categorical column, a number selects the category of equal value, such as
+   *     7.0 or 007 for 7. An absent column is a missing value.
    * @throws IllegalArgumentException for an unknown column, or a value that does not fit its column
    */
   public Prediction predict(Map<String, ?> cells) {

@@ -37,6 +37,7 @@ public final class JoinedTable {
   private final SourceSpec source;
   private final List<byte[]> texts = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
+  private final NumberText pointNumbers = new NumberText(false);
 
   /** The origin of each row, by its line in the joined text, unless it follows the previous row. */
   private final NavigableMap<Long, Origin> origins = new TreeMap<>();
@@ -86,12 +87,20 @@ public final class JoinedTable {
           List<String> cells = new ArrayList<>();
           for (int place : places) {
             String cell = place < row.size() ? row.cell(place) : "";
-            double number = format.decimalComma() ? numbers.of(cell) : Double.NaN;
-            cells.add(Double.isNaN(number) ? cell : Labels.nameOf(number));
+            cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
           }
           addRow(new Origin(path, row.line()), cells, site, isTest);
         });
     flush();
+  }
+
+  /**
+   * Rewrites a number of a file with decimal commas. A cell that means the same in both notations
+   * keeps its spelling, because it may be a code such as 007.
+   */
+  private String withDecimalPoint(String cell, NumberText commaNumbers) {
+    double number = commaNumbers.of(cell);
+    return Double.isNaN(number) || number == pointNumbers.of(cell) ? cell : Labels.nameOf(number);
   }
 
   /** Appends the samples of all users in a file of {@link LeafJson}. */

@@ -7,7 +7,9 @@ import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Encodes a sample that a program holds as objects, with the code that encodes the rows of a file.
@@ -15,6 +17,7 @@ import java.util.Map;
  */
 public final class SampleEncoder {
   private static final String SOURCE = "the sample";
+  private static final Pattern DECIMAL = Pattern.compile("[+-]?\\d+(\\.\\d*)?");
 
   private SampleEncoder() {}
 
@@ -67,9 +70,32 @@ public final class SampleEncoder {
     if (cell instanceof Number code
         && Double.isFinite(code.doubleValue())
         && !column.categories().contains(text)) {
-      // The code 7 is the same category when it arrives as the float 7.0.
-      return BigDecimal.valueOf(code.doubleValue()).stripTrailingZeros().toPlainString();
+      return category(column, code);
     }
     return text;
+  }
+
+  /** Returns the category that equals {@code code} as a number, such as 7, 7.0 or 007 for 7. */
+  private static String category(FeatureColumn column, Number code) {
+    // The text is exact, whereas a double rounds a long and lengthens the float 0.1.
+    BigDecimal value =
+        DECIMAL.matcher(code.toString()).matches()
+            ? new BigDecimal(code.toString())
+            : BigDecimal.valueOf(code.doubleValue());
+    String plain = value.stripTrailingZeros().toPlainString();
+    if (column.categories().contains(plain)) {
+      return plain;
+    }
+    List<String> equal =
+        column.categories().stream()
+            .filter(name -> DECIMAL.matcher(name).matches())
+            .filter(name -> new BigDecimal(name).compareTo(value) == 0)
+            .toList();
+    if (equal.size() > 1) {
+      throw new IllegalArgumentException(
+          "column %s has several categories that equal %s: pass one of %s as text"
+              .formatted(column.name(), code, String.join(", ", equal)));
+    }
+    return equal.isEmpty() ? plain : equal.get(0);
   }
 }

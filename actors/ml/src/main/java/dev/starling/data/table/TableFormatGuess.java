@@ -28,6 +28,13 @@ public final class TableFormatGuess {
   private static final Pattern POINT_DECIMALS = Pattern.compile("[+-]?\\d*\\.\\d+([eE].*)?");
   private static final Pattern POINT_THOUSANDS = Pattern.compile("[+-]?[1-9]\\d{0,2}(\\.\\d{3})+");
 
+  /** Numbers with both separators, such as 1.234,5, whose order settles the notation. */
+  private static final Pattern GROUPED_COMMA_DECIMALS =
+      Pattern.compile(POINT_THOUSANDS.pattern() + ",\\d+");
+
+  private static final Pattern GROUPED_POINT_DECIMALS =
+      Pattern.compile(COMMA_THOUSANDS.pattern() + "\\.\\d+");
+
   private final TextFile file;
   private final TableOptions options;
   private final List<String> known;
@@ -179,6 +186,10 @@ public final class TableFormatGuess {
       for (String cell : row.cells()) {
         if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
           unclear = unclear == null ? cell : unclear;
+        } else if (isStrict && GROUPED_COMMA_DECIMALS.matcher(cell).matches()) {
+          commas++;
+        } else if (isStrict && GROUPED_POINT_DECIMALS.matcher(cell).matches()) {
+          points++;
         } else {
           commas += COMMA_DECIMALS.matcher(cell).matches() ? 1 : 0;
           points += POINT_DECIMALS.matcher(cell).matches() ? 1 : 0;

@@ -98,6 +98,19 @@ class SiteDataTest {
   }
 
   @Test
+  void shouldKeepTheSpellingOfCodesInFilesWithDecimalCommas() throws IOException {
+    List<String> codes = List.of("007", "7", "12345678901234567891");
+    write("a.csv", "dose,code,state", 30, i -> "1.5," + codes.get(i % 3) + ",s" + i % 2);
+    write("b.csv", "dose;code;state", 30, i -> "1.002,5;" + codes.get(i % 3) + ";s" + i % 2);
+
+    DataSplit data = DataSources.open(folder + "?categorical=code&scale=none", SEED);
+
+    assertThat(data.schema().columns().get(1).categories())
+        .containsExactlyInAnyOrderElementsOf(codes);
+    assertThat(firstFeature(data.train())).containsExactlyInAnyOrder(1.5f, 1002.5f);
+  }
+
+  @Test
   void shouldTestOnExactlyTheTestFilesOfSubfolders() throws IOException {
     site("a/train.csv", 40);
     site("a/test.csv", 5);

@@ -141,6 +141,19 @@ class ColumnTypesTest {
     assertThat(data.features().get(3)).containsExactly(-1, 3.5);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"1.002,5|2.000", "1,002.5|2,000"})
+  void shouldTakeTheNotationFromNumbersWithBothSeparators(String decimal, String whole) {
+    String table = "price;kind\n" + (decimal + ";a\n" + whole + ";b\n").repeat(5);
+
+    ReadSamples data = ReadSamples.ofTable(table, "");
+
+    assertThat(data.features().get(0)).containsExactly(1002.5);
+    assertThat(data.features().get(1)).containsExactly(2000);
+  }
+
   @Test
   void shouldKeepTheCategoriesOfReadingVersion2() {
     assertThat(column(read(90, NEW_YEAR::plusDays, "?reading=2")).categories()).hasSize(90);
@@ -163,6 +176,23 @@ class ColumnTypesTest {
         .containsExactly(SampleEncoder.encode(times, Map.of("x", NEW_YEAR_SECONDS)));
     assertThatThrownBy(() -> SampleEncoder.encode(times, Map.of("x", "soon")))
         .hasMessage("column x holds dates, but was given 'soon'");
+  }
+
+  @Test
+  void shouldMatchANumberWithTheCategoryOfEqualValue() {
+    String[] names = {"7.0", "01067", "0.10", "9007199254740993.0", "08", "8.0"};
+    DataSchema codes = read(60, row -> names[row % 6], "?categorical=x").schema();
+
+    Map.<Number, String>of(7, "7.0", 1067.0, "01067", 0.1f, "0.10", 9007199254740993L, names[3])
+        .forEach(
+            (number, name) ->
+                assertThat(SampleEncoder.encode(codes, Map.of("x", number)))
+                    .as(name)
+                    .contains(1)
+                    .containsExactly(SampleEncoder.encode(codes, Map.of("x", name))));
+    assertThat(SampleEncoder.encode(codes, Map.of("x", 9))).startsWith(0, 0, 0, 0, 0, 0);
+    assertThatThrownBy(() -> SampleEncoder.encode(codes, Map.of("x", 8)))
+        .hasMessage("column x has several categories that equal 8: pass one of 08, 8.0 as text");
   }
 
   private static FeatureColumn column(ReadSamples data) {
