@@ -197,11 +197,29 @@ public final class ExperimentFile {
               .orElseThrow(
                   () ->
                       file.refused(
-                          value,
-                          "measure",
-                          ExperimentText.oneOf(
-                              engine.figures().stream().map(SweptFigure::key).toList()))));
+                          value, "measure", metricAdvice(engine, ExperimentText.text(value)))));
     }
     return figures;
+  }
+
+  /** Names the engine that has {@code metric}, or else the metrics of every engine. */
+  private String metricAdvice(SweepEngine chosen, String metric) {
+    StringBuilder advice = new StringBuilder(ExperimentText.oneOf(metrics(chosen)));
+    for (Map.Entry<String, SweepEngine> other : engines.entrySet()) {
+      List<String> metrics = metrics(other.getValue());
+      if (metrics.contains(metric)) {
+        return "needs engine = " + other.getKey();
+      }
+      if (!other.getValue().equals(chosen)) {
+        advice.append(
+            "; or, with engine = %s, one of %s"
+                .formatted(other.getKey(), String.join(", ", metrics)));
+      }
+    }
+    return advice.toString();
+  }
+
+  private static List<String> metrics(SweepEngine engine) {
+    return engine.figures().stream().map(SweptFigure::key).toList();
   }
 }

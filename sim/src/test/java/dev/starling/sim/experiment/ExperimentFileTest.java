@@ -35,6 +35,7 @@ class ExperimentFileTest {
         "verticl = linear | :4: unknown key verticl; did you mean vertical?",
         "seeds = 0 | :4: seeds = 0: must be at least 1",
         "engine = turbo | :4: engine = turbo: must be one of staleness, learners",
+        "measure = worst-accuracy | :4: measure = worst-accuracy: needs engine = learners",
         "sweep { learners = [2, 0] } | :4: learners = 0: must be at least 1",
         "sweep { learners = [] } | :4: learners = []: an empty list",
         "sweep { gossip-rate = -1 } | :4: gossip-rate = -1: a rate must be above 0",
@@ -81,6 +82,14 @@ class ExperimentFileTest {
     assertThatThrownBy(() -> ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES))
         .isInstanceOf(RunConfigException.class)
         .hasMessageContaining("mine.conf" + part);
+  }
+
+  @Test
+  void shouldListTheMetricsOfBothEnginesForAnUnknownMetric() throws IOException {
+    Path file = write(HEAD + "measure = accuracy\n");
+    assertThatThrownBy(() -> ExperimentFile.read(file, List.of(), OptionalInt.empty(), ENGINES))
+        .hasMessageContainingAll(
+            "must be one of mean,", "with engine = learners, one of", "worst-accuracy");
   }
 
   @Test
