@@ -193,6 +193,15 @@ public final class CompressedPush extends AsyncAlgorithm {
     return true;
   }
 
+  /**
+   * Keeps θ if the push was compressed. A peer that has just learned of the return starts from the
+   * initial model again, so its first copy is mostly quantization error.
+   */
+  @Override
+  protected boolean adopt(ParameterVector theta, Contents message) {
+    return message.kind() != WHOLE || super.adopt(theta, message);
+  }
+
   @Override
   protected void take(ParameterVector theta, int source, Contents message, Outbox out) {
     if (message.kind() == WHOLE) {
