@@ -3,8 +3,11 @@ package dev.starling.gossiprate;
 /**
  * Estimates the bytes per second that a node may send, by multiplicative decrease and accelerating
  * increase, like TCP CUBIC. The congestion signal is back-pressure. Aeron retransmits lost packets
- * within its window, so loss and a slow receiver lower the estimate just as a slow link does. Used
- * by one thread.
+ * within its window, so loss and a slow receiver lower the estimate just as a slow link does.
+ *
+ * <p>A JVM that compiles, evaluates or waits for a core causes back-pressure too. A link fills at
+ * the same rate every time and such stalls do not, so the budget returns quickly unless congestion
+ * has recurred at a similar rate. Used by one thread.
  */
 final class BandwidthEstimator {
   /** Share of a period with a blocked push above which the link may be full. */
@@ -16,28 +19,42 @@ final class BandwidthEstimator {
   /** Share of the achieved rate that remains after congestion, so that the queue drains. */
   private static final double BACK_OFF = 0.75;
 
-  /** Growth in the i-th period after congestion is i² times this, up to {@link #MAX_GROWTH}. */
-  private static final double GROWTH = 0.0005;
+  /** Growth per second, t seconds after congestion, is t² times this, up to {@link #MAX_GROWTH}. */
+  private static final double GROWTH = 0.0625;
 
-  private static final double MAX_GROWTH = 0.25;
+  private static final double MAX_GROWTH = 1.1;
 
+  /** The t at which growth begins after congestion that has not recurred. */
+  private static final double HEAD_START_SECONDS = 3;
+
+  /** Two rates within this factor of each other count as the same limit. */
+  private static final double SIMILAR = 1.3;
+
+  /** Longer periods count as this long, so that one period at most triples the budget. */
+  private static final double MAX_PERIOD_SECONDS = 1;
+
+  /** Share of the budget that a period must use to test it. */
   private static final double TESTED = 0.6;
-  private static final double UNTESTED_GROWTH = 0.01;
 
-  /** The budget stops growing at this multiple of its use, because nothing tests it there. */
+  private static final double UNTESTED_GROWTH = 0.05;
+
+  /** A budget that slows nobody stops growing at this multiple of its use. */
   private static final double MAX_HEADROOM = 4;
 
-  /** Bytes of a push that the transport takes at once on an idle link. */
-  private static final double WINDOW_BYTES = 128 * 1024;
+  /** Pushes up to this size rarely block on an idle link: two fit in Aeron's unsent window. */
+  private static final double SMALL_PUSH_BYTES = 32 * 1024;
 
-  /** The two thresholds for pushes far larger than the window, which block even on an idle link. */
+  /** The two thresholds for far larger pushes, which wait for the media driver on any link. */
   private static final double SUSPECT_IF_LARGE = 0.7;
 
   private static final double CERTAIN_IF_LARGE = 0.9;
 
   private double budget = Double.POSITIVE_INFINITY;
   private boolean wasSuspect;
-  private int calmPeriods;
+  private double calmSeconds;
+
+  /** Bytes per second in the latest congested period; 0 before the first. */
+  private double congestedAt;
 
   /** Returns the budget in bytes per second; infinite until the link has been full. */
   double budget() {
@@ -50,27 +67,35 @@ final class BandwidthEstimator {
    * @param sent bytes per second handed to the link
    * @param blockedShare share of the period in which a push was waiting for the link
    * @param pushBytes the size of the period's pushes
+   * @param isLimiting whether the budget is too low for the learners' speed. They may then use
+   *     little of it all the same, because they also wait for each other and for the CPU.
    */
-  void onPeriod(double sent, double blockedShare, double pushBytes) {
-    double beyondWindow = Math.max(0, 1 - WINDOW_BYTES / pushBytes);
-    boolean isSuspect = blockedShare > SUSPECT + beyondWindow * (SUSPECT_IF_LARGE - SUSPECT);
-    boolean isCertain = blockedShare > CERTAIN + beyondWindow * (CERTAIN_IF_LARGE - CERTAIN);
+  void onPeriod(
+      double seconds, double sent, double blockedShare, double pushBytes, boolean isLimiting) {
+    double largeness = Math.max(0, 1 - SMALL_PUSH_BYTES / pushBytes);
+    boolean isSuspect = blockedShare > SUSPECT + largeness * (SUSPECT_IF_LARGE - SUSPECT);
+    boolean isCertain = blockedShare > CERTAIN + largeness * (CERTAIN_IF_LARGE - CERTAIN);
     if (sent > 0 && (isCertain || (isSuspect && wasSuspect))) {
-      // A peer that stalls says little about the link, so the first period at most halves the
-      // budget.
-      double floor = Double.isInfinite(budget) || wasSuspect ? 0 : budget / 2;
-      budget = Math.min(budget, Math.max(floor, BACK_OFF * sent));
-      calmPeriods = 0;
-    } else if (!isSuspect && budget < MAX_HEADROOM * sent) {
-      // Only a period that used much of the budget shows that the link can take more.
-      boolean isTested = sent > TESTED * budget;
-      calmPeriods += isTested ? 1 : 0;
-      budget *=
-          1
-              + (isTested
-                  ? Math.min(MAX_GROWTH, GROWTH * calmPeriods * calmPeriods)
-                  : UNTESTED_GROWTH);
+      backOff(sent);
+    } else if (!isSuspect && (isLimiting || budget < MAX_HEADROOM * sent)) {
+      grow(Math.min(seconds, MAX_PERIOD_SECONDS), isLimiting || sent > TESTED * budget);
     }
     wasSuspect = isSuspect;
+  }
+
+  private void backOff(double sent) {
+    // A peer that stalls says little about the link, so the first period at most halves the budget.
+    double floor = Double.isInfinite(budget) || wasSuspect ? 0 : budget / 2;
+    budget = Math.min(budget, Math.max(floor, BACK_OFF * sent));
+    boolean hasRecurred = sent < SIMILAR * congestedAt && congestedAt < SIMILAR * sent;
+    calmSeconds = hasRecurred ? 0 : HEAD_START_SECONDS;
+    congestedAt = sent;
+  }
+
+  private void grow(double seconds, boolean isNeeded) {
+    calmSeconds += isNeeded ? seconds : 0;
+    double growth =
+        isNeeded ? Math.min(MAX_GROWTH, GROWTH * calmSeconds * calmSeconds) : UNTESTED_GROWTH;
+    budget *= StrictMath.exp(growth * seconds);
   }
 }

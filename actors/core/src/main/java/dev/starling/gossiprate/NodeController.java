@@ -71,6 +71,9 @@ public final class NodeController {
   /** Share of that speed below which a pace counts as slowing the learners down. */
   private static final double SLOWED = 0.5;
 
+  /** Factor by which other nodes' link rates may have grown since they were heard. */
+  private static final double HEARD_RATE_MARGIN = 2;
+
   /** Updates per second below which the pace never falls, so that a dead link stops nobody. */
   private static final double MIN_RATE = 0.1;
 
@@ -174,9 +177,11 @@ public final class NodeController {
 
   private void observe(NodeMeasurements measured, double seconds) {
     link.onPeriod(
+        seconds,
         measured.linkBytes / seconds,
         (double) measured.blockedNs / measured.threadNs,
-        pushBytes.applyAsDouble(bits));
+        pushBytes.applyAsDouble(bits),
+        isSlowedByOwnLink());
     int length = choice.plan().updateLength();
     double perLearner = (double) measured.updates / layout.hosted();
     double busySeconds = (measured.stepNs + measured.gossipNs) / NS_PER_SECOND / layout.threads();
@@ -198,6 +203,14 @@ public final class NodeController {
             ? ownExcess
             : (ownExcess + (layout.machines() - 1) * measured.excessSum / measured.demands)
                 / layout.machines();
+  }
+
+  /** Returns whether this node's budget, rather than another limit, slows the learners down. */
+  private boolean isSlowedByOwnLink() {
+    double own = linkRate();
+    return choice.plan().updateLength() * own < SLOWED * freeRate
+        && own < latencyRate()
+        && own < HEARD_RATE_MARGIN * earlierLinkRate;
   }
 
   private NodeChoice adapt(NodeMeasurements measured) {

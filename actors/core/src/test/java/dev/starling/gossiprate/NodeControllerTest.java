@@ -6,11 +6,18 @@ import static org.assertj.core.api.Assertions.within;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller on made-up measurements; the simulator's tests close the loop. */
 class NodeControllerTest {
   private static final long PERIOD_NS = 200_000_000;
   private static final Placement UNEVEN = placement(0, 0, 0, 0, 0, 0, 1, 1, 1, 2, 2);
+
+  /** An MLP 784-100-10 with headers, and its updates per second. */
+  private static final double LARGE_BYTES_PER_BIT = 11_000;
+
+  private static final double FREE_RATE = 1000;
 
   @Test
   void shouldLeaveTheLearnersAloneOnOneMachineOrWhenSwitchedOff() {
@@ -55,6 +62,42 @@ class NodeControllerTest {
     assertThat(plan.maxRate()).isEqualTo(4.0 * plan.updateLength());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void shouldRegainFullSpeedOnAFastLinkAfterAStallAtTheStart(int seed) {
+    RandomStream random = RandomStream.named(seed, "stalls", 0);
+    NodeController controller = ofLargeModel();
+    // A cold JVM, as measured on unlimited links: 4 to 30 Mbit/s, and blocked most of the time.
+    for (int period = 0; period < 3; period++) {
+      echo(controller, 10, 0.5e6 + 3.25e6 * random.nextDouble(), 0.9);
+    }
+    assertThat(controller.choice().isSlowed()).isTrue();
+
+    // Learners on a busy CPU reach only a part of their pace, and pushes wait for the driver.
+    for (int period = 0; period < 40; period++) {
+      double rate = Math.min(FREE_RATE, controller.choice().plan().maxRate() / 2);
+      echo(controller, rate, rate * bytesPerUpdate(controller), 0.3 * random.nextDouble());
+    }
+
+    assertThat(controller.choice().isSlowed()).as("after 8 s").isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.5e6, 2.5e6, 12.5e6})
+  void shouldKeepTheBudgetNearALinkThatFillsAtTheSameRateEveryTime(double bandwidth) {
+    NodeController controller = ofLargeModel();
+    double budgets = 0;
+    for (int period = 0; period < 200; period++) {
+      double carried = bandwidth / bytesPerUpdate(controller);
+      double wanted = Math.min(FREE_RATE, controller.choice().plan().maxRate());
+      double rate = Math.min(wanted, carried);
+      echo(controller, rate, rate * bytesPerUpdate(controller), wanted > carried ? 1 : 0);
+      budgets += controller.choice().linkBudget();
+    }
+
+    assertThat(budgets / 200 / bandwidth).isBetween(0.75, 1.0);
+  }
+
   @Test
   void shouldSendADemandAsOneNumberThatIsNeverNegative() {
     long encoded = new NodeDemand(8, 12.5, -0.75).encode();
@@ -92,6 +135,32 @@ class NodeControllerTest {
             .isGreaterThanOrEqualTo(settings.choosesPace() ? 0.1 : Double.POSITIVE_INFINITY);
       }
     }
+  }
+
+  /** Returns the controller of one of three learners, each on a machine of its own. */
+  private static NodeController ofLargeModel() {
+    NodeController controller =
+        new NodeController(ControlSettings.AUTO, 1, bits -> LARGE_BYTES_PER_BIT * bits);
+    controller.place(placement(0, 1, 2), 0, 1, 1);
+    return controller;
+  }
+
+  private static double bytesPerUpdate(NodeController controller) {
+    NodeChoice choice = controller.choice();
+    return choice.plan().remotePushes() * LARGE_BYTES_PER_BIT * choice.bits();
+  }
+
+  /** Ends a period in which the other nodes demanded the same as this one. */
+  private static void echo(
+      NodeController controller, double rate, double bytesPerSecond, double blockedShare) {
+    double seconds = PERIOD_NS / 1e9;
+    long updates = (long) Math.ceil(rate * seconds);
+    NodeMeasurements measured = new NodeMeasurements();
+    measured.addWork(updates, (long) (updates * 1e9 / FREE_RATE), 0, PERIOD_NS);
+    measured.addLinkBytes((long) (bytesPerSecond * seconds));
+    measured.addBlocked((long) (blockedShare * PERIOD_NS));
+    measured.addDemand(controller.choice().demand().encode());
+    controller.decide(measured, PERIOD_NS);
   }
 
   private static NodeMeasurements arbitrary(RandomStream random) {
