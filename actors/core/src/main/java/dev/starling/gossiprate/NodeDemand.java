@@ -4,7 +4,8 @@ package dev.starling.gossiprate;
  * What one node's {@link NodeController} needs from all nodes. It precedes every push to another
  * machine, as one 64-bit value.
  *
- * @param updateLength the update length that the node needs, from 1 to 127
+ * @param updateLength the update length that the node needs, from 1 to {@value
+ *     NodeController#MAX_UPDATE_LENGTH}
  * @param linkRate updates per second that the node's link sustains; infinite if no limit is known
  * @param excess measured staleness beyond the prediction, in configured updates; sent with a
  *     resolution of 1/4096, and clipped to ±2048
@@ -22,6 +23,14 @@ public record NodeDemand(int updateLength, double linkRate, double excess) {
     return (long) updateLength << LENGTH_SHIFT
         | (units & ((1 << EXCESS_BITS) - 1)) << EXCESS_SHIFT
         | Integer.toUnsignedLong(Float.floatToRawIntBits((float) linkRate));
+  }
+
+  /** Returns whether a controller can have produced {@code encoded}. */
+  public static boolean isValid(long encoded) {
+    int length = updateLengthOf(encoded);
+    return length >= 1
+        && length <= NodeController.MAX_UPDATE_LENGTH
+        && Float.intBitsToFloat((int) encoded) > 0;
   }
 
   static int updateLengthOf(long encoded) {

@@ -53,6 +53,11 @@ public final class LaneLink {
     return isControlled() && placement.machineOf(learner) != machine;
   }
 
+  /** Returns whether {@code learner} is known to be on another machine. */
+  boolean isPlacedElsewhere(int learner) {
+    return isRemote(learner) && placement.machineOf(learner) != Placement.NOWHERE;
+  }
+
   /** Returns how many learners mix a push that another machine has sent to {@code learner}. */
   int fanOut(int learner) {
     return placement == null || placement.machineOf(learner) != machine ? 1 : placement.fanOut();

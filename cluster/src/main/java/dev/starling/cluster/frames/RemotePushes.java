@@ -3,8 +3,10 @@ package dev.starling.cluster.frames;
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
+import dev.starling.gossiprate.NodeDemand;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.RelayedFrame;
 import dev.starling.learning.push.LagSampler;
@@ -44,7 +46,7 @@ final class RemotePushes implements AutoCloseable {
   void onFrame(FrameView frame, FrameRun run, FrameRun.Taker addressee, long nowNs) {
     LaneLink link = run.link();
     if (frame.kind() == FrameKind.NODE_DEMAND) {
-      link.measured().addDemand(frame.value());
+      onDemand(frame, link, addressee.learner());
       return;
     }
     ParameterView parameters = null;
@@ -69,6 +71,19 @@ final class RemotePushes implements AutoCloseable {
         taker.onFrame(relayed.wrap(frame, target, parameters), nowNs);
       }
       target = left > 1 ? link.nextOnLane(target) : target;
+    }
+  }
+
+  /**
+   * A demand sets the pace of the whole node, so only a learner on another machine may make one.
+   * Other sources are not counted as malformed: nodes learn of a new placement at different times.
+   */
+  private void onDemand(FrameView frame, LaneLink link, Learner addressee) {
+    if (!FrameValidator.isValidMetadata(frame, addressee.versions())
+        || !NodeDemand.isValid(frame.value())) {
+      log.add(LaneCounter.DROPPED_MALFORMED, 1);
+    } else if (link.isPlacedElsewhere(frame.source())) {
+      link.measured().addDemand(frame.value());
     }
   }
 

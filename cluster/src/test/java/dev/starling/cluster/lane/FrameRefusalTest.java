@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.gossiprate.NodeDemand;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A push whose frame of parameters is not as it should be, at a lane's end of its stream. */
@@ -170,6 +172,33 @@ class FrameRefusalTest {
     quantize(Byte.SIZE);
     requireDropped(
         LaneCounter.DROPPED_MALFORMED, FrameMutator.withInt(parameters, RawFrame.OFFSET, 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1, 10, 0",
+    "0, 1, Infinity, 0",
+    "1, 1, 10, 1",
+    "2, 1, 10, 1",
+    "0, 0, 10, 1",
+    "0, 127, 10, 1",
+    "0, 1, 0, 1",
+    "0, 1, -1, 1",
+    "0, 1, NaN, 1"
+  })
+  void shouldDropAndCountADemandThatNoPeerCanHaveMade(
+      int source, int updateLength, double linkRate, int dropped) {
+    byte[] demand = new byte[FrameWriter.valueFrameBytes()];
+    UnsafeBuffer room = new UnsafeBuffer(BufferUtil.allocateDirectAligned(demand.length, 8));
+    long value = new NodeDemand(updateLength, linkRate, 0).encode();
+    new FrameWriter()
+        .push(lane.key(), source, TARGET, 1, 0, 0)
+        .encodeValue(room, 0, FrameKind.NODE_DEMAND, value);
+    room.getBytes(0, demand);
+
+    deliver(demand);
+
+    assertThat(lane.totals().get(LaneCounter.DROPPED_MALFORMED)).isEqualTo(dropped);
   }
 
   /** Replaces the push with the one that a node sends to another machine. */

@@ -18,7 +18,21 @@ public final class FrameValidator {
     this.parameters = parameters;
   }
 
+  /**
+   * Returns whether a frame of versions or of a value passes all checks, for a host that reads the
+   * frame before the learner does.
+   */
+  public static boolean isValidMetadata(FrameView frame, VersionVector known) {
+    return isWellFormed(frame, known, 0)
+        && !isSuperseded(frame, known)
+        && !(frame.carriesVersions() && claimsFutureVersion(frame, known));
+  }
+
   public boolean isWellFormed(FrameView frame) {
+    return isWellFormed(frame, known, parameters);
+  }
+
+  private static boolean isWellFormed(FrameView frame, VersionVector known, int parameters) {
     return frame.source() >= 0
         && frame.source() < known.origins().learners()
         && frame.source() != known.owner()
@@ -27,7 +41,7 @@ public final class FrameValidator {
         && frame.length() > 0
         && frame.offset() >= 0
         && switch (frame.kind().payload()) {
-          case VERSIONS -> hasVersions(frame);
+          case VERSIONS -> hasVersions(frame, known);
           case PARAMETERS ->
               frame.offset() <= parameters - frame.length()
                   && frame.parameters().length() == frame.length();
@@ -37,6 +51,10 @@ public final class FrameValidator {
 
   /** Whether the frame's versions claim an update that the receiver has not made. */
   public boolean claimsFutureVersion(FrameView frame) {
+    return claimsFutureVersion(frame, known);
+  }
+
+  private static boolean claimsFutureVersion(FrameView frame, VersionVector known) {
     int index = known.ownColumn() - frame.offset();
     return known.ownColumn() >= 0
         && index >= 0
@@ -50,11 +68,15 @@ public final class FrameValidator {
    * an untracked source.
    */
   public boolean isSuperseded(FrameView frame) {
+    return isSuperseded(frame, known);
+  }
+
+  private static boolean isSuperseded(FrameView frame, VersionVector known) {
     return Version.incarnation(frame.sourceVersion())
         < Version.incarnation(known.of(frame.source()));
   }
 
-  private boolean hasVersions(FrameView frame) {
+  private static boolean hasVersions(FrameView frame, VersionVector known) {
     return frame.offset() <= known.count() - frame.length() && !frame.hasNegativeVersion();
   }
 }

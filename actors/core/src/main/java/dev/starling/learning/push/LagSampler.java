@@ -1,6 +1,7 @@
 package dev.starling.learning.push;
 
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
@@ -15,12 +16,12 @@ public final class LagSampler {
   /**
    * Takes at most one sample per push; see {@link NodeMeasurements#addLag}.
    *
-   * @param frame a frame of versions, which need not be valid
+   * @param frame a frame of versions, which is ignored if the learner would reject it
    * @param known the receiver's versions before it mixes the push
    */
   public static void sample(
       FrameView frame, VersionVector known, boolean isRemote, NodeMeasurements into) {
-    if (known.isCatchingUp()) {
+    if (known.isCatchingUp() || !FrameValidator.isValidMetadata(frame, known)) {
       return;
     }
     if (!known.origins().isComplete()) {
@@ -47,7 +48,7 @@ public final class LagSampler {
    */
   private static void sampleTracked(
       FrameView frame, VersionVector known, boolean isRemote, NodeMeasurements into) {
-    if (frame.offset() != 0 || frame.length() > known.count()) {
+    if (frame.offset() != 0) {
       return;
     }
     double receiverLag = 0;
