@@ -76,6 +76,16 @@ class MachinesTest {
   }
 
   @Test
+  void shouldReportTheRateOfALinkThatSlowsFastLearnersDown() {
+    VirtualOutcome outcome =
+        Configured.run(THREE + "virtual.step-time=0.1ms machines.bandwidth=[2.5e6]");
+
+    ControlSummary control = ControlSummary.of(outcome.measured().totals(), 1);
+    assertThat(control.bottleneck()).isEqualTo("bandwidth");
+    assertThat(control.linkBudget()).isCloseTo(2.5e6, within(0.25 * 2.5e6));
+  }
+
+  @Test
   void shouldRegainItsSpeedWhenTheLinkRecovers() {
     String run = THREE + "run.updates=0 machines.bandwidth-period=10s ";
     String dip = run + "machines.bandwidth=[12.5e6,2.5e6,12.5e6] run.seconds=";

@@ -51,6 +51,7 @@ final class BandwidthEstimator {
 
   private double budget = Double.POSITIVE_INFINITY;
   private boolean wasSuspect;
+  private boolean hasRecurred;
   private double calmSeconds;
 
   /** Bytes per second in the latest congested period; 0 before the first. */
@@ -61,41 +62,53 @@ final class BandwidthEstimator {
     return budget;
   }
 
+  /** Returns whether the last two congested periods had a similar rate, as on a full link. */
+  boolean hasRecurred() {
+    return hasRecurred;
+  }
+
   /**
-   * Updates the budget after a period.
+   * Lowers the budget if a period was congested.
    *
    * @param sent bytes per second handed to the link
    * @param blockedShare share of the period in which a push was waiting for the link
    * @param pushBytes the size of the period's pushes
-   * @param isLimiting whether the budget is too low for the learners' speed. They may then use
-   *     little of it all the same, because they also wait for each other and for the CPU.
+   * @return whether the period was calm, so that the budget may {@link #grow}
    */
-  void onPeriod(
-      double seconds, double sent, double blockedShare, double pushBytes, boolean isLimiting) {
+  boolean onPeriod(double sent, double blockedShare, double pushBytes) {
     double largeness = Math.max(0, 1 - SMALL_PUSH_BYTES / pushBytes);
     boolean isSuspect = blockedShare > SUSPECT + largeness * (SUSPECT_IF_LARGE - SUSPECT);
     boolean isCertain = blockedShare > CERTAIN + largeness * (CERTAIN_IF_LARGE - CERTAIN);
     if (sent > 0 && (isCertain || (isSuspect && wasSuspect))) {
       backOff(sent);
-    } else if (!isSuspect && (isLimiting || budget < MAX_HEADROOM * sent)) {
-      grow(Math.min(seconds, MAX_PERIOD_SECONDS), isLimiting || sent > TESTED * budget);
     }
     wasSuspect = isSuspect;
+    return !isSuspect;
+  }
+
+  /**
+   * Raises the budget after a calm period.
+   *
+   * @param sent bytes per second handed to the link
+   * @param isLimiting whether the budget is too low for the learners' speed. They may then use
+   *     little of it all the same, because they also wait for each other and for the CPU.
+   */
+  void grow(double periodSeconds, double sent, boolean isLimiting) {
+    double seconds = Math.min(periodSeconds, MAX_PERIOD_SECONDS);
+    if (isLimiting || sent > TESTED * budget) {
+      calmSeconds += seconds;
+      budget *= StrictMath.exp(Math.min(MAX_GROWTH, GROWTH * calmSeconds * calmSeconds) * seconds);
+    } else if (budget < MAX_HEADROOM * sent) {
+      budget *= StrictMath.exp(UNTESTED_GROWTH * seconds);
+    }
   }
 
   private void backOff(double sent) {
     // A peer that stalls says little about the link, so the first period at most halves the budget.
     double floor = Double.isInfinite(budget) || wasSuspect ? 0 : budget / 2;
     budget = Math.min(budget, Math.max(floor, BACK_OFF * sent));
-    boolean hasRecurred = sent < SIMILAR * congestedAt && congestedAt < SIMILAR * sent;
+    hasRecurred = sent < SIMILAR * congestedAt && congestedAt < SIMILAR * sent;
     calmSeconds = hasRecurred ? 0 : HEAD_START_SECONDS;
     congestedAt = sent;
-  }
-
-  private void grow(double seconds, boolean isNeeded) {
-    calmSeconds += isNeeded ? seconds : 0;
-    double growth =
-        isNeeded ? Math.min(MAX_GROWTH, GROWTH * calmSeconds * calmSeconds) : UNTESTED_GROWTH;
-    budget *= StrictMath.exp(growth * seconds);
   }
 }

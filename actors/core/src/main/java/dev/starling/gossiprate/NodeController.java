@@ -74,6 +74,9 @@ public final class NodeController {
   /** Factor by which other nodes' link rates may have grown since they were heard. */
   private static final double HEARD_RATE_MARGIN = 2;
 
+  /** Latency is reported as a full link if their needs are within this factor of each other. */
+  private static final double QUEUEING_MARGIN = 2;
+
   /** Updates per second below which the pace never falls, so that a dead link stops nobody. */
   private static final double MIN_RATE = 0.1;
 
@@ -176,12 +179,7 @@ public final class NodeController {
   }
 
   private void observe(NodeMeasurements measured, double seconds) {
-    link.onPeriod(
-        seconds,
-        measured.linkBytes / seconds,
-        (double) measured.blockedNs / measured.threadNs,
-        pushBytes.applyAsDouble(bits),
-        isSlowedByOwnLink());
+    observeLink(measured, seconds);
     int length = choice.plan().updateLength();
     double perLearner = (double) measured.updates / layout.hosted();
     double busySeconds = (measured.stepNs + measured.gossipNs) / NS_PER_SECOND / layout.threads();
@@ -205,12 +203,18 @@ public final class NodeController {
                 / layout.machines();
   }
 
-  /** Returns whether this node's budget, rather than another limit, slows the learners down. */
-  private boolean isSlowedByOwnLink() {
+  private void observeLink(NodeMeasurements measured, double seconds) {
+    double sent = measured.linkBytes / seconds;
+    double blockedShare = (double) measured.blockedNs / measured.threadNs;
+    boolean isCalm = link.onPeriod(sent, blockedShare, pushBytes.applyAsDouble(bits));
     double own = linkRate();
-    return choice.plan().updateLength() * own < SLOWED * freeRate
-        && own < latencyRate()
-        && own < HEARD_RATE_MARGIN * earlierLinkRate;
+    // A queue before a full link shows as latency first, and then keeps the budget from being used.
+    if (isCalm && own < latencyRate()) {
+      boolean isLimiting =
+          choice.plan().updateLength() * own < SLOWED * freeRate
+              && own < HEARD_RATE_MARGIN * earlierLinkRate;
+      link.grow(seconds, sent, isLimiting);
+    }
   }
 
   private NodeChoice adapt(NodeMeasurements measured) {
@@ -240,8 +244,10 @@ public final class NodeController {
             : Double.POSITIVE_INFINITY;
     double left = 1 - excess / (length * target);
     effort = Math.max(MIN_EFFORT, 1 / Math.max(1 / maxEffort(length), left));
+    boolean isQueueing =
+        need == latencyNeed && link.hasRecurred() && need < QUEUEING_MARGIN * linkNeed;
     Bottleneck scarcest =
-        need == linkNeed
+        need == linkNeed || isQueueing
             ? Bottleneck.BANDWIDTH
             : need == latencyNeed ? Bottleneck.LATENCY : Bottleneck.CPU;
     return choose(length, maxRate, need < AMPLE ? Bottleneck.NONE : scarcest);
