@@ -53,8 +53,6 @@ class PeerProbeTest {
             certificates.concatenate("both.pem", "ours", "theirs"));
     try (ClusterNode node = ClusterNode.start(node(ours), fault -> {})) {
       HostPort address = HostPort.parse(node.address(), 0);
-      assertRefused(address, Optional.empty(), "uses TLS");
-      assertRefused(address, Optional.of(stranger), "rejected this node's certificate");
       try (PeerProber prober = prober(ours)) {
         PeerProber.Peer peer = prober.connect(address);
         assertThat(List.of(prober.sendTo(peer), prober.receiveFrom(peer)))
@@ -64,6 +62,9 @@ class PeerProbeTest {
                   assertThat(path.mtuBytes()).isEqualTo(1216);
                 });
       }
+      // Last, because a node whose TLS code is cold may stay silent like a plaintext node.
+      assertRefused(address, Optional.empty(), "uses TLS");
+      assertRefused(address, Optional.of(stranger), "rejected this node's certificate");
     }
   }
 

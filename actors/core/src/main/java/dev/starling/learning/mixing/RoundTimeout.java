@@ -16,6 +16,7 @@ public final class RoundTimeout {
   public static final long INITIAL_NS = 50_000_000;
 
   static final int LINEAR_RETRIES = 6;
+  private static final int LONGEST_BOUND_TIMEOUTS = 4;
 
   private final long initialNs;
   private final long longestNs;
@@ -71,11 +72,12 @@ public final class RoundTimeout {
   /**
    * Adds the time from the first copy of a repeated message to its reply, which bounds the round
    * trip from above. Without it, a link so slow that every message is repeated would never be
-   * measured.
+   * measured. The bound is limited to {@value #LONGEST_BOUND_TIMEOUTS} of the longest timeouts:
+   * after a run of losses it is far above the round trip, and every later loss would cost as long.
    */
   public void bound(long elapsedNs) {
     if (isMeasured) {
-      boundNs = boundNs == 0 ? elapsedNs : Math.min(boundNs, elapsedNs);
+      boundNs = Math.min(boundNs == 0 ? LONGEST_BOUND_TIMEOUTS * longestNs : boundNs, elapsedNs);
     }
   }
 
