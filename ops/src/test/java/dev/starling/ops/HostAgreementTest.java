@@ -152,8 +152,9 @@ class HostAgreementTest {
 
   @Test
   void shouldAgreeOnASynchronousAlgorithm() throws IOException {
+    // With measured timeouts, a stall of the machine would cause retransmissions.
     assertAgreement(
-        "--algorithm dsgd --topology ring --no-bounds" + PACED,
+        "--algorithm dsgd --topology ring --no-bounds --set gossip.timeout=1s" + PACED,
         OF_ONE_HOST,
         "gossip.bytesPerSent",
         "pushesMixedPerSent",
