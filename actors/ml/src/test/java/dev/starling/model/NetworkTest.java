@@ -134,9 +134,14 @@ final class NetworkTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     try (Trainer trainer = new Trainer("mlp:16,16", train, 32)) {
       trainer.steps(500, 0.1f);
-      long before = threads.getCurrentThreadAllocatedBytes();
-      trainer.steps(500, 0.1f);
-      long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+      // The JVM itself may allocate once on this thread, such as for a compilation; an allocation
+      // per step would show in every window.
+      long bytes = Long.MAX_VALUE;
+      for (int window = 0; window < 3; window++) {
+        long before = threads.getCurrentThreadAllocatedBytes();
+        trainer.steps(500, 0.1f);
+        bytes = Math.min(bytes, threads.getCurrentThreadAllocatedBytes() - before);
+      }
       assertThat(bytes).as("heap bytes of 500 steps").isLessThan(2000);
     }
   }
