@@ -105,6 +105,8 @@ class HostAgreementTest {
           // Tails and quantiles are small integers, or are set by the longest stall.
           Rule.factor("staleness.(p50|p99|max)|staleness(P99|Max)", 1.5, 1),
           Rule.factor("staleness.(se|age.max|age.p99|age.p50)", 1.9, 0),
+          // The hosts may name different learners as the slowest, and those differ in staleness.
+          Rule.factor("updates.slowest.staleness", 1.7, 0),
           Rule.factor("staleness.(mean|steps|worstHolder|law|local)|.*[.]staleness", 1.3, 0),
           Rule.factor("staleness.age.(mean|atOrigin|travelled|law)|informationAgeMs", 1.3, 0),
           Rule.factor("staleness[A-Z].*|stalestMean|predictedStaleness", 1.3, 0),
