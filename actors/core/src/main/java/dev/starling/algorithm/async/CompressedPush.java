@@ -32,6 +32,7 @@ public final class CompressedPush extends AsyncAlgorithm {
   private static final int WHOLE = 0;
 
   private final boolean isAdaptive;
+  private final boolean isHalfPrecision;
   private final List<Compressor> compressors;
   private final int complaint;
   private final int[][] wordsByKind;
@@ -56,6 +57,7 @@ public final class CompressedPush extends AsyncAlgorithm {
     this.anchor = anchor;
     int length = setup.parameters();
     isAdaptive = setup.settings().compression().equals(Compressors.ADAPTIVE);
+    isHalfPrecision = setup.settings().compression().equals("half");
     compressors =
         Compressors.choices(setup.settings().compression()).stream()
             // Compression does not shrink a tiny model.
@@ -194,12 +196,12 @@ public final class CompressedPush extends AsyncAlgorithm {
   }
 
   /**
-   * Keeps θ if the push was compressed. A peer that has just learned of the return starts from the
-   * initial model again, so its first copy is mostly quantization error.
+   * Keeps θ if the push was quantized to a few bits. A peer that has just learned of the return
+   * starts from the initial model again, so its first copy is mostly quantization error.
    */
   @Override
   protected boolean adopt(ParameterVector theta, Contents message) {
-    return message.kind() != WHOLE || super.adopt(theta, message);
+    return (message.kind() != WHOLE && !isHalfPrecision) || super.adopt(theta, message);
   }
 
   @Override
