@@ -13,7 +13,10 @@ final class BandwidthEstimator {
   /** Share of a period with a blocked push above which the link may be full. */
   private static final double SUSPECT = 0.1;
 
-  /** The same share above which one period suffices; a receiver's pause causes less. */
+  /**
+   * Congested share above which a single period lowers the estimate; a receiver's pause causes
+   * less.
+   */
   private static final double CERTAIN = 0.5;
 
   /** Share of the achieved rate that remains after congestion, so that the queue drains. */

@@ -1,8 +1,8 @@
 package dev.starling.gossiprate;
 
 /**
- * What one node's {@link NodeController} needs from all nodes. It precedes every push to another
- * machine, as one 64-bit value.
+ * The demand of one node's {@link NodeController} on all nodes. The demand precedes every push to
+ * another machine, as one 64-bit value.
  *
  * @param updateLength the update length that the node needs, from 1 to {@value
  *     NodeController#MAX_UPDATE_LENGTH}

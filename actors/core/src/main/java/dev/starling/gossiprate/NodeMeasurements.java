@@ -1,7 +1,7 @@
 package dev.starling.gossiprate;
 
 /**
- * What a node has measured in one period of its {@link NodeController}. Each worker thread fills an
+ * A node's measurements over one period of its {@link NodeController}. Each worker thread fills an
  * instance of its own, and the node adds them up. Recording allocates nothing. Not thread-safe.
  */
 public final class NodeMeasurements {

@@ -38,7 +38,7 @@ final class StalenessAccumulator {
   private final int[] rowOriginMax;
   private long rowSum;
 
-  /** As {@link #rowSum}, but in versions, of which a long update has several. */
+  /** Counterpart of {@link #rowSum} in versions; a long update has several versions. */
   private long rowVersionSum;
 
   private double versionSum;

@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 public record BaselineSummary(
     Double centralised, Spread isolated, String measure, Validation validation) {
 
-  /** The same baselines on the validation set, to compare with the learning curves. */
+  /** Scores of the baselines on the validation set, to compare with the learning curves. */
   public record Validation(Double centralised, Spread isolated) {
     public Validation {
       centralised = Finite.orNull(centralised);

@@ -5,8 +5,8 @@ import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
 
 /**
- * What the nodes' controllers chose to hold the staleness target between machines. Means are
- * weighted by SGD steps.
+ * The settings that the nodes' controllers chose to hold the staleness target between machines.
+ * Means are weighted by SGD steps.
  *
  * @param bits mean bits per parameter of a push to another machine
  * @param stepsPerUpdate mean SGD steps per update

@@ -6,8 +6,9 @@ import dev.starling.gossiprate.NodeMeasurements;
 import dev.starling.gossiprate.Placement;
 
 /**
- * What a lane's senders and its receiver share with the node's controller: the choice that they
- * follow, the placement, and the measurements that they add to. Used by the lane's thread.
+ * The state that a lane's senders and its receiver share with the node's controller: the choice
+ * that they follow, the placement, and the measurements that they add to. Used by the lane's
+ * thread.
  */
 public final class LaneLink {
   private final NodeMeasurements measured = new NodeMeasurements();

@@ -37,9 +37,9 @@ final class FeatureNodes {
    */
   String add() {
     String values = values();
-    String gaps = isNaN(values);
+    String missing = isNaN(values);
     String fillings = graph.constant("fillings", Tensors.row(fillings()));
-    String filled = graph.node("filled", "Where", List.of(gaps, fillings, values));
+    String filled = graph.node("filled", "Where", List.of(missing, fillings, values));
     return graph.node(
         "scaled",
         "Cast",

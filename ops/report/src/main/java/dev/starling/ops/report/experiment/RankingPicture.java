@@ -41,7 +41,7 @@ final class RankingPicture {
 
   private final Ranking ranking;
 
-  /** The same arms by the second metric; null if the experiment ranks only one. */
+  /** Ranking of the arms by the second metric; null if the experiment ranks only one. */
   private final Ranking second;
 
   private final List<SweepResult> lines;
