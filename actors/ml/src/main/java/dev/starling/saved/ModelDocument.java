@@ -1,14 +1,14 @@
 package dev.starling.saved;
 
+import static dev.starling.data.schema.SchemaEntries.present;
+import static dev.starling.data.schema.SchemaEntries.whole;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.starling.data.AsinhTransform;
 import dev.starling.data.DataSchema;
-import dev.starling.data.DateOrder;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NumberedColumns;
-import dev.starling.data.Scale;
-import dev.starling.data.Target;
-import dev.starling.data.TimeFeatures;
+import dev.starling.data.schema.SchemaEntries.ColumnEntry;
+import dev.starling.data.schema.SchemaEntries.TargetEntry;
 import dev.starling.model.Layer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -98,39 +98,6 @@ record ModelDocument(
     }
   }
 
-  /**
-   * A numeric column has no {@code words} (categories); a categorical column has no {@code filling}
-   * (imputed value).
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ColumnEntry(
-      String name,
-      List<String> words,
-      Boolean pooled,
-      TimeEntry time,
-      Double filling,
-      List<ScaleEntry> scales) {
-    static ColumnEntry of(FeatureColumn column) {
-      return new ColumnEntry(
-          column.name(),
-          column.isCategorical() ? column.categories() : null,
-          column.isPooled() ? Boolean.TRUE : null,
-          column.isTime() ? TimeEntry.of(column.time()) : null,
-          column.isCategorical() ? null : column.imputedValue(),
-          column.scales().stream().map(ScaleEntry::of).toList());
-    }
-
-    FeatureColumn column() {
-      return new FeatureColumn(
-          present("name", name),
-          words == null ? List.of() : whole("words", words),
-          words == null ? present("filling", filling) : 0,
-          whole("scales", scales).stream().map(ScaleEntry::scale).toList(),
-          pooled != null && pooled,
-          time == null ? null : time.features());
-    }
-  }
-
   /** The features of a wide LIBSVM file, with those divisors, by LIBSVM index, that are not 1. */
   record NumberedEntry(int first, int count, Map<Integer, Double> divisors) {
     static NumberedEntry of(NumberedColumns columns) {
@@ -162,66 +129,5 @@ record ModelDocument(
               });
       return NumberedColumns.of(first, count).dividedBy(all);
     }
-  }
-
-  /** The periods are in seconds. */
-  record TimeEntry(String order, List<Double> periods) {
-    static TimeEntry of(TimeFeatures time) {
-      return new TimeEntry(time.order().text(), time.periodsSeconds());
-    }
-
-    TimeFeatures features() {
-      return new TimeFeatures(DateOrder.parse(present("order", order)), whole("periods", periods));
-    }
-  }
-
-  record AsinhEntry(double median, double spread) {}
-
-  /** (x − mean) / deviation; 0 where the deviation is 0. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ScaleEntry(AsinhEntry asinh, double mean, double deviation) {
-    static ScaleEntry of(Scale scale) {
-      return new ScaleEntry(
-          scale.isLinear() ? null : new AsinhEntry(scale.asinh().median(), scale.asinh().spread()),
-          scale.mean(),
-          scale.deviation());
-    }
-
-    Scale scale() {
-      return new Scale(
-          mean,
-          deviation,
-          asinh == null ? null : new AsinhTransform(asinh.median(), asinh.spread()));
-    }
-  }
-
-  /** Holds either the class labels or the scale of a regression target. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record TargetEntry(String name, List<String> classes, Double mean, Double deviation) {
-    static TargetEntry of(Target target) {
-      return target.isNumber()
-          ? new TargetEntry(target.name(), null, target.scale().mean(), target.scale().deviation())
-          : new TargetEntry(target.name(), target.classes(), null, null);
-    }
-
-    Target target() {
-      return classes == null
-          ? Target.ofNumber(
-              present("name", name),
-              new Scale(present("mean", mean), present("deviation", deviation)))
-          : Target.ofClasses(present("name", name), whole("classes", classes));
-    }
-  }
-
-  private static <T> List<T> whole(String key, List<T> entries) {
-    present(key, entries).forEach(entry -> present(key, entry));
-    return entries;
-  }
-
-  private static <T> T present(String key, T value) {
-    if (value == null) {
-      throw new IllegalArgumentException("damaged: '" + key + "' is missing or has a null entry");
-    }
-    return value;
   }
 }

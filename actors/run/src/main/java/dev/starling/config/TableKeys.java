@@ -22,6 +22,7 @@ final class TableKeys {
           "target",
           "without",
           "categorical",
+          "schema",
           "sample-weights",
           "task",
           "header",

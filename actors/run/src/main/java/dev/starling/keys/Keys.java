@@ -155,6 +155,12 @@ public final class Keys {
                   + " 100 different values, by name or number, separated by commas.",
               "Rare values are pooled in one feature.");
 
+  public static final Key<String> SCHEMA =
+      text("data.schema", "")
+          .help(
+              "Schema of a table, as 'starling schema' writes it: its columns, categories and"
+                  + " ranges; fitted to the data if not set.");
+
   public static final Key<String> TASK =
       text("data.task", "")
           .help(

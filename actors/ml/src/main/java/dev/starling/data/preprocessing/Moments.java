@@ -14,6 +14,32 @@ public final class Moments {
   private double mean;
   private double squares;
 
+  public Moments() {}
+
+  /**
+   * @param squaredDeviations the sum of (x − mean)²
+   */
+  public Moments(long count, double mean, double squaredDeviations) {
+    this.count = count;
+    this.mean = mean;
+    squares = squaredDeviations;
+  }
+
+  /**
+   * Adds all values of {@code other} (Chan, Golub and LeVeque, "Updating formulae and a pairwise
+   * algorithm for computing sample variances", 1979).
+   */
+  public void add(Moments other) {
+    if (other.count == 0) {
+      return;
+    }
+    double share = (double) other.count / (count + other.count);
+    double difference = other.mean - mean;
+    squares += other.squares + difference * (count * share) * difference;
+    mean += difference * share;
+    count += other.count;
+  }
+
   public void add(double value) {
     if (Double.isNaN(value)) {
       return;
@@ -22,6 +48,15 @@ public final class Moments {
     double before = value - mean;
     mean += before / count;
     squares += before * (value - mean);
+  }
+
+  public double mean() {
+    return mean;
+  }
+
+  /** Returns the sum of (x − mean)². */
+  public double squaredDeviations() {
+    return squares;
   }
 
   /** Returns the scale that standardizes the values; its deviation is 0 if they are constant. */

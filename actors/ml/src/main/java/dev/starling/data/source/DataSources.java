@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * csv:FILE              ?target=COLUMN &amp;without=COLUMN,COLUMN &amp;task=classification|regression
  *                       &amp;classes=K &amp;header=yes|no &amp;encoding=NAME &amp;decimal=point|comma
  *                       &amp;missing=fill|drop|refuse &amp;keep=COLUMN &amp;scale=robust|standard|none
- *                       &amp;categorical=COLUMN,COLUMN &amp;max-categories=N
+ *                       &amp;categorical=COLUMN,COLUMN &amp;max-categories=N &amp;schema=FILE
  *                       &amp;dates=day-first|month-first &amp;sample-weights=COLUMN &amp;totals=drop|keep
  * libsvm:FILE           ?task=… &amp;classes=K &amp;features=N &amp;encoding=NAME &amp;scale=…
  * synthetic:linear      ?samples=N &amp;features=N &amp;noise=SD &amp;scale=…

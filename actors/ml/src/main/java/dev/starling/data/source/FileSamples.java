@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
@@ -8,6 +9,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
+import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.table.JoinedTable;
 import dev.starling.data.table.LibsvmSamples;
 import dev.starling.data.table.TableFile;
@@ -30,8 +32,9 @@ final class FileSamples {
 
   /** Reads a file and splits it, by default with 70 % for training. */
   static DataSplit split(SourceSpec source, boolean isTable, long seed) {
-    if (!isFirstReading(source)) {
-      return FileSplit.read(source, isTable, seed, null);
+    DataSchema declared = declared(source, isTable);
+    if (declared != null || !isFirstReading(source)) {
+      return FileSplit.read(source, isTable, seed, declared);
     }
     List<String> notes = new ArrayList<>();
     return Scaling.apply(
@@ -40,12 +43,33 @@ final class FileSamples {
 
   /** Reads an evaluation-only file. The result's training set is the same as its validation set. */
   static DataSplit evaluationSets(SourceSpec source, boolean isTable, long seed) {
+    DataSchema declared = declared(source, isTable);
+    if (declared != null) {
+      return evaluationSetsLike(source, isTable, declared, seed);
+    }
     List<String> notes = new ArrayList<>();
     SampleFile file = open(source, isTable, notes);
     return isFirstReading(source)
         ? Scaling.applyToEvaluationSets(
             source, SampleReader.evaluationSets(file, seed, false, notes))
         : SampleReader.evaluationSets(file, seed, isScaled(source), notes);
+  }
+
+  /** Returns the schema that the option {@code schema} names; null without the option. */
+  private static DataSchema declared(SourceSpec source, boolean isTable) {
+    requireKnownOptions(source, isTable);
+    SourceSpec file = source.beside("schema");
+    if (file == null) {
+      return null;
+    }
+    for (String option : List.of("without", "categorical", "task", "classes", Scaling.OPTION)) {
+      if (source.options().containsKey(option)) {
+        throw new DataException(
+            "data '%s': %s has no effect with a schema; edit the schema instead"
+                .formatted(source.text(), option));
+      }
+    }
+    return SchemaJson.read(file.path()).data();
   }
 
   /** Reads all samples of a file with an existing {@code schema}. */

@@ -107,7 +107,7 @@ record ColumnEncoder(
     }
   }
 
-  private double epochSeconds(String file, Row row) {
+  double epochSeconds(String file, Row row) {
     double seconds = TimeText.epochSeconds(row.cell(column), time.order());
     if (Double.isNaN(seconds)) {
       throw ShareableText.attach(
@@ -121,7 +121,7 @@ record ColumnEncoder(
     return seconds;
   }
 
-  private double number(String file, Row row) {
+  double number(String file, Row row) {
     int from = row.start(column);
     int to = row.end(column);
     double value = numbers.of(row.chars(), from, to);

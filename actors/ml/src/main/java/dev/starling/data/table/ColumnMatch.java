@@ -105,7 +105,7 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     }
   }
 
-  private static String listed(List<String> names) {
+  static String listed(List<String> names) {
     return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
         + (names.size() > MAX_LISTED ? " and so on" : "");
   }

@@ -141,6 +141,10 @@ final class ColumnSurvey {
     return whole && leadingZeros > 0;
   }
 
+  boolean hasBooleans() {
+    return booleans > 0;
+  }
+
   TimeColumnGuess times() {
     return times;
   }

@@ -113,7 +113,7 @@ final class TableColumns {
       }
     } else if (categorical.contains(column)) {
       addPooled(column, name, cells);
-    } else if (!kept.contains(column) && numbersRows(column, cells)) {
+    } else if (!kept.contains(column) && numbersRows(survey.format(), column, cells)) {
       rowNumbers.add(column);
     } else if (cells.holdsNumbers()) {
       addNumeric(column, name, cells);
@@ -190,13 +190,11 @@ final class TableColumns {
     }
   }
 
-  private boolean numbersRows(int column, ColumnSurvey cells) {
-    String name =
-        survey.format().hasHeader()
-            ? survey.format().names().get(column).toLowerCase(Locale.ROOT)
-            : "";
-    boolean isNameless = survey.format().hasHeader() && NAMELESS.matcher(name).matches();
-    boolean isLong = survey.format().hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
+  /** Returns whether the column is a row index. */
+  static boolean numbersRows(TableFormat format, int column, ColumnSurvey cells) {
+    String name = format.hasHeader() ? format.names().get(column).toLowerCase(Locale.ROOT) : "";
+    boolean isNameless = format.hasHeader() && NAMELESS.matcher(name).matches();
+    boolean isLong = format.hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
     return (isLong && cells.isRowIndex() && ROW_NUMBERS.matcher(name).matches())
         || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
   }

@@ -47,6 +47,7 @@ public record TableOptions(
               "target",
               "without",
               "keep",
+              "schema",
               "by",
               "holdout-by",
               "categorical",

@@ -23,6 +23,7 @@ public enum TrainKeyOption {
   TARGET(Group.TRAINED, Keys.TARGET, "COLUMN"),
   WITHOUT(Group.TRAINED, Keys.WITHOUT, "COLUMN[,COLUMN...]"),
   CATEGORICAL(Group.TRAINED, Keys.CATEGORICAL, "COLUMN[,COLUMN...]"),
+  SCHEMA(Group.TRAINED, Keys.SCHEMA, "FILE"),
   TASK(Group.TRAINED, Keys.TASK, "TASK"),
   HEADER(Group.TRAINED, Keys.HEADER, "yes|no"),
   ENCODING(Group.TRAINED, Keys.ENCODING, "NAME"),

@@ -1,0 +1,108 @@
+package dev.starling.data.schema;
+
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Compares a site's columns with the agreed schema. A warning holds no value. Stateless. */
+final class SchemaCheck {
+  /** Without a declared range, a value this many deviations from the mean is out of range. */
+  private static final double DEVIATIONS = 3;
+
+  /** A deviation below this share of a declared range suggests a larger unit. */
+  private static final double LEAST_SPREAD = 1.0 / 50;
+
+  private SchemaCheck() {}
+
+  /**
+   * Returns at most one warning per column.
+   *
+   * @param present the names of the table's columns
+   */
+  static List<String> warnings(
+      AgreedSchema schema, List<String> present, List<ColumnValues> columns) {
+    List<String> warnings = new ArrayList<>();
+    for (ColumnValues values : columns) {
+      String name = values.column().name();
+      // Labels are checked exactly when they are encoded.
+      boolean isLabel =
+          name.equals(schema.data().target().name()) && !schema.data().target().isNumber();
+      Optional<String> problem =
+          !present.contains(name)
+              ? Optional.of("is absent, and imputed")
+              : isLabel
+                  ? Optional.of("has only one class").filter(text -> values.isConstant())
+                  : problem(values, schema.ranges().get(name));
+      problem.ifPresent(text -> warnings.add("column '%s' %s".formatted(name, text)));
+    }
+    return warnings;
+  }
+
+  private static Optional<String> problem(ColumnValues values, Range range) {
+    if (hasOtherCase(values)) {
+      return Optional.of(
+          "has categories that differ from the schema's in upper and lower case, and count as"
+              + " unknown; map them in site.conf");
+    }
+    if (2 * unknown(values) > values.count()) {
+      return Optional.of("has mostly unknown categories; map other spellings in site.conf");
+    }
+    if (values.missingCount() > values.count()) {
+      return Optional.of("has mostly missing values");
+    }
+    if (values.isConstant()) {
+      return Optional.of("is constant");
+    }
+    if (values.column().isCategorical() || values.count() == 0) {
+      return Optional.empty();
+    }
+    String advice = values.column().isTime() ? "" : "; if its unit differs, map it in site.conf";
+    if (2 * outside(values, range) > values.count()) {
+      return Optional.of("is mostly outside the schema's range" + advice);
+    }
+    if (range != null && values.deviation() < LEAST_SPREAD * (range.high() - range.low())) {
+      return Optional.of("varies far less than the schema's range" + advice);
+    }
+    return Optional.empty();
+  }
+
+  private static long outside(ColumnValues values, Range range) {
+    if (range != null) {
+      return values.countOutside(range.low(), range.high());
+    }
+    Scale scale = values.column().scales().get(0);
+    return scale.deviation() == 0
+        ? 0
+        : values.countOutside(scale.undo(-DEVIATIONS), scale.undo(DEVIATIONS));
+  }
+
+  private static long unknown(ColumnValues values) {
+    if (!values.column().isCategorical()) {
+      return 0;
+    }
+    Map<String, Long> counts = values.categories();
+    return values.count()
+        - values.column().categories().stream()
+            .mapToLong(each -> counts.getOrDefault(each, 0L))
+            .sum();
+  }
+
+  /** Returns whether a category is unknown only because of its case. */
+  static boolean hasOtherCase(ColumnValues values) {
+    FeatureColumn column = values.column();
+    Set<String> known = Set.copyOf(column.categories());
+    Set<String> folded = known.stream().map(SchemaCheck::folded).collect(Collectors.toSet());
+    return values.categories().keySet().stream()
+        .anyMatch(category -> !known.contains(category) && folded.contains(folded(category)));
+  }
+
+  static String folded(String category) {
+    return category.toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,320 @@
+package dev.starling.data.schema;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
+import dev.starling.data.schema.SchemaEntries.ColumnEntry;
+import dev.starling.data.schema.SchemaEntries.ScaleEntry;
+import dev.starling.data.schema.SchemaEntries.TargetEntry;
+import dev.starling.data.table.Row;
+import dev.starling.data.text.TextFile;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads and writes schema files. The format is that of {@code features} and {@code target} in
+ * {@code model.json}, so a model's description is a schema too. In addition, {@code range} may
+ * replace a number's scale and imputed value, and a categorical column needs no scales. Stateless.
+ */
+public final class SchemaJson {
+  /** The newest version of {@code model.json} whose entries this class knows. */
+  private static final int FORMAT = 2;
+
+  private static final int MAX_CHARS = 1 << 24;
+  private static final String RANGE = "range";
+
+  static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
+
+  private SchemaJson() {}
+
+  /** Returns JSON with one line per column, leaving out what {@link #read} would supply. */
+  public static String write(AgreedSchema schema) {
+    String features =
+        schema.data().columns().stream()
+            .map(column -> line(entry(column, schema.ranges().get(column.name()))))
+            .collect(Collectors.joining(",\n    "));
+    Target target = schema.data().target();
+    return "{\n  \"format\": %d,\n  \"features\": [\n    %s\n  ],\n  \"target\": %s\n}\n"
+        .formatted(FORMAT, features, line(entry(target, schema.ranges().get(target.name()))));
+  }
+
+  private static ObjectNode entry(FeatureColumn column, Range range) {
+    ObjectNode entry = MAPPER.valueToTree(ColumnEntry.of(column));
+    if (column.isCategorical() || range != null) {
+      if (column.scales().equals(defaultScales(column.features(), range))) {
+        entry.remove("scales");
+      }
+      if (range != null && column.imputedValue() == range.scale().mean()) {
+        entry.remove("filling");
+      }
+    }
+    return withRange(entry, range);
+  }
+
+  private static ObjectNode entry(Target target, Range range) {
+    ObjectNode entry = MAPPER.valueToTree(TargetEntry.of(target));
+    if (range != null && range.scale().equals(target.scale())) {
+      entry.remove(List.of("mean", "deviation"));
+    }
+    return withRange(entry, range);
+  }
+
+  private static ObjectNode withRange(ObjectNode entry, Range range) {
+    if (range != null) {
+      ArrayNode ends = entry.putArray(RANGE);
+      for (double end : new double[] {range.low(), range.high()}) {
+        if (end == Math.rint(end) && Math.abs(end) < 1e15) {
+          ends.add((long) end);
+        } else {
+          ends.add(end);
+        }
+      }
+    }
+    return entry;
+  }
+
+  /** Returns the scale of the range, if any, for the first feature, and none for the others. */
+  static List<Scale> defaultScales(int features, Range range) {
+    List<Scale> scales = new ArrayList<>();
+    for (int i = 0; i < features; i++) {
+      scales.add(i == 0 && range != null ? range.scale() : Scale.NONE);
+    }
+    return scales;
+  }
+
+  private static String line(ObjectNode entry) {
+    try {
+      return MAPPER.writer(new Spaced()).writeValueAsString(entry);
+    } catch (JsonProcessingException error) {
+      throw new IllegalStateException("cannot write a schema as JSON", error);
+    }
+  }
+
+  /** Writes one line, with a space after each colon and comma. */
+  private static final class Spaced extends MinimalPrettyPrinter {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public void writeObjectFieldValueSeparator(JsonGenerator json) throws IOException {
+      json.writeRaw(": ");
+    }
+
+    @Override
+    public void writeObjectEntrySeparator(JsonGenerator json) throws IOException {
+      json.writeRaw(", ");
+    }
+
+    @Override
+    public void writeArrayValueSeparator(JsonGenerator json) throws IOException {
+      json.writeRaw(", ");
+    }
+  }
+
+  /**
+   * Reads a schema file or a {@code model.json}.
+   *
+   * @throws DataException naming the file and the entry that is wrong
+   */
+  public static AgreedSchema read(Path path) {
+    TextFile file = TextFile.of(path);
+    StringBuilder text = new StringBuilder();
+    char[] chunk = new char[1 << 13];
+    try (Reader reader = file.open()) {
+      for (int count = reader.read(chunk); count > 0; count = reader.read(chunk)) {
+        if (text.append(chunk, 0, count).length() > MAX_CHARS) {
+          throw new DataException(
+              "%s has over %,d characters, too many for a schema".formatted(path, MAX_CHARS));
+        }
+      }
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
+    return read(path.toString(), text.toString());
+  }
+
+  /**
+   * Parses the text of a schema file.
+   *
+   * @throws DataException naming the entry that is wrong
+   */
+  public static AgreedSchema read(String json) {
+    return read("the schema", json);
+  }
+
+  private static AgreedSchema read(String name, String json) {
+    try {
+      return schema(MAPPER.readTree(json));
+    } catch (JsonProcessingException error) {
+      int line = error.getLocation() == null ? 0 : error.getLocation().getLineNr();
+      throw new DataException(
+          "%s is not valid JSON%s: %s"
+              .formatted(name, line > 0 ? " at line " + line : "", error.getOriginalMessage()),
+          error);
+    } catch (IllegalArgumentException error) {
+      throw new DataException(name + ": " + error.getMessage(), error);
+    }
+  }
+
+  private static AgreedSchema schema(JsonNode tree) {
+    int format = tree.path("format").asInt(FORMAT);
+    if (format < 1 || format > FORMAT) {
+      throw new IllegalArgumentException(
+          "format %d; this version reads formats 1 to %d".formatted(format, FORMAT));
+    }
+    if (!tree.path("features").isArray() || !tree.path("target").isObject()) {
+      throw new IllegalArgumentException(
+          "a list 'features' and an object 'target' are needed, as 'starling schema' writes them");
+    }
+    Map<String, Range> ranges = new HashMap<>();
+    Set<String> names = new HashSet<>();
+    List<FeatureColumn> columns = new ArrayList<>();
+    for (JsonNode node : tree.get("features")) {
+      columns.add(new Entry(node, names, ranges).column());
+    }
+    Target target = new Entry(tree.get("target"), names, ranges).target();
+    return new AgreedSchema(new DataSchema(columns, target), ranges);
+  }
+
+  /** One entry of a schema file, completed to the form that {@code model.json} has. */
+  private static final class Entry {
+    private final ObjectNode node;
+    private final String name;
+    private final Range range;
+
+    Entry(JsonNode entry, Set<String> names, Map<String, Range> ranges) {
+      name = Row.normalized(entry.path("name").asText(""));
+      if (!(entry instanceof ObjectNode object) || name.isEmpty()) {
+        throw new IllegalArgumentException("each feature and the target need a 'name'");
+      }
+      node = object.put("name", name);
+      if (!names.add(name)) {
+        throw invalid("the name occurs twice", null);
+      }
+      range = node.has(RANGE) ? range(node.remove(RANGE)) : null;
+      if (range != null) {
+        ranges.put(name, range);
+      }
+    }
+
+    private Range range(JsonNode ends) {
+      if (ends.size() != 2 || !ends.path(0).isNumber() || !ends.path(1).isNumber()) {
+        throw invalid("'range' must be two numbers, such as [0, 100]", null);
+      }
+      try {
+        return new Range(ends.get(0).asDouble(), ends.get(1).asDouble());
+      } catch (IllegalArgumentException error) {
+        throw invalid(error.getMessage(), error);
+      }
+    }
+
+    FeatureColumn column() {
+      int words = distinct("words");
+      ColumnEntry given = bind(ColumnEntry.class);
+      if (words > 0 ? range != null : range == null && given.scales() == null) {
+        throw invalid("either 'range' (numeric) or 'words' (categorical) is needed", null);
+      }
+      try {
+        int pooled = Boolean.TRUE.equals(given.pooled()) ? 1 : 0;
+        int features =
+            given.time() != null ? given.time().features().size() : Math.max(1, words) + pooled;
+        List<ScaleEntry> scales =
+            given.scales() != null
+                ? SchemaEntries.whole("scales", given.scales())
+                : defaultScales(features, range).stream().map(ScaleEntry::of).toList();
+        double filling =
+            given.filling() != null
+                ? given.filling()
+                : scales.isEmpty() ? 0 : scales.get(0).scale().undo(0);
+        if (!Double.isFinite(filling)) {
+          throw new IllegalArgumentException("'filling' must be finite");
+        }
+        return new ColumnEntry(name, given.words(), given.pooled(), given.time(), filling, scales)
+            .column();
+      } catch (IllegalArgumentException error) {
+        throw invalid(error.getMessage(), error);
+      }
+    }
+
+    Target target() {
+      int classes = distinct("classes");
+      TargetEntry given = bind(TargetEntry.class);
+      if ((classes > 0) == (range != null || given.mean() != null)) {
+        throw invalid("either 'classes' (classification) or 'range' (regression) is needed", null);
+      }
+      try {
+        return range != null && given.mean() == null
+            ? Target.ofNumber(name, range.scale())
+            : given.target();
+      } catch (IllegalArgumentException error) {
+        throw invalid(error.getMessage(), error);
+      }
+    }
+
+    /** Normalizes a list of categories as cells are, and returns their number. */
+    private int distinct(String key) {
+      if (!node.has(key)) {
+        return 0;
+      }
+      JsonNode given = node.get(key);
+      if (!given.isArray() || given.isEmpty()) {
+        throw invalid("'%s' must be a list that is not empty".formatted(key), null);
+      }
+      ArrayNode normalized = node.putArray(key);
+      Set<String> seen = new HashSet<>();
+      for (JsonNode each : given) {
+        String text = Row.normalized(each.asText());
+        if (each.isContainerNode() || each.isNull() || !seen.add(text)) {
+          throw invalid("'%s' must list different texts, but has %s".formatted(key, each), null);
+        }
+        normalized.add(text);
+      }
+      return seen.size();
+    }
+
+    private <T> T bind(Class<T> type) {
+      try {
+        return MAPPER.treeToValue(node, type);
+      } catch (UnrecognizedPropertyException error) {
+        throw invalid("unknown key '%s'".formatted(error.getPropertyName()), error);
+      } catch (JsonProcessingException error) {
+        String key =
+            error instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()
+                ? mapping.getPath().get(0).getFieldName()
+                : "a key";
+        throw invalid("'%s' has a value of the wrong type".formatted(key), error);
+      }
+    }
+
+    private IllegalArgumentException invalid(String reason, Exception cause) {
+      return new IllegalArgumentException("column '%s': %s".formatted(name, reason), cause);
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package dev.starling.data.schema;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DateOrder;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
+import dev.starling.data.Target;
+import dev.starling.data.TimeFeatures;
+import dev.starling.data.preprocessing.Moments;
+import dev.starling.data.schema.ColumnStatistics.ColumnType;
+import dev.starling.data.text.NumberText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives a schema from the statistics of sites. A column is a feature if two sites have it, or the
+ * only site. Its type is that of most sites. Numbers are standardized by the pooled moments, and
+ * imputed by the pooled mean. The result does not depend on the order in which sites report.
+ */
+public final class SchemaMerge {
+  /** Means this many deviations apart suggest different units. Kilograms and pounds give 4. */
+  private static final double FAR_DEVIATIONS = 3;
+
+  /** Deviations this many times apart suggest different units. */
+  private static final double FAR_RATIO = 10;
+
+  private static final Set<String> TASKS = Set.of("", "auto", "classification", "regression");
+
+  private final Map<String, SiteStatistics> sites;
+  private final Map<String, List<String>> warnings = new TreeMap<>();
+
+  /**
+   * @param warnings by site, for those that have any; they hold no value, and name only columns
+   *     that several sites released
+   */
+  public record Result(AgreedSchema schema, Map<String, List<String>> warnings) {}
+
+  private SchemaMerge(Map<String, SiteStatistics> sites) {
+    this.sites = new TreeMap<>(sites);
+  }
+
+  /**
+   * @param bySite at least one site
+   * @param task "classification", "regression", or "auto" or "" to infer it
+   * @throws DataException if the sites have no usable feature or target in common
+   */
+  public static Result merge(Map<String, SiteStatistics> bySite, String task) {
+    if (!TASKS.contains(task)) {
+      throw new DataException("task must be classification or regression, was '" + task + "'");
+    }
+    if (bySite.values().stream().map(site -> site.target().name()).distinct().count() != 1) {
+      throw refusal("a schema needs the statistics of one site or more, all for one target");
+    }
+    SchemaMerge merge = new SchemaMerge(bySite);
+    Target target = merge.target(task);
+    List<FeatureColumn> columns = merge.columns();
+    if (columns.isEmpty()) {
+      throw refusal(
+          "no feature column is usable: sites must use the same names, or map theirs, and a"
+              + " category needs enough rows");
+    }
+    return new Result(AgreedSchema.of(new DataSchema(columns, target)), merge.warnings);
+  }
+
+  private List<FeatureColumn> columns() {
+    Map<String, Map<String, ColumnStatistics>> byColumn = new LinkedHashMap<>();
+    sites.forEach(
+        (site, statistics) -> {
+          for (ColumnStatistics column : statistics.features()) {
+            byColumn.computeIfAbsent(column.name(), name -> new TreeMap<>()).put(site, column);
+          }
+        });
+    List<FeatureColumn> columns = new ArrayList<>();
+    byColumn.forEach(
+        (name, bySite) -> {
+          if (bySite.size() >= Math.min(2, sites.size())) {
+            column(name, ofCommonType(bySite)).ifPresent(columns::add);
+          } else {
+            warn(
+                bySite.keySet().iterator().next(),
+                "columns that no other site has are left out; map other names in site.conf");
+          }
+        });
+    return columns;
+  }
+
+  /** Returns the sites with the most common type, and warns the others. */
+  private Map<String, ColumnStatistics> ofCommonType(Map<String, ColumnStatistics> bySite) {
+    ColumnType common =
+        Stream.of(ColumnType.values())
+            .max(
+                Comparator.comparingLong(
+                    type -> bySite.values().stream().filter(each -> each.type() == type).count()))
+            .orElseThrow();
+    Map<String, ColumnStatistics> alike = new TreeMap<>();
+    bySite.forEach(
+        (site, column) -> {
+          if (column.type() == common) {
+            alike.put(site, column);
+          } else {
+            warn(
+                site,
+                "column '%s' is %s here, but %s at other sites; map its values in site.conf"
+                    .formatted(column.name(), describe(column.type()), describe(common)));
+          }
+        });
+    return alike;
+  }
+
+  private static String describe(ColumnType type) {
+    return type == ColumnType.TIME ? "a date" : type.name().toLowerCase(Locale.ROOT);
+  }
+
+  private Optional<FeatureColumn> column(String name, Map<String, ColumnStatistics> bySite) {
+    ColumnType type = bySite.values().iterator().next().type();
+    if (type == ColumnType.CATEGORICAL) {
+      return categorical(name, bySite);
+    }
+    Scale scale = pooled(bySite);
+    if (bySite.values().stream().allMatch(column -> column.mean() == null)) {
+      warnAll(
+          bySite,
+          "column '%s' varies in too few rows to be scaled, and has no effect".formatted(name));
+    }
+    TimeFeatures time = type == ColumnType.TIME ? time(bySite.values()) : null;
+    List<Scale> scales = SchemaJson.defaultScales(time == null ? 1 : time.size(), null);
+    scales.set(0, scale);
+    return Optional.of(new FeatureColumn(name, List.of(), scale.mean(), scales, false, time));
+  }
+
+  private Optional<FeatureColumn> categorical(String name, Map<String, ColumnStatistics> bySite) {
+    List<String> categories = new ArrayList<>(categories(bySite.values()));
+    if (categories.isEmpty()) {
+      warnAll(
+          bySite, "column '%s' has no category with enough rows, and is left out".formatted(name));
+      return Optional.empty();
+    }
+    if (bySite.entrySet().stream()
+        .anyMatch(each -> each.getValue().missing() >= sites.get(each.getKey()).minRows())) {
+      categories.add(FeatureColumn.MISSING);
+    }
+    return Optional.of(
+        new FeatureColumn(name, categories, 0, Collections.nCopies(categories.size(), Scale.NONE)));
+  }
+
+  /**
+   * Returns the most frequent categories, sorted. Spellings that differ only in case are one
+   * category, spelled as at most sites, unless some site distinguishes them.
+   */
+  private static List<String> categories(Collection<ColumnStatistics> columns) {
+    Map<String, Long> rows = new HashMap<>();
+    Map<String, Integer> users = new HashMap<>();
+    boolean isCaseSensitive = false;
+    for (ColumnStatistics column : columns) {
+      Set<String> own = column.categories().keySet();
+      own.forEach(category -> users.merge(category, 1, Integer::sum));
+      column.categories().forEach((category, count) -> rows.merge(category, count, Long::sum));
+      isCaseSensitive |= own.stream().map(SchemaCheck::folded).distinct().count() < own.size();
+    }
+    Map<String, String> spellings = new LinkedHashMap<>();
+    for (String category :
+        rows.entrySet().stream()
+            .sorted(ColumnValues.byFrequency())
+            .map(Map.Entry::getKey)
+            .toList()) {
+      spellings.merge(
+          isCaseSensitive ? category : SchemaCheck.folded(category),
+          category,
+          (first, other) -> users.get(other) > users.get(first) ? other : first);
+    }
+    return spellings.values().stream().limit(ColumnStatistics.MAX_CATEGORIES).sorted().toList();
+  }
+
+  private static TimeFeatures time(Collection<ColumnStatistics> columns) {
+    Set<DateOrder> orders =
+        columns.stream()
+            .map(column -> column.time().order())
+            .filter(order -> order != DateOrder.AUTO)
+            .collect(Collectors.toSet());
+    if (orders.size() > 1) {
+      throw refusal("some sites write the day first and others the month; write 2024-01-31");
+    }
+    return new TimeFeatures(
+        orders.stream().findFirst().orElse(DateOrder.AUTO),
+        columns.stream()
+            .flatMap(column -> column.time().periodsSeconds().stream())
+            .distinct()
+            .toList());
+  }
+
+  /** Returns the scale of all sites' values, and warns the sites that are far from the others. */
+  private Scale pooled(Map<String, ColumnStatistics> bySite) {
+    Moments all = new Moments();
+    Map<String, Scale> varying = new TreeMap<>();
+    bySite.forEach(
+        (site, column) -> {
+          all.add(column.moments());
+          Scale own = column.moments().scale();
+          if (own.deviation() > 0 && column.type() == ColumnType.NUMERIC) {
+            varying.put(site, own);
+          }
+        });
+    varying.forEach(
+        (site, own) -> {
+          long far = varying.values().stream().filter(other -> areFar(own, other)).count();
+          if (2 * far > varying.size() - 1) {
+            warn(
+                site,
+                "column '%s' is far from the other sites' values; if its unit differs, map it in site.conf"
+                    .formatted(bySite.get(site).name()));
+          }
+        });
+    if (!Double.isFinite(all.squaredDeviations())) {
+      throw refusal("the sites' values are too large to be scaled");
+    }
+    return all.scale();
+  }
+
+  /** Compares pairs of sites, because a site in another unit would distort pooled moments. */
+  private static boolean areFar(Scale one, Scale other) {
+    double deviation = Math.sqrt(one.deviation()) * Math.sqrt(other.deviation());
+    double ratio = one.deviation() / other.deviation();
+    return Math.abs(one.mean() - other.mean()) > FAR_DEVIATIONS * deviation
+        || Math.max(ratio, 1 / ratio) > FAR_RATIO;
+  }
+
+  private Target target(String task) {
+    Map<String, ColumnStatistics> all = new TreeMap<>();
+    sites.forEach((site, statistics) -> all.put(site, statistics.target()));
+    Map<String, ColumnStatistics> bySite = ofCommonType(all);
+    ColumnStatistics first = bySite.values().iterator().next();
+    long discreteMajority =
+        bySite.values().stream().mapToLong(each -> each.count() * (each.discrete() ? 1 : -1)).sum();
+    if (task.equals("regression") || (!task.equals("classification") && discreteMajority <= 0)) {
+      Scale scale = pooled(bySite);
+      if (scale.deviation() == 0) {
+        throw refusal("the target is not numeric, or varies in too few rows, for regression");
+      }
+      return Target.ofNumber(first.name(), scale);
+    }
+    List<String> classes = new ArrayList<>(categories(bySite.values()));
+    if (classes.size() < 2) {
+      throw refusal(
+          "fewer than two classes of the target have enough rows to be named; declare them in a schema");
+    }
+    if (first.type() == ColumnType.NUMERIC) {
+      NumberText numbers = new NumberText(false);
+      classes.sort(Comparator.comparingDouble(numbers::of));
+    }
+    return Target.ofClasses(first.name(), classes);
+  }
+
+  private void warnAll(Map<String, ColumnStatistics> bySite, String warning) {
+    bySite.keySet().forEach(site -> warn(site, warning));
+  }
+
+  private void warn(String site, String warning) {
+    List<String> own = warnings.computeIfAbsent(site, name -> new ArrayList<>());
+    if (!own.contains(warning)) {
+      own.add(warning);
+    }
+  }
+
+  private static DataException refusal(String reason) {
+    return ShareableText.attach(new DataException(reason), reason);
+  }
+}

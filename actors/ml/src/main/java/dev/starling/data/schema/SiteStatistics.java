@@ -1,0 +1,66 @@
+package dev.starling.data.schema;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.starling.data.DataException;
+import dev.starling.data.ShareableText;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. Rows
+ * without a target are not counted.
+ *
+ * @param minRows the least number of rows behind a released category or moment
+ */
+public record SiteStatistics(
+    int minRows, List<ColumnStatistics> features, ColumnStatistics target) {
+  public SiteStatistics {
+    features = List.copyOf(features);
+    Set<String> names = new HashSet<>();
+    if (minRows < 1
+        || !Stream.concat(features.stream(), Stream.of(target))
+            .allMatch(column -> names.add(column.name()))) {
+      throw new IllegalArgumentException("minRows must be at least 1, and column names distinct");
+    }
+  }
+
+  static SiteStatistics of(List<ColumnValues> featuresAndTarget, int minRows) {
+    int last = featuresAndTarget.size() - 1;
+    return new SiteStatistics(
+        minRows,
+        featuresAndTarget.subList(0, last).stream()
+            .map(values -> values.statistics(minRows, false))
+            .toList(),
+        featuresAndTarget.get(last).statistics(minRows, true));
+  }
+
+  public long rows() {
+    return target.count();
+  }
+
+  public String toJson() {
+    try {
+      return SchemaJson.MAPPER.writeValueAsString(this);
+    } catch (JsonProcessingException error) {
+      throw new IllegalStateException("cannot write a site's statistics as JSON", error);
+    }
+  }
+
+  /**
+   * Reverses {@link #toJson}.
+   *
+   * @throws DataException if the text is not valid statistics
+   */
+  public static SiteStatistics fromJson(String json) {
+    try {
+      return SchemaEntries.present(
+          "statistics", SchemaJson.MAPPER.readValue(json, SiteStatistics.class));
+    } catch (JsonProcessingException | IllegalArgumentException error) {
+      throw ShareableText.attach(
+          new DataException("a site's statistics are invalid", error),
+          "a site's statistics are invalid");
+    }
+  }
+}

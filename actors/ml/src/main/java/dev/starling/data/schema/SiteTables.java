@@ -1,0 +1,143 @@
+package dev.starling.data.schema;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
+import dev.starling.data.Target;
+import dev.starling.data.sample.SampleReader;
+import dev.starling.data.table.MappedTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A site's training table and optional test table. Each method reads the files anew. Every {@link
+ * DataException} has a {@link ShareableText}.
+ */
+public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping mapping) {
+  private static final String TRAIN = "train.csv";
+  private static final String TEST = "test.csv";
+
+  /** Returns the tables {@code train.csv} and, if it exists, {@code test.csv} of a directory. */
+  public static SiteTables in(Path directory, SiteMapping mapping) {
+    return new SiteTables(
+        directory.resolve(TRAIN),
+        Optional.of(directory.resolve(TEST)).filter(Files::exists),
+        mapping);
+  }
+
+  /** Returns the training table's column names after the mapping. They must stay at the site. */
+  public List<String> columns() {
+    return reading(TRAIN, () -> MappedTable.open(trainFile, mapping.columns()).names());
+  }
+
+  /**
+   * Returns the statistics of the training table.
+   *
+   * @param isFeature selects the columns, by agreed name, whose name and statistics may be released
+   * @param categorical names of columns that are categorical, whatever their cells
+   * @param minRows the least number of rows behind a released category or moment, at least 1
+   */
+  public SiteStatistics statistics(
+      String target, Predicate<String> isFeature, Set<String> categorical, int minRows) {
+    return reading(TRAIN, () -> SiteStatistics.of(values(target, isFeature, categorical), minRows));
+  }
+
+  /** Returns the values of the features and, last, of the target, with inferred types. */
+  List<ColumnValues> values(String target, Predicate<String> isFeature, Set<String> categorical) {
+    MappedTable table = MappedTable.open(trainFile, mapping.columns());
+    FeatureColumn targetColumn = table.inferTarget(target);
+    List<FeatureColumn> columns =
+        new ArrayList<>(
+            table.inferFeatures(name -> !name.equals(target) && isFeature.test(name), categorical));
+    columns.add(targetColumn);
+    return ColumnValues.read(table, columns);
+  }
+
+  /**
+   * Reads both tables. Nothing is fitted to them: the features of a row depend on that row and the
+   * schema alone. A column that a table lacks is imputed.
+   */
+  public SiteData read(AgreedSchema schema) {
+    MappedTable table = reading(TRAIN, () -> open(trainFile, schema));
+    List<String> warnings = new ArrayList<>();
+    DataSet train =
+        reading(
+            TRAIN,
+            () -> {
+              List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
+              warnings.addAll(SchemaCheck.warnings(schema, table.names(), values));
+              return samples(table, schema, values.get(values.size() - 1));
+            });
+    Optional<DataSet> test =
+        testFile.map(file -> reading(TEST, () -> readTest(file, schema, table.names(), warnings)));
+    return new SiteData(train, test, warnings, table.notes());
+  }
+
+  private DataSet readTest(
+      Path file, AgreedSchema schema, List<String> trained, List<String> warnings) {
+    MappedTable table = open(file, schema);
+    schema.columnNames().stream()
+        .filter(name -> trained.contains(name) && !table.names().contains(name))
+        .forEach(
+            name ->
+                warnings.add("column '%s' is absent from test.csv, and imputed".formatted(name)));
+    return SampleReader.all(table.samples(schema.data()), schema.data());
+  }
+
+  private MappedTable open(Path file, AgreedSchema schema) {
+    MappedTable table = MappedTable.withHeader(file, mapping.columns());
+    if (Collections.disjoint(table.names(), schema.columnNames())) {
+      throw ShareableText.attach(
+          new DataException(
+              "%s has none of the schema's feature columns, such as '%s'; name them in the first row, or map them in site.conf"
+                  .formatted(file, schema.columnNames().get(0))),
+          "the table has none of the schema's feature columns; names must match exactly, or be mapped");
+    }
+    return table;
+  }
+
+  private DataSet samples(MappedTable table, AgreedSchema schema, ColumnValues labels) {
+    if (SchemaCheck.hasOtherCase(labels)) {
+      String reason =
+          "labels differ from the schema's classes in upper and lower case; map them in site.conf";
+      throw ShareableText.attach(new DataException(trainFile + ": " + reason), reason);
+    }
+    return SampleReader.all(table.samples(schema.data()), schema.data());
+  }
+
+  private static List<FeatureColumn> withTarget(DataSchema schema) {
+    Target target = schema.target();
+    List<FeatureColumn> columns = new ArrayList<>(schema.columns());
+    columns.add(
+        new FeatureColumn(
+            target.name(),
+            target.classes(),
+            0,
+            target.isNumber()
+                ? List.of(target.scale())
+                : Collections.nCopies(target.classes().size(), Scale.NONE)));
+    return columns;
+  }
+
+  private static <T> T reading(String input, Supplier<T> action) {
+    String advice = "the table is missing or invalid; the site's log has the reason";
+    try {
+      return action.get();
+    } catch (DataException error) {
+      throw ShareableText.attachInput(error, input, advice);
+    } catch (IllegalArgumentException error) {
+      throw ShareableText.attachInput(
+          new DataException(input + ": " + error.getMessage(), error), input, advice);
+    }
+  }
+}

@@ -1,0 +1,312 @@
+package dev.starling.data.table;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSchema;
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.NearestName;
+import dev.starling.data.Scale;
+import dev.starling.data.ShareableText;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.TimeFeatures;
+import dev.starling.data.sample.SampleFile;
+import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A table with a header, seen through {@link ColumnMapping}s. Columns are matched by name only, and
+ * a column that the table lacks has only missing values. Used by one thread.
+ */
+public final class MappedTable {
+  /** Matches a position that no column has. */
+  private static final int ABSENT = -1;
+
+  private final TextFile file;
+  private final TableOptions options;
+  private final TableFormat format;
+  private final TableSurvey survey;
+  private final NumberText numbers;
+
+  /** Receives the cells of one column. */
+  public interface CellSink {
+    void missing();
+
+    /** Receives a number, or a time in seconds since 1970. */
+    void number(double value);
+
+    void category(String category);
+  }
+
+  private MappedTable(Path path, Map<String, ColumnMapping> mappings, String header) {
+    file = TextFile.of(path);
+    options =
+        TableOptions.of(
+            new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));
+    TableFormat own = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
+    if (!own.hasHeader()) {
+      throw ShareableText.attach(
+          new DataException(file.name() + " has no header; its first row must name the columns"),
+          "the table has no header; its first row must name the columns");
+    }
+    numbers = options.numbers(own);
+    format = mapped(own, mappings);
+    survey = TableSurvey.of(file, format, ABSENT, options);
+    // A sink keeps each number as a double, and then sorts a copy.
+    TableLimits.requireSamples(file.name(), survey.column(0).rows(), 4 * format.columns());
+  }
+
+  /**
+   * Opens a table whose first row must look like a header, so that no cell is taken for a name.
+   *
+   * @param mappings by agreed column name
+   * @throws DataException if the file is not such a table, or lacks a column that is mapped
+   */
+  public static MappedTable open(Path path, Map<String, ColumnMapping> mappings) {
+    return new MappedTable(path, mappings, "auto");
+  }
+
+  /** Like {@link #open}, but takes the first row as the header whatever it looks like. */
+  public static MappedTable withHeader(Path path, Map<String, ColumnMapping> mappings) {
+    return new MappedTable(path, mappings, "yes");
+  }
+
+  private TableFormat mapped(TableFormat own, Map<String, ColumnMapping> mappings) {
+    List<String> names = new ArrayList<>(own.names());
+    // An agreed name refers to the mapped column, even if the table has a column of that name.
+    names.replaceAll(name -> mappings.containsKey(name) ? "" : name);
+    Map<Integer, ColumnMapping> byPosition = new HashMap<>();
+    mappings.forEach(
+        (name, mapping) -> {
+          int position = positionOf(mapping.from(), own);
+          names.set(position, name);
+          byPosition.put(position, mapping);
+        });
+    return new TableFormat(
+        byPosition.isEmpty() ? own.syntax() : mappedSyntax(own, byPosition),
+        own.decimalComma(),
+        own.skippedRows(),
+        own.columns(),
+        own.lastColumn(),
+        names,
+        own.warnings(),
+        own.nonSamples(),
+        own.categorical());
+  }
+
+  private int positionOf(String name, TableFormat own) {
+    int position = own.names().indexOf(name);
+    if (position == ABSENT) {
+      throw ShareableText.attach(
+          new DataException(
+              "%s has no column '%s'%s, which the mapping names"
+                  .formatted(file.name(), name, NearestName.question(name, own.names()))),
+          "the site's mapping names a column that the table lacks");
+    }
+    return position;
+  }
+
+  /** Leaves rows that are not samples as they are, so that they are still recognized. */
+  private RowSyntax mappedSyntax(TableFormat own, Map<Integer, ColumnMapping> byPosition) {
+    return (name, text, wanted) -> {
+      Row mapped = new Row();
+      int[] toSkip = {own.skippedRows() + 1};
+      own.syntax()
+          .forEachRow(
+              name,
+              text,
+              row -> {
+                if (toSkip[0] > 0) {
+                  toSkip[0]--;
+                  return wanted.test(row);
+                }
+                return wanted.test(
+                    own.nonSamples().contains(name, row)
+                        ? row
+                        : mapped.set(row.line(), mappedCells(row, byPosition, own)));
+              });
+    };
+  }
+
+  private List<String> mappedCells(
+      Row row, Map<Integer, ColumnMapping> byPosition, TableFormat own) {
+    List<String> cells = row.cells();
+    byPosition.forEach(
+        (position, mapping) -> {
+          if (position < cells.size()) {
+            cells.set(position, mapping.apply(cells.get(position), numbers, own.decimalComma()));
+          }
+        });
+    return cells;
+  }
+
+  /** Returns the agreed names of the columns that have one, in the table's order. */
+  public List<String> names() {
+    return format.names().stream().filter(name -> !name.isEmpty()).toList();
+  }
+
+  /** Returns notes on how the table was read. The notes may quote cells. */
+  public List<String> notes() {
+    return format.warnings();
+  }
+
+  /**
+   * Infers the types of the feature columns, leaving out empty columns and row indices. The columns
+   * have no scales, and a categorical one has only the category of missing values.
+   *
+   * @param categorical names of columns that are categorical, whatever their cells
+   */
+  public List<FeatureColumn> inferFeatures(Predicate<String> isFeature, Set<String> categorical) {
+    List<FeatureColumn> columns = new ArrayList<>();
+    for (String name : names()) {
+      int position = format.names().indexOf(name);
+      if (!isFeature.test(name) || survey.column(position).isEmpty()) {
+        continue;
+      }
+      if (categorical.contains(name) || format.categorical().contains(position)) {
+        columns.add(categoricalColumn(name));
+      } else if (!TableColumns.numbersRows(format, position, survey.column(position))) {
+        columns.add(inferFeature(name, position));
+      }
+    }
+    return columns;
+  }
+
+  private FeatureColumn inferFeature(String name, int position) {
+    ColumnSurvey cells = survey.column(position);
+    if (cells.holdsNumbers()) {
+      return FeatureColumn.ofNumbers(name, 0, Scale.NONE);
+    }
+    requireNoStrayText(position);
+    Optional<TimeSurvey> times;
+    try {
+      times = cells.times().result(options.dates(), file.name(), format.describe(position));
+    } catch (DataException error) {
+      throw ShareableText.attach(
+          error,
+          "column %d has invalid or ambiguous dates; write them as 2024-01-31",
+          position + 1L);
+    }
+    if (times.isEmpty()) {
+      return categoricalColumn(name);
+    }
+    TimeFeatures time = times.get().features();
+    return new FeatureColumn(
+        name, List.of(), 0, Collections.nCopies(time.size(), Scale.NONE), false, time);
+  }
+
+  /** Infers whether the target holds numbers or text, and returns it as a column of that type. */
+  public FeatureColumn inferTarget(String name) {
+    int position = targetPosition(name);
+    ColumnSurvey cells = survey.column(position);
+    if (cells.holdsNumbers() && !cells.hasBooleans() && !cells.looksLikeCodes()) {
+      return FeatureColumn.ofNumbers(name, 0, Scale.NONE);
+    }
+    requireNoStrayText(position);
+    return categoricalColumn(name);
+  }
+
+  private static FeatureColumn categoricalColumn(String name) {
+    return new FeatureColumn(name, List.of(FeatureColumn.MISSING), 0, List.of(Scale.NONE));
+  }
+
+  private void requireNoStrayText(int position) {
+    ColumnSurvey cells = survey.column(position);
+    if (cells.hasStrayText()) {
+      throw ShareableText.attach(
+          new DataException(
+              "%s: row %d, %s contains '%s' where nearly all others are numbers; correct it or leave it empty"
+                  .formatted(
+                      file.name(),
+                      cells.firstTextLine(),
+                      format.describe(position),
+                      cells.firstText())),
+          "row %d, column %d is not a finite number; correct it or leave it empty",
+          cells.firstTextLine(),
+          position + 1L);
+    }
+  }
+
+  private int targetPosition(String name) {
+    int position = name.isEmpty() ? ABSENT : format.names().indexOf(name);
+    if (position == ABSENT) {
+      throw ShareableText.attach(
+          new DataException(
+              "%s lacks the target column '%s'%s; its columns are %s"
+                  .formatted(
+                      file.name(),
+                      name,
+                      NearestName.question(name, names()),
+                      ColumnMatch.listed(names()))),
+          "the table lacks the run's target column; its name must match exactly, or be mapped");
+    }
+    return position;
+  }
+
+  /**
+   * Passes the cells of each row that has a target to the sink of their column.
+   *
+   * @param columns the target is the last
+   * @param sinks one per column
+   * @throws DataException if a cell does not have its column's type
+   */
+  public void forEachCell(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
+    targetPosition(columns.get(columns.size() - 1).name());
+    List<ColumnEncoder> encoders = encoders(columns);
+    ColumnEncoder target = encoders.get(encoders.size() - 1);
+    TableSurvey.forEachRow(
+        file,
+        format,
+        row -> {
+          if (!target.isMissing(row)) {
+            for (int i = 0; i < encoders.size(); i++) {
+              pass(encoders.get(i), row, sinks.get(i));
+            }
+          }
+        });
+  }
+
+  private void pass(ColumnEncoder encoder, Row row, CellSink sink) {
+    if (encoder.isMissing(row)) {
+      sink.missing();
+    } else if (encoder.categories() != null) {
+      sink.category(row.cell(encoder.column()));
+    } else if (encoder.time() != null) {
+      sink.number(encoder.epochSeconds(file.name(), row));
+    } else {
+      sink.number(encoder.number(file.name(), row));
+    }
+  }
+
+  private List<ColumnEncoder> encoders(List<FeatureColumn> columns) {
+    return columns.stream()
+        .map(column -> ColumnEncoder.of(format.names().indexOf(column.name()), column, numbers))
+        .toList();
+  }
+
+  /** Returns the samples under {@code schema}. */
+  public SampleFile samples(DataSchema schema) {
+    int target = targetPosition(schema.target().name());
+    String name = format.describe(target);
+    Labels labels =
+        schema.target().isNumber()
+            ? Labels.ofNumbers(file.name(), name, numbers)
+            : Labels.known(file.name(), name, schema.target().classes(), numbers);
+    return new TableSamples(
+        file,
+        format,
+        options,
+        encoders(schema.columns()),
+        target,
+        labels,
+        schema,
+        TableSamples.UNCOUNTED);
+  }
+}
