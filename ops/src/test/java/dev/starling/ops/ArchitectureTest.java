@@ -191,6 +191,10 @@ class ArchitectureTest {
       roomsOf("javax.jmdns..", "cluster.joining");
 
   @ArchTest
+  static final ArchRule onlyCertificatesShouldUseBouncyCastle =
+      roomsOf("org.bouncycastle..", "cluster.tls");
+
+  @ArchTest
   static final ArchRule packagesShouldFormNoCircle =
       slices().matching("dev.starling.(**)").should().beFreeOfCycles();
 

@@ -107,6 +107,20 @@ public final class TlsIdentity {
     return refused(CertificateChain.CERTIFICATE, files.certificate(), what, cause);
   }
 
+  /** Returns the certificate, followed by its intermediates. */
+  public List<X509Certificate> certificates() {
+    return chain.certificates();
+  }
+
+  public RSAPrivateKey key() {
+    return key;
+  }
+
+  /** Returns the name and the role in the certificate; empty if it carries no role. */
+  public Optional<Subject> subject() {
+    return Subject.of(chain.own());
+  }
+
   /** Returns when the certificate, one of its intermediates or its authority expires first. */
   public Instant expiry() {
     return CertificateChain.expiry(chain.firstToExpire());

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.NodeException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The credential files of a node or a client for mutual TLS on the control plane.
@@ -15,8 +16,26 @@ import java.util.Map;
  * @param authority the certificates of one or more trusted authorities, in PEM
  */
 public record TlsSettings(Path key, Path certificate, Path authority) {
+  public static final String KEY_FILE = "tls.key";
+  public static final String CERTIFICATE_FILE = "tls.pem";
+  public static final String AUTHORITY_FILE = "ca.pem";
+
   private static final String ENGINE = TlsEngineProvider.class.getName();
   private static final String FILES = TlsEngineProvider.SETTINGS + ".";
+
+  /** Returns the files that {@code starling certificate} writes into a directory. */
+  public static TlsSettings of(Path directory) {
+    return new TlsSettings(
+        directory.resolve(KEY_FILE),
+        directory.resolve(CERTIFICATE_FILE),
+        directory.resolve(AUTHORITY_FILE));
+  }
+
+  /** Returns {@link #of} the directory; empty if it holds neither a key nor a certificate. */
+  public static Optional<TlsSettings> in(Path directory) {
+    return Optional.of(of(directory))
+        .filter(files -> PemFiles.exists(files.key()) || PemFiles.exists(files.certificate()));
+  }
 
   /**
    * Reads the files and validates them against each other.

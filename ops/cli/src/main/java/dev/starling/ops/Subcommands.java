@@ -3,6 +3,7 @@ package dev.starling.ops;
 import dev.starling.data.NearestName;
 import dev.starling.ops.command.AlgorithmsCommand;
 import dev.starling.ops.command.BenchCommand;
+import dev.starling.ops.command.CertificateCommand;
 import dev.starling.ops.command.CompareCommand;
 import dev.starling.ops.command.CompletionCommand;
 import dev.starling.ops.command.ConfigCommand;
@@ -51,6 +52,7 @@ final class Subcommands {
             of(NodeCommand.class, () -> new NodeCommand(console, interruption)),
             of(StatusCommand.class, () -> new StatusCommand(console, interruption)),
             of(StopCommand.class, () -> new StopCommand(console)),
+            of(CertificateCommand.class, () -> new CertificateCommand(console)),
             of(ReplayCommand.class, () -> new ReplayCommand(console, interruption)),
             of(RunsCommand.class, () -> new RunsCommand(console, interruption)),
             of(CompareCommand.class, () -> new CompareCommand(console)),

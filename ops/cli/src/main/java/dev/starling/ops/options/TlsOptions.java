@@ -1,5 +1,7 @@
 package dev.starling.ops.options;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.starling.cluster.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -11,30 +13,47 @@ public final class TlsOptions {
   @ArgGroup(exclusive = false)
   private Files files;
 
-  /** Key, certificate and certificate authority; all three must be given together. */
+  /** Key, certificate and certificate authority; either their directory or all three files. */
   public static final class Files {
+    @Option(
+        names = "--tls",
+        paramLabel = "DIR",
+        description =
+            "Directory with tls.key, tls.pem and ca.pem, as 'starling certificate' writes them;"
+                + " short for the next three options.")
+    private Path directory;
+
     @Option(
         names = "--tls-key",
         paramLabel = "FILE",
-        required = true,
         description = "Private key of this process (PEM). Enables mutual TLS on the control plane.")
     private Path key;
 
     @Option(
         names = "--tls-certificate",
         paramLabel = "FILE",
-        required = true,
         description = "The certificate of that key, then any intermediates (PEM).")
     private Path certificate;
 
     @Option(
         names = "--tls-authority",
         paramLabel = "FILE",
-        required = true,
         description = "Certificates of one or more trusted certificate authorities (PEM).")
     private Path authority;
 
     public TlsSettings settings() {
+      if (directory != null) {
+        TlsSettings defaults = TlsSettings.of(directory);
+        return new TlsSettings(
+            requireNonNullElse(key, defaults.key()),
+            requireNonNullElse(certificate, defaults.certificate()),
+            requireNonNullElse(authority, defaults.authority()));
+      }
+      if (key == null || certificate == null || authority == null) {
+        throw new IllegalArgumentException(
+            "--tls-key, --tls-certificate and --tls-authority must be given together, or --tls DIR"
+                + " in their place");
+      }
       return new TlsSettings(key, certificate, authority);
     }
   }

@@ -21,6 +21,7 @@ public final class TrainHelp {
       List.of(
           "--cluster",
           "--cluster-name",
+          "--tls",
           "--tls-key",
           "--tls-certificate",
           "--tls-authority",

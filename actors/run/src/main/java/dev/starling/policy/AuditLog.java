@@ -1,0 +1,190 @@
+package dev.starling.policy;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.concurrent.EpochClock;
+
+/**
+ * A site's {@code audit.jsonl}: one JSON object per line, with {@code time}, {@code event}, {@code
+ * run} and the details of the event. Each line is on disk when its method returns, so a caller that
+ * writes before it releases never releases without a record. Every method throws an {@link
+ * UncheckedIOException} if the file cannot be read or written.
+ *
+ * <p>The log is also the site's memory of finished runs and used requests, which protects against
+ * replay across restarts. Thread-safe.
+ */
+public final class AuditLog {
+  public static final String FILE = "audit.jsonl";
+
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final String EVENT = "event";
+  private static final String RUN = "run";
+  private static final String REQUEST = "request";
+  private static final String ENDED = "ended";
+
+  private final Path file;
+  private final EpochClock clock;
+  private final Set<String> endedRuns = new HashSet<>();
+  private final Set<String> usedRequests = new HashSet<>();
+
+  /** Reads the existing log, if any. */
+  public AuditLog(Path siteDirectory, EpochClock clock) {
+    file = siteDirectory.resolve(FILE);
+    this.clock = clock;
+    if (Files.exists(file)) {
+      readBack();
+    }
+  }
+
+  private void readBack() {
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        remember(parse(line));
+      }
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read the audit log " + file, unreadable);
+    }
+  }
+
+  /** Parses a line. A line that a crash cut short was never acted on, and counts as empty. */
+  private static JsonNode parse(String line) {
+    try {
+      return JSON.readTree(line);
+    } catch (JsonProcessingException cutShort) {
+      return JSON.missingNode();
+    }
+  }
+
+  private void remember(JsonNode entry) {
+    if (entry.path(EVENT).asText().equals(ENDED)) {
+      endedRuns.add(entry.path(RUN).asText());
+    }
+    if (entry.has(REQUEST)) {
+      usedRequests.add(entry.get(REQUEST).asText());
+    }
+  }
+
+  /** Records that the site takes part in a run; the details say what is trained on which data. */
+  public void accepted(String runId, String submitter, Map<String, ?> details) {
+    record("accepted", runId, with(details, "submitter", submitter));
+  }
+
+  /**
+   * Records a refusal.
+   *
+   * @param who the name in the requester's certificate; "" if unknown
+   */
+  public void refused(String runId, String who, RefusedException refusal) {
+    record(
+        "refused",
+        runId,
+        Map.of("from", who, "rule", refusal.rule().key(), "reason", refusal.getMessage()));
+  }
+
+  /** Records that something derived from the site's rows is about to be sent. */
+  public void released(String runId, String what, List<String> to, Map<String, ?> details) {
+    record("released", runId, with(with(details, "what", what), "to", to));
+  }
+
+  /** Records the end of a run, after which {@link #requireNotEnded} refuses its id. */
+  public void ended(String runId, String outcome) {
+    record(ENDED, runId, Map.of("outcome", outcome));
+  }
+
+  /** Refuses a run that has ended at this site. A site that only left a run may return to it. */
+  public synchronized void requireNotEnded(String runId) {
+    if (endedRuns.contains(runId)) {
+      throw new RefusedException(
+          Rule.REPLAY, "run " + RefusedException.quote(runId) + " has already ended at this site");
+    }
+  }
+
+  /**
+   * Records a request that counts only once.
+   *
+   * @throws RefusedException if the log already holds {@code requestId}
+   */
+  public synchronized void recordOnce(String event, String runId, String requestId, String who) {
+    if (usedRequests.contains(requestId)) {
+      throw new RefusedException(Rule.REPLAY, "this site has received the same request before");
+    }
+    record(event, runId, Map.of(REQUEST, requestId, "from", who));
+  }
+
+  /**
+   * Appends an event.
+   *
+   * @param runId "" for an event outside a run
+   * @param details texts, numbers, booleans, and lists and maps of these
+   */
+  public synchronized void record(String event, String runId, Map<String, ?> details) {
+    ObjectNode entry = JSON.createObjectNode();
+    entry.put("time", Instant.ofEpochMilli(clock.time()).toString());
+    entry.put(EVENT, event).put(RUN, runId);
+    details.keySet().stream()
+        .sorted()
+        .forEach(name -> entry.putIfAbsent(name, JSON.valueToTree(details.get(name))));
+    append(entry.toString());
+    remember(entry);
+  }
+
+  private void append(String line) {
+    // Unlike a channel, a RandomAccessFile completes its write if the thread is interrupted.
+    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+      boolean isAtLineStart = out.length() == 0;
+      if (!isAtLineStart) {
+        out.seek(out.length() - 1);
+        isAtLineStart = out.read() == '\n';
+      }
+      out.write(((isAtLineStart ? "" : "\n") + line + "\n").getBytes(StandardCharsets.UTF_8));
+      out.getFD().sync();
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException("cannot write the audit log " + file, unwritable);
+    }
+  }
+
+  private static Map<String, Object> with(Map<String, ?> details, String name, Object value) {
+    Map<String, Object> all = new LinkedHashMap<>(details);
+    all.put(name, value);
+    return all;
+  }
+
+  /** Returns the SHA-256 of a file in hexadecimal, as {@code sha256sum} prints it. */
+  public static String sha256(Path file) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+        in.transferTo(OutputStream.nullOutputStream());
+      }
+      return HexFormat.of().formatHex(digest.digest());
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read " + file, unreadable);
+    } catch (NoSuchAlgorithmException absent) {
+      throw new IllegalStateException("every JDK has SHA-256", absent);
+    }
+  }
+}

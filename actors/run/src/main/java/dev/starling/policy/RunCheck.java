@@ -1,0 +1,167 @@
+package dev.starling.policy;
+
+import static dev.starling.policy.RefusedException.quote;
+
+import dev.starling.algorithm.Setting;
+import dev.starling.keys.Keys;
+import dev.starling.run.RunDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Compares a requested run with a site's policy. Each method throws a {@link RefusedException} for
+ * the first rule that the run breaks. Pure and immutable.
+ */
+public final class RunCheck {
+  private static final Pattern RUN_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+
+  private final SitePolicy policy;
+
+  public RunCheck(SitePolicy policy) {
+    this.policy = policy;
+  }
+
+  /** Requires an id that names a directory directly below the site's own. */
+  public static void requireRunId(String id) {
+    if (!RUN_ID.matcher(id).matches()) {
+      throw new RefusedException(
+          Rule.RUN_KEYS,
+          "a run's id must be at most 128 letters, digits, '.', '-' and '_', was " + quote(id));
+    }
+  }
+
+  /**
+   * Returns the keys that the site applies; see {@link RunKeys#admit}. Must precede the loading of
+   * a configuration, which opens the files and classes that keys name.
+   */
+  public Map<String, String> admitKeys(Map<String, String> keys) {
+    Map<String, String> admitted = RunKeys.admit(keys);
+    if (admitted.containsKey(Keys.MODEL.name())) {
+      requireModel(admitted.get(Keys.MODEL.name()));
+    }
+    return admitted;
+  }
+
+  /** Checks the model, the batch size and the planned steps, once the defaults are resolved. */
+  public void requireTraining(RunDescription run) {
+    requireModel(run.model());
+    int batch = run.steps().batch();
+    if (batch < policy.minBatch()) {
+      throw tooFew(Rule.MIN_BATCH, "steps.batch is " + batch, policy.minBatch());
+    }
+    // In floating point, because the product of the two limits can overflow.
+    double steps = (double) run.limits().updates() * run.steps().perUpdate();
+    if (run.limits().updates() > 0 && steps < policy.minSteps()) {
+      throw tooFew(Rule.MIN_STEPS, "run.updates × steps.tau is " + (long) steps, policy.minSteps());
+    }
+  }
+
+  /**
+   * Checks the steps behind a final model: a time limit or a stop can end a run before its plan.
+   */
+  public void requireStepsMade(long steps) {
+    if (steps < policy.minSteps()) {
+      throw tooFew(Rule.MIN_STEPS, "the steps made in the run are " + steps, policy.minSteps());
+    }
+  }
+
+  private void requireModel(String model) {
+    String kind = model.split(":", 2)[0];
+    if (!policy.models().contains(model) && !policy.models().contains(kind)) {
+      throw new RefusedException(
+          Rule.MODELS,
+          "run.model is " + quote(model) + ", and this site allows " + policy.models());
+    }
+  }
+
+  /** Requires encrypted frames. */
+  public void requireSealed(boolean isSealed) {
+    if (!isSealed) {
+      throw new RefusedException(
+          Rule.SEAL, "a site sends only encrypted models: remove --seal off");
+    }
+  }
+
+  /**
+   * Checks the columns of a run.
+   *
+   * @param features names from the run's schema, which the submitter knows already
+   */
+  public void requireColumns(String target, List<String> features) {
+    if (!policy.allowsTarget(target)) {
+      throw new RefusedException(
+          Rule.TARGETS, "this site does not allow " + quote(target) + " as the target");
+    }
+    for (String feature : features) {
+      if (!policy.allowsColumn(feature)) {
+        throw new RefusedException(
+            Rule.COLUMNS,
+            "this site does not allow the column "
+                + quote(feature)
+                + ": remove it from the schema");
+      }
+    }
+  }
+
+  /** Checks the training rows per learner. The refusal does not state the number of rows. */
+  public void requireRows(int rows, int learnersAtSite) {
+    if (rows < (long) policy.minRows() * learnersAtSite) {
+      throw new RefusedException(
+          Rule.MIN_ROWS,
+          "a learner at this site would have fewer than " + policy.minRows() + " training rows");
+    }
+  }
+
+  /**
+   * Checks the number of sites.
+   *
+   * @param sites distinct sites in the run, including this one
+   */
+  public void requireSites(int sites) {
+    if (sites < policy.minSites()) {
+      throw tooFew(Rule.MIN_SITES, "the number of sites in the run is " + sites, policy.minSites());
+    }
+  }
+
+  /** Checks that the site may release the statistics that a run without a declared schema needs. */
+  public void requireStatistics(boolean isPrivateRun) {
+    if (isPrivateRun || policy.budget().isPresent()) {
+      throw new RefusedException(
+          Rule.PRIVACY_SCHEMA,
+          "differential privacy requires a declared schema: write one with 'starling schema', and"
+              + " pass it with --schema");
+    }
+    if (!policy.releasesStatistics()) {
+      throw new RefusedException(
+          Rule.RELEASE_STATISTICS,
+          "this site releases no column statistics: declare a schema with --schema");
+    }
+  }
+
+  /**
+   * Checks a run's (ε, δ) against the whole budget. The privacy ledger checks what is left of it.
+   *
+   * @param epsilon 0 if the run leaves the choice to the site
+   */
+  public void requirePrivacy(double epsilon, double delta) {
+    SitePolicy.Budget budget = policy.budget().orElse(null);
+    if (budget == null || epsilon == 0) {
+      return;
+    }
+    if (!(epsilon <= budget.epsilon() && delta <= budget.delta())) {
+      throw new RefusedException(
+          Rule.PRIVACY_BUDGET,
+          "the run asks for ε = %s, δ = %s, and this site's budget is ε = %s, δ = %s"
+              .formatted(
+                  Setting.format(epsilon),
+                  Setting.format(delta),
+                  Setting.format(budget.epsilon()),
+                  Setting.format(budget.delta())));
+    }
+  }
+
+  private static RefusedException tooFew(Rule rule, String found, int least) {
+    return new RefusedException(rule, found + ", and this site requires at least " + least);
+  }
+}

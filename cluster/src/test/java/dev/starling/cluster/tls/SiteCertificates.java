@@ -1,0 +1,40 @@
+package dev.starling.cluster.tls;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import org.agrona.concurrent.SystemEpochClock;
+
+/** An authority that issues certificates with roles, for short keys that are quick to make. */
+public final class SiteCertificates {
+  private static final Duration VALIDITY = Duration.ofDays(90);
+
+  private final Path folder;
+  private final CertificateAuthority authority;
+
+  public SiteCertificates(Path folder) {
+    this.folder = folder;
+    authority = CertificateAuthority.create(folder.resolve("ca"), now(), VALIDITY);
+  }
+
+  /** Writes the three TLS files into the directory {@code name}. */
+  public TlsSettings issue(String name, Role role) throws GeneralSecurityException {
+    return issue(folder.resolve(name), new Subject(name, role));
+  }
+
+  public TlsSettings issue(Path directory, Subject subject) throws GeneralSecurityException {
+    TlsSettings files = TlsSettings.of(directory);
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    PemFiles.writeKey(files.key(), generator.generateKeyPair().getPrivate());
+    authority.sign(
+        CertificateRequest.create(directory, subject), files.certificate(), now(), VALIDITY);
+    return files;
+  }
+
+  static Instant now() {
+    return Instant.ofEpochMilli(SystemEpochClock.INSTANCE.time());
+  }
+}
