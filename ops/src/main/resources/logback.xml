@@ -36,6 +36,8 @@
   <logger name="dev.starling.cluster" level="${starling.log.cluster:-ERROR}"/>
   <!-- No summary mentions a certificate that expires soon. -->
   <logger name="dev.starling.cluster.tls" level="${starling.log.level:-WARN}"/>
+  <!-- A member of a group has no summary. -->
+  <logger name="dev.starling.cluster.group" level="${starling.log.level:-WARN}"/>
   <logger name="akka" level="${starling.log.level:-WARN}"/>
   <!-- The command line reports a port that is in use in a line of its own. -->
   <logger name="akka.io.TcpListener" level="OFF"/>

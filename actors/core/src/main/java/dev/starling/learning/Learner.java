@@ -41,7 +41,7 @@ import java.util.Optional;
  *
  * <p>Owns θ until {@link #close()}. Used by one thread.
  */
-public final class Learner implements AutoCloseable {
+public final class Learner implements LearnerView, AutoCloseable {
   private static final String MODEL_DIVERGED = "the model is no longer finite and within its bound";
   private static final String MESSAGE_DIVERGED = "its outgoing message is no longer finite";
 
@@ -326,10 +326,12 @@ public final class Learner implements AutoCloseable {
     }
   }
 
+  @Override
   public int id() {
     return id;
   }
 
+  @Override
   public LearnerState state() {
     return state;
   }
@@ -338,6 +340,7 @@ public final class Learner implements AutoCloseable {
    * Returns θ, the model that is pushed and mixed. The learner keeps ownership; do not use it after
    * {@link #close()}.
    */
+  @Override
   public ParameterVector parameters() {
     return theta;
   }
@@ -374,16 +377,19 @@ public final class Learner implements AutoCloseable {
    * Whether θ passed its last divergence check and no step has been taken since. If so, its frames
    * need no check before they are sent.
    */
+  @Override
   public boolean isKnownSane() {
     return check.isKnownSane();
   }
 
   /** Returns the version vector of θ, as a live view. */
+  @Override
   public VersionVector versions() {
     return versions;
   }
 
   /** Returns the integral term I of the gossip-rate controller, piggybacked on each push. */
+  @Override
   public double capacityIntegral() {
     return gossip.integral();
   }
@@ -411,6 +417,7 @@ public final class Learner implements AutoCloseable {
    * Returns the sequence number of the last push or exchange started, with the incarnation in the
    * upper bits as in {@link Version}.
    */
+  @Override
   public long pushSequence() {
     return protocol.sequence();
   }

@@ -1,8 +1,10 @@
 package dev.starling.params;
 
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.UnsafeApi;
 import org.nd4j.linalg.api.ndarray.INDArray;
@@ -32,7 +34,12 @@ public final class ParameterVector implements AutoCloseable {
 
   private final int length;
   private final FloatCursor cursor = new FloatCursor();
+
+  /** Null if the memory is borrowed. */
   private final NativeBlock block;
+
+  /** Keeps borrowed memory mapped; null if the vector owns its memory. */
+  private final ByteBuffer borrowed;
 
   /** Created lazily. */
   private INDArray array;
@@ -42,11 +49,27 @@ public final class ParameterVector implements AutoCloseable {
 
   private ParameterVector(int length) {
     this.length = length;
+    borrowed = null;
     // ND4J has no empty buffers, so allocate at least one float.
     block = new NativeBlock(Math.max(Float.BYTES, bytes()));
     address = block.address();
     LIVE_BYTES.addAndGet(bytes());
     fill(0);
+  }
+
+  private ParameterVector(ByteBuffer memory) {
+    length = memory.capacity() / Float.BYTES;
+    block = null;
+    borrowed = memory;
+    address = BufferUtil.address(memory);
+  }
+
+  /**
+   * Returns a vector over all of a direct buffer, such as a mapped file. The vector has no {@link
+   * #array()}, and closing it frees nothing.
+   */
+  public static ParameterVector over(ByteBuffer memory) {
+    return new ParameterVector(memory);
   }
 
   /** Allocates a vector of {@code length} zeros; {@code length} may be 0. */
@@ -81,6 +104,9 @@ public final class ParameterVector implements AutoCloseable {
   /** Returns a zero-copy ND4J view, for models built on ND4J; valid until {@link #close()}. */
   public INDArray array() {
     requireOpen();
+    if (borrowed != null) {
+      throw new IllegalStateException("a vector over borrowed memory has no ND4J view");
+    }
     if (array == null) {
       array = Nd4jViews.of(block, Math.max(1, length));
     }
@@ -222,7 +248,9 @@ public final class ParameterVector implements AutoCloseable {
   /** Frees the memory. Idempotent; only the owner's thread may call it. */
   @Override
   public void close() {
-    if (!isClosed()) {
+    if (borrowed != null) {
+      address = 0;
+    } else if (!isClosed()) {
       LIVE_BYTES.addAndGet(-bytes());
       CloseHelper.close(array);
       block.close();

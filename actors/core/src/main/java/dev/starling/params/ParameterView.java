@@ -35,6 +35,14 @@ public final class ParameterView {
     return this;
   }
 
+  /** Wraps {@code length} values of another view, starting at {@code offset}. */
+  public ParameterView wrap(ParameterView view, int offset, int length) {
+    ParameterVector.requireRange(offset, length, view.length);
+    this.address = view.address + (long) offset * Float.BYTES;
+    this.length = length;
+    return this;
+  }
+
   /** Returns the native address of the first value. */
   public long address() {
     return address;

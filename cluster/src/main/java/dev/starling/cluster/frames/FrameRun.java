@@ -1,7 +1,7 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.seal.RunSeal;
-import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerView;
 import dev.starling.learning.message.FrameView;
 import dev.starling.measure.LinkLog;
 import dev.starling.version.Origins;
@@ -51,7 +51,7 @@ public interface FrameRun {
     void onFrame(FrameView frame, long nowNs);
 
     /** Returns the learner, for reading only. */
-    Learner learner();
+    LearnerView learner();
 
     /** Returns the model's number of parameters. */
     int parameters();

@@ -6,7 +6,7 @@ import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.NodeChoice;
-import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerView;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
@@ -41,7 +41,7 @@ public final class FrameSender {
   /** A send result that cannot collide with Aeron's small negative error codes. */
   private static final long DIVERGED = Long.MIN_VALUE;
 
-  private final Learner learner;
+  private final LearnerView learner;
   private final DataPlane plane;
   private final Directory directory;
   private final int lane;
@@ -80,7 +80,7 @@ public final class FrameSender {
   private Offer outcome;
 
   public FrameSender(
-      Learner learner,
+      LearnerView learner,
       DataPlane plane,
       Directory directory,
       int lane,
@@ -101,9 +101,30 @@ public final class FrameSender {
 
   /** Begins a push of the whole model. */
   public void push(int target) {
+    isRemote = run.link().isRemote(target);
+    NodeChoice choice = run.link().choice();
+    bits = choice.bits();
+    beginPush(target);
+    if (isRemote) {
+      headKind = FrameKind.NODE_DEMAND;
+      headValue = choice.demand().encode();
+    }
+  }
+
+  /**
+   * Begins a push of the whole model for a host that chooses the precision itself.
+   *
+   * @param bitsPerParameter 8, 16 or 32
+   */
+  public void push(int target, int bitsPerParameter) {
+    isRemote = bitsPerParameter < Float.SIZE;
+    bits = bitsPerParameter;
+    beginPush(target);
+  }
+
+  private void beginPush(int target) {
     isPush = true;
     isChecked = false;
-    isRemote = run.link().isRemote(target);
     if (aim(target)) {
       learner.versions().copyTo(captured);
       writer.push(
@@ -114,12 +135,6 @@ public final class FrameSender {
           learner.versions().own(),
           learner.capacityIntegral());
       headKind = null;
-      if (isRemote) {
-        NodeChoice choice = run.link().choice();
-        bits = choice.bits();
-        headKind = FrameKind.NODE_DEMAND;
-        headValue = choice.demand().encode();
-      }
       load(isRemote ? FrameKind.NODE_VERSIONS : FrameKind.PUSH_VERSIONS, captured);
       load(
           isRemote ? FrameKind.NODE_PARAMETERS : FrameKind.PUSH_PARAMETERS,
@@ -195,8 +210,13 @@ public final class FrameSender {
    * @return the number of frames sent
    */
   public int advance() {
+    return advance(Integer.MAX_VALUE);
+  }
+
+  /** Sends like {@link #advance()}, but at most {@code maxFrames} frames. */
+  public int advance(int maxFrames) {
     int frames = 0;
-    while (active) {
+    while (active && frames < maxFrames) {
       if (isDone()) {
         log.add(LaneCounter.PUSHES_REMOTE, isRemote ? 1 : 0);
         end(Offer.SENT);

@@ -22,6 +22,16 @@ public final class InjectedFaults {
   private final Latency delay;
   private final LinkSelection links;
 
+  /** Creates an instance that injects no faults. */
+  public InjectedFaults() {
+    seed = 0;
+    learners = 0;
+    loss = 0;
+    duplication = 0;
+    delay = Latency.NONE;
+    links = LinkSelection.parse("links", "*>*");
+  }
+
   public InjectedFaults(RunDescription run) {
     seed = run.seed();
     learners = run.learners();

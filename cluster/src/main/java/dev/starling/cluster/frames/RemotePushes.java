@@ -4,7 +4,7 @@ import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.gossiprate.NodeDemand;
-import dev.starling.learning.Learner;
+import dev.starling.learning.LearnerView;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameValidator;
 import dev.starling.learning.message.FrameView;
@@ -78,7 +78,7 @@ final class RemotePushes implements AutoCloseable {
    * A demand sets the pace of the whole node, so only a learner on another machine may make one.
    * Other sources are not counted as malformed: nodes learn of a new placement at different times.
    */
-  private void onDemand(FrameView frame, LaneLink link, Learner addressee) {
+  private void onDemand(FrameView frame, LaneLink link, LearnerView addressee) {
     if (!FrameValidator.isValidMetadata(frame, addressee.versions())
         || !NodeDemand.isValid(frame.value())) {
       log.add(LaneCounter.DROPPED_MALFORMED, 1);
@@ -88,7 +88,7 @@ final class RemotePushes implements AutoCloseable {
   }
 
   /** Returns the frame's parameters, or null if they are no valid slice of the learner's model. */
-  private ParameterView decode(FrameView frame, LaneLink link, Learner learner) {
+  private ParameterView decode(FrameView frame, LaneLink link, LearnerView learner) {
     int count = SliceQuantizer.count(frame.parameters());
     if (count < 0 || count > MAX_VALUES || frame.offset() > learner.parameters().length() - count) {
       return null;

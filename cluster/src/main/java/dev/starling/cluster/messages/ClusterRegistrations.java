@@ -75,6 +75,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
   @Override
   public void register(Registry registry) {
     registerLearners(registry);
+    registerGroups(registry);
     registerDescription(registry);
     registerCoordinator(registry);
     registerReporter(registry);
@@ -91,6 +92,20 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(423, ProbeMessage.Ticket.class)
         .record(424, ProbeMessage.Result.class)
         .record(425, UdpProbe.Reception.class);
+  }
+
+  private static void registerGroups(Registry registry) {
+    registry
+        .record(600, GroupMessage.Heartbeat.class)
+        .record(601, GroupMessage.Identity.class)
+        .record(602, GroupMessage.State.class)
+        .record(603, GroupMessage.Request.class)
+        .record(604, GroupMessage.Mean.class)
+        .record(605, GroupMessage.Statistics.class)
+        .record(606, GroupMessage.Secret.class)
+        .record(607, GroupMessage.Leave.class)
+        .record(608, GroupMessage.GetLayout.class)
+        .record(609, GroupMessage.Layout.class);
   }
 
   private static void registerLearners(Registry registry) {

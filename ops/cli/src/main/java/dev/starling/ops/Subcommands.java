@@ -11,6 +11,7 @@ import dev.starling.ops.command.DoctorCommand;
 import dev.starling.ops.command.EvaluateCommand;
 import dev.starling.ops.command.ExperimentCommand;
 import dev.starling.ops.command.LocalCommand;
+import dev.starling.ops.command.MemberCommand;
 import dev.starling.ops.command.NodeCommand;
 import dev.starling.ops.command.PredictCommand;
 import dev.starling.ops.command.ReplayCommand;
@@ -50,6 +51,7 @@ final class Subcommands {
             ofRuns(SimulateCommand.class, () -> new SimulateCommand(console, interruption)),
             ofRuns(LocalCommand.class, () -> new LocalCommand(console, interruption)),
             of(NodeCommand.class, () -> new NodeCommand(console, interruption)),
+            of(MemberCommand.class, () -> new MemberCommand(console, interruption)),
             of(StatusCommand.class, () -> new StatusCommand(console, interruption)),
             of(StopCommand.class, () -> new StopCommand(console)),
             of(CertificateCommand.class, () -> new CertificateCommand(console)),

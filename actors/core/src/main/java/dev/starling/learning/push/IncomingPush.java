@@ -10,7 +10,7 @@ import dev.starling.version.VersionVector;
  * arrive in order, with all versions before the first parameter. Instances are reused; used by one
  * thread.
  */
-final class IncomingPush {
+public final class IncomingPush {
   private final SourceMetadata metadata = new SourceMetadata();
 
   private int parameters;
@@ -36,16 +36,16 @@ final class IncomingPush {
   }
 
   /** Counts {@code count} parameters as mixed. */
-  void advanceParameters(int count) {
+  public void advanceParameters(int count) {
     nextParameter += count;
   }
 
-  boolean isComplete() {
+  public boolean isComplete() {
     return metadata.isComplete() && nextParameter == parameters;
   }
 
   /** Returns the sender's metadata. */
-  SourceMetadata metadata() {
+  public SourceMetadata metadata() {
     return metadata;
   }
 

@@ -21,7 +21,7 @@ import java.util.Arrays;
  * oldest entry and nothing moves. A push's metadata is needed only while the push is in progress,
  * and is borrowed from the {@link PushBlocks} pool. Used by one thread.
  */
-final class IncomingPushes {
+public final class IncomingPushes {
   /** Marks an empty slot; no source id is negative. */
   private static final long UNUSED = -1;
 
@@ -47,7 +47,7 @@ final class IncomingPushes {
   /** The push of the front slot; null when it has ended. */
   private IncomingPush current;
 
-  IncomingPushes(
+  public IncomingPushes(
       int slotCount,
       PushBlocks blocks,
       VersionVector known,
@@ -70,7 +70,7 @@ final class IncomingPushes {
    *
    * @return the push, valid until it ends, or null if the frame is rejected
    */
-  IncomingPush accept(FrameView frame) {
+  public IncomingPush accept(FrameView frame) {
     if (!isOfPush(frame) || !validator.isWellFormed(frame)) {
       counters.increment(LearnerCounter.FRAMES_MALFORMED);
       return null;
@@ -98,7 +98,7 @@ final class IncomingPushes {
   }
 
   /** Releases the last accepted push, which has been mixed completely. */
-  void finish() {
+  public void finish() {
     blocks.giveBack(current);
     current = null;
   }
@@ -107,7 +107,7 @@ final class IncomingPushes {
    * Abandons the push of the last frame, unless it has ended. Slices already mixed stay in θ, and
    * the push counts as partial.
    */
-  void abandon() {
+  public void abandon() {
     if (current != null) {
       finish();
       counters.increment(LearnerCounter.PUSHES_PARTIAL);
@@ -115,7 +115,7 @@ final class IncomingPushes {
   }
 
   /** Abandons all pushes in progress. */
-  void abandonAll() {
+  public void abandonAll() {
     abandon();
     for (int slot = 0; slot < slots; slot++) {
       current = takeInterrupted(slot);

@@ -18,10 +18,19 @@ public final class ParentWatch {
 
   /** Starts a daemon thread that waits for EOF on {@code input}, a pipe that carries no data. */
   public static void start(InputStream input, Interruption interruption) {
+    watch(() -> awaitEnd(input), interruption);
+  }
+
+  /** Watches a process by its id, for a parent whose forked children keep its pipe open. */
+  public static void start(long pid, Interruption interruption) {
+    watch(() -> ProcessHandle.of(pid).ifPresent(parent -> parent.onExit().join()), interruption);
+  }
+
+  private static void watch(Runnable awaitEnd, Interruption interruption) {
     Thread reader =
         new Thread(
             () -> {
-              awaitEnd(input);
+              awaitEnd.run();
               interruption.request();
               endAnyway();
             },

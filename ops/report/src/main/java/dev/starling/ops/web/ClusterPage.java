@@ -25,6 +25,7 @@ public final class ClusterPage implements AutoCloseable {
   private static final String NO_RUN = "no run is active";
 
   private final String cluster;
+  private final boolean isGroup;
   private final RunBoard board;
   private final WatchServer server;
   private final AtomicReference<Runnable> endRun = new AtomicReference<>(() -> {});
@@ -37,8 +38,9 @@ public final class ClusterPage implements AutoCloseable {
   private double shownSeconds;
   private int departures;
 
-  private ClusterPage(String cluster, InetSocketAddress address) {
+  private ClusterPage(String cluster, boolean isGroup, InetSocketAddress address) {
     this.cluster = cluster;
+    this.isGroup = isGroup;
     board = new RunBoard(facts(0, ""));
     server = WatchServer.start(address, board, () -> endRun.get().run());
   }
@@ -49,7 +51,12 @@ public final class ClusterPage implements AutoCloseable {
    * @param cluster the cluster's name
    */
   public static ClusterPage open(InetSocketAddress address, String cluster) {
-    return new ClusterPage(cluster, address);
+    return new ClusterPage(cluster, false, address);
+  }
+
+  /** Starts serving the page of a group of external learners, which only their trainers stop. */
+  public static ClusterPage ofGroup(InetSocketAddress address, String group) {
+    return new ClusterPage(group, true, address);
   }
 
   /** Returns the URL to open in a browser. */
@@ -105,6 +112,10 @@ public final class ClusterPage implements AutoCloseable {
     board.enter(
         runId.isEmpty() ? NO_RUN : status.phase().toLowerCase(Locale.ROOT),
         !status.progress().isEmpty() && !runId.isEmpty());
+    if (isGroup) {
+      board.know(facts(status.learners(), "external learners"));
+      board.forbidStop();
+    }
     for (; !runId.isEmpty() && departures < status.departures().size(); departures++) {
       NodeDeparture gone = status.departures().get(departures);
       board.add(gone.atSeconds(), gone.text());
@@ -119,7 +130,8 @@ public final class ClusterPage implements AutoCloseable {
   }
 
   private RunFacts facts(int learners, String run) {
-    return new RunFacts("cluster " + cluster, learners, List.of(run), 0, 0, null);
+    return new RunFacts(
+        (isGroup ? "group " : "cluster ") + cluster, learners, List.of(run), 0, 0, null);
   }
 
   @Override

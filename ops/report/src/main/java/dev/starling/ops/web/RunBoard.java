@@ -91,6 +91,11 @@ public final class RunBoard {
     changes++;
   }
 
+  /** Removes the stop button from the current phase. */
+  synchronized void forbidStop() {
+    stopText = "";
+  }
+
   /** Returns whether the current phase can be stopped with a result. */
   public synchronized boolean canStop() {
     return !stopText.isEmpty();

@@ -1,0 +1,86 @@
+package dev.starling.learning.external;
+
+/**
+ * The 64-bit words in the header of a {@link SharedModel}. Clients in other languages use the
+ * indexes, which docs/formats.md lists, so an index must never change. Except for the two {@code
+ * FILLED} words, each word has one writer, because Python has no atomic operations.
+ */
+public enum HeaderWord {
+  /** Identifies the format and its version. */
+  MAGIC(0),
+  /** {@link TensorLayout#hash()}. */
+  LAYOUT(1),
+  /** 1 once the member has joined; a node that finds 1 is a restart. */
+  JOINED(2),
+  /** The member's random id, which outlives its node. */
+  MEMBER_ID(3),
+  /** Epoch time at which the member's first node started. */
+  STARTED_MS(4),
+  /** The group's mean progress when the member joined, in steps. */
+  STEPS_BEFORE(5),
+
+  /** Trainer: 1 once θ holds the model. */
+  LOADED(8),
+  /** Trainer: optimizer steps completed. */
+  STEPS(9),
+  /** Trainer: the latest loss, a float64; NaN if unknown. */
+  LOSS(10),
+  /** Trainer: incremented when a pause begins and when it ends, so odd while paused. */
+  PAUSES(11),
+  /** Trainer: incremented to request the final consensus. */
+  FINISH(12),
+  /** Trainer: the inbox that the node should fill, 0 or 1. */
+  ACTIVE(13),
+
+  /** Nonzero while inbox 0 holds something; written under that inbox's lock. */
+  FILLED_0(16),
+  /** Nonzero while inbox 1 holds something; written under that inbox's lock. */
+  FILLED_1(17),
+
+  /** Rises while the node runs. */
+  HEARTBEAT(24),
+  /** The trainer may begin a step while {@link #STEPS} is below this limit. */
+  STEP_LIMIT(25),
+  /** Set to {@link #FINISH} once θ holds the consensus. */
+  FINISHED(26),
+  /** The rank in the upper 32 bits, and the number of live members in the lower 32. */
+  RANK_SIZE(27),
+  /** Mean progress of the live members in steps, a float64. */
+  PROGRESS(28),
+  /** Number of models that the last consensus averaged. */
+  CONSENSUS_SIZE(29),
+
+  PUSHES_SENT(32),
+  /** Pushes that reached the inbox complete. */
+  PUSHES_RECEIVED(33),
+  /** Complete pushes that the trainer has applied. */
+  PUSHES_APPLIED(34),
+  /** Pushes with a missing or invalid frame. */
+  PUSHES_REJECTED(35),
+  BYTES_SENT(36),
+  BYTES_RECEIVED(37),
+  /** Bits per parameter of a push to another machine. */
+  BITS(38),
+  /** Mean over the peers of their steps that θ lacks, a float64. */
+  STALENESS_STEPS(39),
+  /** Achieved pushes per step, a float64. */
+  PUSHES_PER_STEP(40),
+  SLOT(41),
+  /** Number of nodes that have served this member. */
+  NODE_STARTS(42);
+
+  private final int index;
+
+  HeaderWord(int index) {
+    this.index = index;
+  }
+
+  /** Returns the word's position in the header, counted in words. */
+  public int index() {
+    return index;
+  }
+
+  static HeaderWord filled(int box) {
+    return box == 0 ? FILLED_0 : FILLED_1;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.starling.learning.external;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The tensors of a model, in order, which must be equal on all members of a group. Immutable.
+ *
+ * @param shared the tensors that are mixed; each begins on a cache line of θ
+ * @param frozen the tensors that stay with the trainer, and are only compared
+ */
+public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
+  /** One Java mapping holds less than 2 GiB. */
+  public static final int MAX_PARAMETERS = 536_000_000;
+
+  /** Keeps the description within one control message. */
+  static final int MAX_DESCRIPTION_BYTES = 3_000_000;
+
+  private static final int ALIGNMENT = 16;
+
+  /**
+   * @throws IllegalArgumentException if there are no parameters to share, or too many
+   */
+  public TensorLayout {
+    shared = List.copyOf(shared);
+    frozen = List.copyOf(frozen);
+    double length = shared.stream().mapToDouble(Tensor::paddedLength).sum();
+    if (length == 0) {
+      throw new IllegalArgumentException("the model has no trainable parameters to share");
+    }
+    if (length > MAX_PARAMETERS) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "the model has %,.0f parameters to share, and the limit is %,d: freeze some of them",
+              length,
+              MAX_PARAMETERS));
+    }
+    if (bytesOf(describe(shared, frozen)).length > MAX_DESCRIPTION_BYTES) {
+      throw new IllegalArgumentException(
+          "the names and shapes of the model's %d tensors exceed the limit of %d bytes"
+              .formatted(shared.size() + frozen.size(), MAX_DESCRIPTION_BYTES));
+    }
+  }
+
+  /**
+   * One tensor.
+   *
+   * @param shape its dimensions; empty for a scalar
+   * @param details further text that must be equal on all members, such as the element type
+   */
+  public record Tensor(String name, List<Long> shape, String details) {
+    public Tensor {
+      shape = List.copyOf(shape);
+      if (shape.stream().anyMatch(size -> size < 0)) {
+        throw new IllegalArgumentException("tensor " + name + " has a negative size: " + shape);
+      }
+    }
+
+    /** A double, so that no shape overflows. */
+    private double paddedLength() {
+      double length = shape.contains(0L) ? 0 : 1;
+      for (int i = 0; i < shape.size() && length > 0; i++) {
+        length *= (double) shape.get(i);
+      }
+      return Math.ceil(length / ALIGNMENT) * ALIGNMENT;
+    }
+
+    private String describe() {
+      return (name + " " + shape + " " + details).strip();
+    }
+  }
+
+  /** Returns the layout of one flat vector. */
+  public static TensorLayout ofVector(long length) {
+    return new TensorLayout(List.of(new Tensor("parameters", List.of(length), "")), List.of());
+  }
+
+  /**
+   * Returns the index in θ of each shared tensor's first value, followed by the end of the last.
+   */
+  public int[] offsets() {
+    int[] offsets = new int[shared.size() + 1];
+    for (int i = 0; i < shared.size(); i++) {
+      offsets[i + 1] = offsets[i] + (int) shared.get(i).paddedLength();
+    }
+    return offsets;
+  }
+
+  /** Returns the length of θ, in blocks of {@link SharedModel#BLOCK_LENGTH}. */
+  public int blocks() {
+    return (offsets()[shared.size()] - 1) / SharedModel.BLOCK_LENGTH + 1;
+  }
+
+  /** Returns one line per tensor. */
+  public List<String> description() {
+    return describe(shared, frozen);
+  }
+
+  /** Returns the first 64 bits of the SHA-256 of the description. */
+  public long hash() {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytesOf(description()));
+      return ByteBuffer.wrap(digest).getLong();
+    } catch (NoSuchAlgorithmException absent) {
+      throw new IllegalStateException("every JDK has SHA-256", absent);
+    }
+  }
+
+  /** Names the first tensor that differs from another member's {@link #description()}. */
+  public Optional<String> firstDifference(List<String> other) {
+    List<String> own = description();
+    for (int i = 0; i < Math.max(own.size(), other.size()); i++) {
+      String here = i < own.size() ? "'" + own.get(i) + "'" : "missing";
+      String there = i < other.size() ? "'" + other.get(i) + "'" : "missing";
+      if (!here.equals(there)) {
+        return Optional.of("tensor %d is %s here and %s there".formatted(i, here, there));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<String> describe(List<Tensor> shared, List<Tensor> frozen) {
+    return Stream.concat(
+            shared.stream().map(Tensor::describe),
+            frozen.stream().map(tensor -> tensor.describe() + " (frozen)"))
+        .toList();
+  }
+
+  private static byte[] bytesOf(List<String> description) {
+    return String.join("\n", description).getBytes(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.starling.cluster.group;
+
+import akka.actor.NoSerializationVerificationNeeded;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.starling.cluster.messages.GroupMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** The mailbox and the timer of a {@link GroupProtocol}, at the same path on every member. */
+final class GroupActor {
+  static final String NAME = "group";
+  static final Duration TICK = Duration.ofMillis(250);
+
+  private GroupActor() {}
+
+  /** Messages from the member's own threads. */
+  enum Signal implements GroupMessage, NoSerializationVerificationNeeded {
+    TICK,
+    STATE_CHANGED
+  }
+
+  /** Carries the open addresses of one search. */
+  record Found(List<String> addresses) implements GroupMessage, NoSerializationVerificationNeeded {}
+
+  /** Makes the member tell its peers that it leaves, and stop. */
+  record Stop(CompletableFuture<Void> done)
+      implements GroupMessage, NoSerializationVerificationNeeded {}
+
+  /**
+   * @param faults receives an error that ends the member
+   */
+  static Behavior<GroupMessage> create(GroupProtocol protocol, Consumer<Throwable> faults) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Signal.TICK, TICK);
+          return Behaviors.receive(
+              (context, message) -> {
+                try {
+                  protocol.on(message, (address, sent) -> send(context, address, sent));
+                } catch (RuntimeException fault) {
+                  faults.accept(fault);
+                }
+                if (message instanceof Stop stop) {
+                  stop.done().complete(null);
+                  return Behaviors.stopped();
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  /** Sends by path, because a node that restarts at the same address has a new actor. */
+  private static void send(ActorContext<?> context, String address, GroupMessage message) {
+    String path = "akka://%s@%s/system/%s".formatted(context.getSystem().name(), address, NAME);
+    Adapter.toClassic(context).actorSelection(path).tell(message, akka.actor.ActorRef.noSender());
+  }
+}

@@ -1,0 +1,267 @@
+package dev.starling.cluster.group;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.SharedDriver;
+import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.cluster.client.NodeGate;
+import dev.starling.cluster.joining.AkkaSettings;
+import dev.starling.cluster.joining.Build;
+import dev.starling.cluster.joining.BuildGreeter;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.CoordinatorMessage;
+import dev.starling.cluster.messages.GroupMessage;
+import dev.starling.cluster.messages.GroupMessage.Identity;
+import dev.starling.cluster.messages.GroupMessage.Secret;
+import dev.starling.cluster.node.JvmFlags;
+import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.seal.RunSecret;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.external.TensorLayout;
+import dev.starling.random.RandomStream;
+import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * The node of one member of a group: an actor system for heartbeats, a data plane, and one lane.
+ * The members of a machine share a media driver, whose process removes its files after the last of
+ * them has ended, however that happens. Thread-safe.
+ */
+public final class GroupNode implements AutoCloseable {
+  private static final long TERMINATION_SECONDS = 5;
+
+  /** Keeps Aeron's logs at a few MiB per pair of members, however large {@code /dev/shm} is. */
+  private static final long MAX_DRIVER_BYTES = 1L << 30;
+
+  /** Few threads and few timer wake-ups, because the cores belong to the trainer. */
+  private static final String AKKA =
+      """
+      akka.daemonic = on
+      akka.loglevel = OFF
+      akka.stdout-loglevel = OFF
+      akka.scheduler.tick-duration = 50ms
+      akka.remote.artery.advanced.inbound-lanes = 1
+      akka.remote.artery.advanced.outbound-message-queue-size = 64
+      akka.actor.default-dispatcher.fork-join-executor { parallelism-min = 2, parallelism-max = 2 }
+      """;
+
+  private final GroupSettings settings;
+  private final SharedModel shared;
+  private final SecureRandom random = new SecureRandom();
+  private final CompletableFuture<Boolean> joined = new CompletableFuture<>();
+  private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
+  private HostPort address;
+  private ActorSystem<Void> system;
+  private DataPlane plane;
+  private AgentRunner runner;
+  private PeerFinder finder;
+  private ActorRef<GroupMessage> actor;
+  private volatile GroupProtocol protocol;
+
+  private GroupNode(GroupSettings settings, SharedModel shared) {
+    this.settings = settings;
+    this.shared = shared;
+  }
+
+  /**
+   * Starts a node, which joins its group in the background once the trainer has set {@link
+   * HeaderWord#LOADED}. The trainer must apply the inbox until {@link #joined()} completes.
+   *
+   * @throws IllegalArgumentException if the address to bind is unsuitable
+   * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory
+   */
+  public static GroupNode start(GroupSettings settings, TensorLayout layout, SharedModel shared) {
+    JvmFlags.require();
+    GroupNode node = new GroupNode(settings, shared);
+    try {
+      node.open(layout);
+      return node;
+    } catch (RuntimeException | Error fault) {
+      CloseHelper.quietClose(node);
+      throw fault;
+    }
+  }
+
+  private synchronized void open(TensorLayout layout) {
+    try (MemberPort port = MemberPort.reserve(settings)) {
+      address = port.address();
+      Config config =
+          AkkaSettings.ofClient(
+              address.hostInUri(), address.port(), settings.tls(), ConfigFactory.parseString(AKKA));
+      system = ActorSystem.create(guardian(), NodeSettings.DEFAULT_CLUSTER, config);
+    }
+    BuildGreeter.start(system, Build.current());
+    Identity self = identity(layout, openPlane());
+    MemberLane lane =
+        new MemberLane(
+            self,
+            settings,
+            shared,
+            plane,
+            SystemNanoClock.INSTANCE,
+            RandomStream.named(random.nextLong(), "member", 0),
+            joined);
+    finder = new PeerFinder(settings, self.address());
+    Secret secret =
+        settings.tls().isPresent()
+            ? new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw())
+            : Secret.NONE;
+    protocol = new GroupProtocol(self, secret, layout, shared, plane, lane, finder);
+    ActorRef<GroupMessage> group =
+        system.systemActorOf(
+            GroupActor.create(protocol, this::fail), GroupActor.NAME, Props.empty());
+    actor = group;
+    lane.onStateChanged(() -> group.tell(GroupActor.Signal.STATE_CHANGED));
+    finder.start(addresses -> group.tell(new GroupActor.Found(addresses)));
+    runner = new AgentRunner(new MemberWait(lane::hasPeers), this::failLane, null, lane);
+    AgentRunner.startOnThread(runner, GroupNode::daemon);
+    CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
+        .execute(timeoutOf(joined, settings));
+  }
+
+  /** Static, so that the pending timer does not keep the model's memory reachable. */
+  private static Runnable timeoutOf(CompletableFuture<Boolean> joined, GroupSettings settings) {
+    String problem =
+        ("could not join group %s within %d s: it needs %d member(s) that have a model; check"
+                + " nodes and bind, open TCP and UDP ports %d to %d, or raise join-timeout")
+            .formatted(
+                settings.group(),
+                settings.joinTimeout().toSeconds(),
+                settings.minMembers(),
+                settings.bind().port(),
+                settings.bind().port() + GroupSettings.PORTS - 1);
+    return () -> joined.completeExceptionally(new NodeException(problem, null));
+  }
+
+  private Route openPlane() {
+    String host = address.host();
+    int mtuBytes = UdpMtu.ofInterface(host);
+    SharedDriver driver =
+        new SharedDriver(
+            settings.aeronDirectory(),
+            "group-" + settings.group(),
+            host,
+            1,
+            mtuBytes,
+            SystemNanoClock.INSTANCE);
+    Route route =
+        new Route(
+            address.toString(),
+            host,
+            driver.key(),
+            address.port(),
+            1 + random.nextInt(Route.STREAM_BASES - 1),
+            1,
+            Math.min(MAX_DRIVER_BYTES, driver.requireBudget().availableBytes()),
+            host,
+            address.port(),
+            mtuBytes);
+    plane = new DataPlane(driver, route, mtuBytes, SystemNanoClock.INSTANCE, this::fail);
+    return route;
+  }
+
+  private Identity identity(TensorLayout layout, Route route) {
+    if (shared.get(HeaderWord.MEMBER_ID) == 0) {
+      shared.set(HeaderWord.STARTED_MS, SystemEpochClock.INSTANCE.time());
+      shared.set(HeaderWord.MEMBER_ID, random.nextLong() | 1);
+    }
+    shared.add(HeaderWord.NODE_STARTS, 1);
+    return new Identity(
+        shared.get(HeaderWord.MEMBER_ID),
+        shared.get(HeaderWord.STARTED_MS),
+        shared.get(HeaderWord.NODE_STARTS),
+        settings.group(),
+        address.toString(),
+        Build.current().text(),
+        layout.hash(),
+        route);
+  }
+
+  /** Answers {@code starling status} at the path at which a cluster's node does. */
+  private Behavior<Void> guardian() {
+    return Behaviors.setup(
+        context -> {
+          context.spawn(
+              Behaviors.<CoordinatorMessage>receiveMessage(
+                  message -> {
+                    if (message instanceof CoordinatorMessage.GetStatus asked && protocol != null) {
+                      asked.replyTo().tell(status());
+                    }
+                    return Behaviors.same();
+                  }),
+              NodeGate.NAME);
+          return Behaviors.empty();
+        });
+  }
+
+  /**
+   * Completes when the trainer may start, with whether it has taken a peer's model. Fails with an
+   * {@link IllegalArgumentException} if the member does not fit the group, and with a {@link
+   * NodeException} after the join timeout.
+   */
+  public CompletableFuture<Boolean> joined() {
+    return joined;
+  }
+
+  /** Completes with the first error that keeps the node from working; it must still be closed. */
+  public CompletableFuture<Throwable> failed() {
+    return failed;
+  }
+
+  /** Returns the {@code IP:PORT} at which members and {@code starling status} reach this node. */
+  public synchronized String address() {
+    return address.toString();
+  }
+
+  /** Returns the group's status as this member sees it. */
+  public ClusterStatus status() {
+    return protocol.status();
+  }
+
+  private void fail(Throwable fault) {
+    Throwable explained = DataPlaneException.explaining(fault, settings.aeronDirectory());
+    joined.completeExceptionally(explained);
+    failed.complete(explained);
+  }
+
+  /** Also ends the lane, whose heartbeat would otherwise tell the trainer that all is well. */
+  private void failLane(Throwable fault) {
+    fail(fault);
+    Thread.currentThread().interrupt();
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Tells the peers that this member leaves, and releases everything but the shared memory. */
+  @Override
+  public synchronized void close() {
+    if (actor != null) {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      actor.tell(new GroupActor.Stop(done));
+      done.completeOnTimeout(null, TERMINATION_SECONDS, TimeUnit.SECONDS).join();
+      actor = null;
+    }
+    CloseHelper.closeAll(
+        finder, runner, plane, () -> AkkaSettings.terminate(system, TERMINATION_SECONDS));
+  }
+}

@@ -1,0 +1,218 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.messages.ClusterStatus;
+import dev.starling.cluster.messages.GroupMessage;
+import dev.starling.cluster.messages.GroupMessage.GetLayout;
+import dev.starling.cluster.messages.GroupMessage.Heartbeat;
+import dev.starling.cluster.messages.GroupMessage.Identity;
+import dev.starling.cluster.messages.GroupMessage.Layout;
+import dev.starling.cluster.messages.GroupMessage.Leave;
+import dev.starling.cluster.messages.GroupMessage.Secret;
+import dev.starling.cluster.messages.GroupMessage.Statistics;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.external.TensorLayout;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The control plane of one member: exchanges heartbeats, refuses members that do not fit, opens a
+ * route to each peer, and passes the result to the lane. Used by the {@link GroupActor}, except for
+ * {@link #status()}.
+ */
+final class GroupProtocol {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupProtocol.class);
+  private static final double NS_PER_SECOND = 1e9;
+
+  /** The data plane's index of this node's own route. */
+  private static final int HERE = 0;
+
+  private final Identity self;
+  private final TensorLayout layout;
+  private final SharedModel shared;
+  private final DataPlane plane;
+  private final MemberLane lane;
+  private final PeerFinder finder;
+  private final Roster roster;
+  private final GroupStatus statuses;
+  private final Map<Route, Integer> routes = new HashMap<>();
+
+  /** By address, the last heartbeat of each member with another layout that has not sent it. */
+  private final Map<String, Heartbeat> misfits = new HashMap<>();
+
+  /** The ids of the members about which a warning was logged. */
+  private final Set<Long> warned = new HashSet<>();
+
+  private volatile ClusterStatus status;
+
+  GroupProtocol(
+      Identity self,
+      Secret secret,
+      TensorLayout layout,
+      SharedModel shared,
+      DataPlane plane,
+      MemberLane lane,
+      PeerFinder finder) {
+    this.self = self;
+    this.layout = layout;
+    this.shared = shared;
+    this.plane = plane;
+    this.lane = lane;
+    this.finder = finder;
+    roster = new Roster(self, secret);
+    statuses = new GroupStatus(self.group());
+    status = statuses.update(heartbeat(Secret.NONE), List.of());
+  }
+
+  /** Returns the group's status as of the last tick. Any thread may call this. */
+  ClusterStatus status() {
+    return status;
+  }
+
+  /**
+   * Handles one message.
+   *
+   * @param out sends a message to an address, or loses it
+   * @throws IllegalArgumentException if this member does not fit the group
+   */
+  void on(GroupMessage message, BiConsumer<String, GroupMessage> out) {
+    if (message instanceof Heartbeat heartbeat) {
+      onHeartbeat(heartbeat, out);
+    } else if (message instanceof Leave leave) {
+      roster.onLeft(leave.address());
+    } else if (message instanceof GetLayout asked) {
+      out.accept(asked.replyTo(), new Layout(self.address(), layout.description()));
+    } else if (message instanceof Layout other) {
+      onLayout(other);
+    } else if (message instanceof GroupActor.Stop) {
+      roster.targets().forEach(address -> out.accept(address, new Leave(self.address())));
+      return;
+    } else {
+      if (message instanceof GroupActor.Found found) {
+        roster.onFound(found.addresses());
+      } else if (message == GroupActor.Signal.TICK) {
+        onTick();
+      }
+      broadcast(out);
+    }
+    updateLane();
+  }
+
+  private void onTick() {
+    roster.onTick();
+    roster.unanswered().forEach(finder::diagnose);
+    Set<String> connected = new HashSet<>(roster.peerAddresses());
+    connected.add(self.address());
+    finder.onConnected(connected);
+    status = statuses.update(heartbeat(Secret.NONE), roster.view().peers());
+  }
+
+  private void broadcast(BiConsumer<String, GroupMessage> out) {
+    List<String> peers = roster.peerAddresses();
+    Heartbeat forPeers = heartbeat(roster.secret());
+    Heartbeat forOthers = heartbeat(Secret.NONE);
+    roster.targets().forEach(to -> out.accept(to, peers.contains(to) ? forPeers : forOthers));
+  }
+
+  private void onHeartbeat(Heartbeat heartbeat, BiConsumer<String, GroupMessage> out) {
+    Identity sender = heartbeat.identity();
+    int slot = heartbeat.state().slot();
+    if (!sender.group().equals(self.group()) || slot < -1 || slot >= ExternalLearner.SLOTS) {
+      roster.onLeft(sender.address());
+      out.accept(sender.address(), new Leave(self.address()));
+    } else if (!sender.build().equals(self.build()) || sender.layoutHash() != self.layoutHash()) {
+      onMisfit(heartbeat, out);
+    } else if (roster.onHeartbeat(heartbeat)) {
+      LOG.info("Member {} is in group {}", sender.address(), self.group());
+      out.accept(sender.address(), heartbeat(roster.secret()));
+    }
+  }
+
+  private void onMisfit(Heartbeat heartbeat, BiConsumer<String, GroupMessage> out) {
+    Identity sender = heartbeat.identity();
+    if (warned.contains(sender.id())) {
+      roster.onLeft(sender.address());
+    } else {
+      misfits.put(sender.address(), heartbeat);
+      out.accept(sender.address(), new GetLayout(self.address()));
+    }
+    // A new member needs this member's heartbeat to learn that it does not fit.
+    if (!heartbeat.state().phase().hasModel() && (hasModel() || self.isSeniorTo(sender))) {
+      out.accept(sender.address(), heartbeat(Secret.NONE));
+    }
+  }
+
+  private void onLayout(Layout other) {
+    Heartbeat heartbeat = misfits.remove(other.address());
+    if (heartbeat == null) {
+      return;
+    }
+    Identity sender = heartbeat.identity();
+    String difference =
+        layout
+            .firstDifference(other.tensors())
+            .map(tensor -> "has another model: " + tensor)
+            .orElse("runs another build of Starling: install the same one on all machines");
+    String problem =
+        "the member of group %s at %s %s".formatted(self.group(), sender.address(), difference);
+    if (!hasModel() && (heartbeat.state().phase().hasModel() || sender.isSeniorTo(self))) {
+      throw new IllegalArgumentException(problem);
+    }
+    LOG.warn("Not mixing with a member: {}", problem);
+    warned.add(sender.id());
+    roster.onLeft(sender.address());
+  }
+
+  private boolean hasModel() {
+    return lane.state().phase().hasModel() || shared.get(HeaderWord.JOINED) != 0;
+  }
+
+  private void updateLane() {
+    GroupView view = roster.view();
+    List<Route> wanted = view.peers().stream().map(peer -> peer.identity().route()).toList();
+    for (Route route : List.copyOf(routes.keySet())) {
+      if (!wanted.contains(route)) {
+        LOG.info("Member {} has left group {}", route.node(), self.group());
+        routes.remove(route);
+        plane.removeRoute(route);
+      }
+    }
+    view.peers().forEach(this::openRoute);
+    lane.follow(new PeerTable(view, routes, node -> plane.machineOf(node) != HERE));
+  }
+
+  private void openRoute(Peer peer) {
+    try {
+      routes.computeIfAbsent(peer.identity().route(), plane::addRoute);
+    } catch (DataPlaneException refused) {
+      if (warned.add(peer.id())) {
+        LOG.warn("Models cannot reach {}: {}", peer.identity().address(), refused.getMessage());
+      }
+    }
+  }
+
+  private Heartbeat heartbeat(Secret secret) {
+    CounterTotals totals = lane.totals();
+    Statistics statistics =
+        new Statistics(
+            shared.get(HeaderWord.STEPS),
+            shared.isPaused(),
+            (double) totals.get(LaneCounter.LEARNER_NS) / NS_PER_SECOND,
+            shared.getDouble(HeaderWord.LOSS),
+            shared.getDouble(HeaderWord.STALENESS_STEPS),
+            totals);
+    return new Heartbeat(self, lane.state(), statistics, roster.peerAddresses(), secret);
+  }
+}

@@ -1,0 +1,89 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.learning.external.ExternalLearner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The configuration of one member of a group.
+ *
+ * @param group name that all members share
+ * @param bind address of this machine, and the first of the {@value #PORTS} ports to try
+ * @param nodes machines on which to look for members, each with the first of its {@value #PORTS}
+ *     ports; the member's own machine is always searched
+ * @param minMembers number of members, including this one, that the join waits for
+ * @param pushesPerStep the highest push rate
+ * @param bits bits per parameter of a push to another machine: 8, 16, 32 or {@link #AUTO_BITS}
+ * @param maxLead steps by which this member may lead the slowest; 0 for no bound
+ * @param tls credentials for the control plane, with which frames are also encrypted
+ */
+public record GroupSettings(
+    String group,
+    HostPort bind,
+    List<HostPort> nodes,
+    int minMembers,
+    Duration joinTimeout,
+    double pushesPerStep,
+    int bits,
+    long maxLead,
+    Optional<TlsSettings> tls,
+    Path aeronDirectory) {
+  public static final int DEFAULT_PORT = 25_600;
+
+  /** Number of consecutive ports of a machine, and so the most members on it. */
+  public static final int PORTS = 16;
+
+  public static final int AUTO_BITS = 0;
+  public static final int DEFAULT_PUSHES_PER_STEP = 2;
+  public static final int DEFAULT_JOIN_SECONDS = 300;
+
+  private static final int MAX_FIRST_PORT = 65_536 - PORTS;
+  private static final long MAX_LEAD = 1_000_000_000;
+
+  public GroupSettings {
+    nodes = List.copyOf(nodes);
+    require(
+        group.matches("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}"),
+        "group must be up to 64 letters, digits, '.', - and _",
+        "'" + group + "'");
+    requireFirstPort("bind", bind);
+    nodes.forEach(node -> requireFirstPort("nodes", node));
+    require(
+        minMembers >= 1 && minMembers <= ExternalLearner.SLOTS,
+        "min-members must lie in [1, " + ExternalLearner.SLOTS + "]",
+        minMembers);
+    require(
+        joinTimeout.compareTo(Duration.ZERO) > 0,
+        "join-timeout must be above 0 seconds",
+        joinTimeout.toSeconds());
+    require(
+        pushesPerStep > 0 && pushesPerStep <= ExternalLearner.SLOTS,
+        "pushes-per-step must lie in (0, " + ExternalLearner.SLOTS + "]",
+        pushesPerStep);
+    require(
+        List.of(AUTO_BITS, Byte.SIZE, Short.SIZE, Float.SIZE).contains(bits),
+        "bits must be auto, 8, 16 or 32",
+        bits);
+    require(
+        maxLead >= 0 && maxLead <= MAX_LEAD,
+        "max-lead must lie in [1, " + MAX_LEAD + "], or be 0 for no bound",
+        maxLead);
+  }
+
+  private static void requireFirstPort(String name, HostPort address) {
+    require(
+        address.port() <= MAX_FIRST_PORT,
+        "the port in " + name + " is the first of " + PORTS + ", so at most " + MAX_FIRST_PORT,
+        address.port());
+  }
+
+  private static void require(boolean holds, String rule, Object value) {
+    if (!holds) {
+      throw new IllegalArgumentException(rule + ", was " + value);
+    }
+  }
+}

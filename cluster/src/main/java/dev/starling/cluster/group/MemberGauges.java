@@ -1,0 +1,110 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.messages.GroupMessage.Phase;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.message.Counter;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.measure.CounterTotals;
+import dev.starling.measure.LaneCounter;
+
+/**
+ * Writes what the trainer reads about its group into the shared header: rank, size, progress, the
+ * step limit and the statistics. Used by the lane's thread.
+ */
+final class MemberGauges {
+  /** Weight of a new sample in the moving averages. */
+  private static final double SMOOTHING = 0.25;
+
+  private final SharedModel shared;
+  private final ExternalLearner learner;
+  private final long maxLead;
+
+  /** By slot: the heartbeat's statistics from which staleness was last sampled. */
+  private final Object[] sampled = new Object[ExternalLearner.SLOTS];
+
+  private final double[] staleness = new double[ExternalLearner.SLOTS];
+  private CounterTotals written = CounterTotals.none();
+  private double recentPushes;
+  private double recentSteps;
+
+  MemberGauges(SharedModel shared, ExternalLearner learner, long maxLead) {
+    this.shared = shared;
+    this.learner = learner;
+    this.maxLead = maxLead;
+  }
+
+  /**
+   * Samples staleness when a heartbeat arrives, which tells the peer's true step count. Heartbeats
+   * are independent of steps and pushes, so the samples see the time average.
+   */
+  @SuppressWarnings("ReferenceEquality") // Each heartbeat is a new object.
+  void sampleStaleness(PeerTable peers) {
+    double sum = 0;
+    long others = others(peers);
+    for (int slot = 0; slot < sampled.length; slot++) {
+      if ((others & 1L << slot) == 0) {
+        staleness[slot] = 0;
+      } else if (peers.at(slot).heartbeat().statistics() != sampled[slot]) {
+        sampled[slot] = peers.at(slot).heartbeat().statistics();
+        long lacking = peers.at(slot).heartbeat().statistics().steps() - learner.stepsOf(slot);
+        staleness[slot] += SMOOTHING * ((double) Math.max(0, lacking) - staleness[slot]);
+      }
+      sum += staleness[slot];
+    }
+    shared.setDouble(HeaderWord.STALENESS_STEPS, sum / Math.max(1, Long.bitCount(others)));
+  }
+
+  /** Writes the rank, the size, the progress and the step limit. */
+  void writePosition(PeerTable peers) {
+    long before = shared.get(HeaderWord.STEPS_BEFORE);
+    long others = others(peers);
+    long sum = before + shared.get(HeaderWord.STEPS);
+    long limit = Long.MAX_VALUE;
+    for (long rest = others; rest != 0; rest &= rest - 1) {
+      int slot = Long.numberOfTrailingZeros(rest);
+      Peer peer = peers.at(slot);
+      long progress = Math.max(peer.progress(), peer.state().stepsBefore() + learner.stepsOf(slot));
+      sum += progress;
+      if (maxLead > 0 && holdsBack(peer)) {
+        limit = Math.min(limit, progress + maxLead - before);
+      }
+    }
+    long size = Long.bitCount(others) + 1L;
+    long rank = Long.bitCount(others & ((1L << learner.id()) - 1));
+    shared.set(HeaderWord.RANK_SIZE, rank << Integer.SIZE | size);
+    shared.setDouble(HeaderWord.PROGRESS, (double) sum / (double) size);
+    shared.set(HeaderWord.STEP_LIMIT, limit);
+  }
+
+  /** Adds the counts since the last call, so that the header's totals outlive a restart. */
+  void writeCounts(CounterTotals totals) {
+    CounterTotals added = totals.since(written);
+    written = totals;
+    add(HeaderWord.PUSHES_SENT, added, LearnerCounter.PUSHES_SENT);
+    add(HeaderWord.PUSHES_RECEIVED, added, LearnerCounter.MESSAGES_RECEIVED);
+    add(HeaderWord.PUSHES_APPLIED, added, LearnerCounter.PUSHES_MIXED);
+    add(HeaderWord.PUSHES_REJECTED, added, LearnerCounter.PUSHES_PARTIAL);
+    add(HeaderWord.BYTES_SENT, added, LaneCounter.BYTES_SENT);
+    long steps = added.get(LearnerCounter.STEPS);
+    // Averages over about the last 32 steps.
+    double kept = StrictMath.pow(1 - 1.0 / 32, (double) steps);
+    recentSteps = kept * recentSteps + (double) steps;
+    recentPushes = kept * recentPushes + (double) added.get(LearnerCounter.PUSHES_SENT);
+    shared.setDouble(HeaderWord.PUSHES_PER_STEP, recentSteps > 0 ? recentPushes / recentSteps : 0);
+  }
+
+  private long others(PeerTable peers) {
+    return peers.joined() & ~(1L << learner.id());
+  }
+
+  /** A peer that has finished or died would never catch up. */
+  private static boolean holdsBack(Peer peer) {
+    return peer.state().phase() == Phase.TRAINING && !peer.isOverdue();
+  }
+
+  private void add(HeaderWord word, CounterTotals added, Counter counter) {
+    shared.add(word, added.get(counter));
+  }
+}

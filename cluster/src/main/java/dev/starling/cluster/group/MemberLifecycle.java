@@ -1,0 +1,212 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.messages.GroupMessage.Identity;
+import dev.starling.cluster.messages.GroupMessage.Mean;
+import dev.starling.cluster.messages.GroupMessage.Phase;
+import dev.starling.cluster.messages.GroupMessage.State;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.random.RandomStream;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes one member through its {@link Phase}s, from its own view of the group alone.
+ *
+ * <p>A member claims a slot that it sees vacant. If two claim the same, as when parts of a group
+ * meet again, the junior moves. A new member copies the model of a member that has joined; if there
+ * is none, the senior of those that start together keeps its own. Reads no clock and sends nothing;
+ * used by the lane's thread.
+ */
+final class MemberLifecycle {
+  private static final int NO_SLOT = -1;
+  private static final int MAX_INCARNATION = (1 << 23) - 1;
+
+  private final Identity self;
+  private final SharedModel shared;
+  private final ExternalLearner learner;
+  private final RandomStream random;
+  private final ModelFetch fetch;
+  private Phase phase = Phase.SEARCHING;
+  private int slot = NO_SLOT;
+  private int incarnation;
+  private boolean isDiverged;
+  private boolean hasAdopted;
+
+  /** Null unless finishing. */
+  private Consensus consensus;
+
+  private long meanTaken;
+
+  /** The last value of {@link HeaderWord#FINISH} that was acted on. */
+  private long finishSeen;
+
+  private long stepsAtFinish;
+
+  /**
+   * @param random must differ between members and between starts of a node
+   */
+  MemberLifecycle(Identity self, SharedModel shared, ExternalLearner learner, RandomStream random) {
+    this.self = self;
+    this.shared = shared;
+    this.learner = learner;
+    this.random = random;
+    fetch = new ModelFetch(learner, random);
+    finishSeen = shared.get(HeaderWord.FINISHED);
+  }
+
+  State state() {
+    return new State(
+        phase,
+        slot,
+        incarnation,
+        isDiverged,
+        shared.get(HeaderWord.STEPS_BEFORE),
+        fetch.request(),
+        consensus == null ? Mean.NONE : consensus.offered(),
+        meanTaken);
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  /** Whether the member began from a peer's model. */
+  boolean hasAdopted() {
+    return hasAdopted;
+  }
+
+  /** Checks θ before it is sent, and lets the peers know if it has diverged. */
+  boolean checkModel() {
+    isDiverged = !learner.isSane();
+    return !isDiverged;
+  }
+
+  /**
+   * Advances the state machine.
+   *
+   * @throws IllegalArgumentException if the group is full
+   */
+  void poll(GroupView view, long nowNs) {
+    if (phase != Phase.SEARCHING && mustYieldSlot(view)) {
+      fetch.cancel();
+      claimSlot(view);
+    }
+    switch (phase) {
+      case SEARCHING -> search(view);
+      case JOINING -> join(view, nowNs);
+      case TRAINING -> train();
+      case FINISHING -> finish(view, nowNs);
+    }
+  }
+
+  private void search(GroupView view) {
+    if (view.isSearchOver() && shared.get(HeaderWord.LOADED) != 0) {
+      claimSlot(view);
+      phase = Phase.JOINING;
+      if (shared.get(HeaderWord.JOINED) != 0) {
+        beginTraining();
+      }
+    }
+  }
+
+  private void join(GroupView view, long nowNs) {
+    ModelFetch.Status status = fetch.poll(view, nowNs);
+    if (status == ModelFetch.Status.APPLIED) {
+      hasAdopted = true;
+      double progress = view.members().stream().mapToLong(Peer::progress).average().orElse(0);
+      shared.set(HeaderWord.STEPS_BEFORE, Math.round(progress));
+      beginTraining();
+    } else if (status == ModelFetch.Status.IDLE) {
+      Optional<Peer> giver = chooseGiver(view.members());
+      if (giver.isPresent()) {
+        fetch.begin(giver.get(), 1, nowNs);
+      } else if (view.peers().stream()
+          .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
+        beginTraining();
+      }
+    }
+  }
+
+  /** Prefers a member that can answer now, and draws among equals, so that a retry may differ. */
+  private Optional<Peer> chooseGiver(List<Peer> members) {
+    List<Peer> sane = members.stream().filter(peer -> !peer.state().isDiverged()).toList();
+    int first = sane.isEmpty() ? 0 : random.nextInt(sane.size());
+    return sane.stream()
+        .min(
+            Comparator.comparing(Peer::isOverdue)
+                .thenComparing(peer -> peer.heartbeat().statistics().isPaused())
+                .thenComparing(peer -> Math.floorMod(sane.indexOf(peer) - first, sane.size())));
+  }
+
+  private void train() {
+    if (shared.get(HeaderWord.FINISH) != finishSeen) {
+      finishSeen = shared.get(HeaderWord.FINISH);
+      stepsAtFinish = shared.get(HeaderWord.STEPS);
+      consensus = new Consensus(learner, fetch, random, !checkModel(), meanTaken);
+      phase = Phase.FINISHING;
+    }
+  }
+
+  private void finish(GroupView view, long nowNs) {
+    if (shared.get(HeaderWord.STEPS) != stepsAtFinish) {
+      beginTraining();
+      return;
+    }
+    Optional<Mean> mean = consensus.poll(view, nowNs);
+    if (mean.isPresent()) {
+      meanTaken = mean.get().id();
+      // A trainer that timed out and asked again is served by the same consensus.
+      finishSeen = shared.get(HeaderWord.FINISH);
+      beginTraining();
+      // A push that is still on its way must not disturb the result.
+      learner.ignorePushesUntilStep();
+      shared.set(HeaderWord.CONSENSUS_SIZE, mean.get().size());
+      shared.set(HeaderWord.FINISHED, finishSeen);
+    }
+  }
+
+  private void beginTraining() {
+    fetch.cancel();
+    consensus = null;
+    learner.mixPushes();
+    phase = Phase.TRAINING;
+  }
+
+  private boolean mustYieldSlot(GroupView view) {
+    for (Peer peer : view.peers()) {
+      if (peer.slot() == slot && !peer.isOverdue() && peer.identity().isSeniorTo(self)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void claimSlot(GroupView view) {
+    BitSet taken = new BitSet();
+    view.peers().stream().filter(peer -> peer.slot() != NO_SLOT).forEach(p -> taken.set(p.slot()));
+    int former = (int) shared.get(HeaderWord.SLOT);
+    if (shared.get(HeaderWord.JOINED) != 0 && !taken.get(former)) {
+      slot = former;
+    } else {
+      // Members that start together leave the lower slots to their seniors.
+      slot = taken.nextClearBit(0);
+      for (Peer peer : view.peers()) {
+        if (peer.slot() == NO_SLOT && peer.identity().isSeniorTo(self)) {
+          slot = taken.nextClearBit(slot + 1);
+        }
+      }
+    }
+    if (slot >= ExternalLearner.SLOTS) {
+      throw new IllegalArgumentException(
+          "group %s is full: it has the limit of %d members"
+              .formatted(self.group(), ExternalLearner.SLOTS));
+    }
+    incarnation = 1 + random.nextInt(MAX_INCARNATION);
+    learner.claim(slot, incarnation);
+    shared.set(HeaderWord.SLOT, slot);
+  }
+}

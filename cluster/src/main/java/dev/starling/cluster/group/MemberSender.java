@@ -1,0 +1,151 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.frames.FrameSender;
+import dev.starling.cluster.messages.GroupMessage.Request;
+import dev.starling.learning.external.BitsController;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.PushSchedule;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.message.Offer;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends a member's pushes, and its model to the peers that request it. Each peer has its own {@link
+ * FrameSender}, so that a slow or dead peer delays no push to another. Nothing is sent while the
+ * trainer has paused. Sets of slots are bit masks. Used by the lane's thread.
+ */
+final class MemberSender {
+  private static final int MAX_FRAMES_PER_CYCLE = 128;
+
+  private final long self;
+  private final SharedModel shared;
+  private final ExternalLearner learner;
+  private final PushSchedule schedule;
+  private final int fixedBits;
+  private final Supplier<FrameSender> newSender;
+  private final BooleanSupplier checkModel;
+  private final BitsController controller = new BitsController();
+  private final FrameSender[] senders = new FrameSender[ExternalLearner.SLOTS];
+
+  /** By slot: the request that is being answered, or was answered last. */
+  private final long[] answered = new long[ExternalLearner.SLOTS];
+
+  private long pushing;
+  private long answering;
+
+  /**
+   * @param self this member's id
+   * @param fixedBits as {@link GroupSettings#bits()}
+   * @param checkModel returns whether θ may be sent
+   */
+  MemberSender(
+      long self,
+      SharedModel shared,
+      ExternalLearner learner,
+      PushSchedule schedule,
+      int fixedBits,
+      Supplier<FrameSender> newSender,
+      BooleanSupplier checkModel) {
+    this.self = self;
+    this.shared = shared;
+    this.learner = learner;
+    this.schedule = schedule;
+    this.fixedBits = fixedBits;
+    this.newSender = newSender;
+    this.checkModel = checkModel;
+  }
+
+  /** Returns the bits per parameter of a push to another machine. */
+  int bits() {
+    return fixedBits == GroupSettings.AUTO_BITS ? controller.bits() : fixedBits;
+  }
+
+  /** Abandons everything in progress; later frames come from new senders. */
+  void reset() {
+    Arrays.fill(senders, null);
+    pushing = 0;
+    answering = 0;
+  }
+
+  /**
+   * Begins what is due, and continues what is in progress.
+   *
+   * @param steps the trainer's steps since the last call
+   * @param elapsedNs time since the last call
+   * @return the number of frames sent
+   */
+  int poll(PeerTable peers, long steps, long elapsedNs) {
+    schedule.onSteps(steps);
+    if (shared.isPaused()) {
+      return 0;
+    }
+    if (peers.remote() != 0) {
+      controller.onElapsed(elapsedNs, (pushing & peers.remote()) != 0);
+    }
+    for (long rest = peers.occupied() & ~(pushing | answering); rest != 0; rest &= rest - 1) {
+      int slot = Long.numberOfTrailingZeros(rest);
+      answer(slot, peers.at(slot).state().request());
+    }
+    int target;
+    while ((target = schedule.next(peers.joined() & ~(pushing | answering))) >= 0
+        && checkModel.getAsBoolean()) {
+      learner.beginPush();
+      senderTo(target).push(target, (peers.remote() & 1L << target) != 0 ? bits() : Float.SIZE);
+      pushing |= 1L << target;
+    }
+    int frames = 0;
+    for (long rest = pushing | answering; rest != 0; rest &= rest - 1) {
+      frames += advance(Long.numberOfTrailingZeros(rest), peers);
+    }
+    return frames;
+  }
+
+  private void answer(int slot, Request request) {
+    if (request.giver() == self
+        && request.number() != answered[slot]
+        && checkModel.getAsBoolean()) {
+      answered[slot] = request.number();
+      learner.beginAnswer(request.number());
+      senderTo(slot).push(slot, Float.SIZE);
+      answering |= 1L << slot;
+    }
+  }
+
+  private int advance(int slot, PeerTable peers) {
+    FrameSender sender = senders[slot];
+    int frames = 0;
+    // Frame by frame, because the trainer may swap other weights into θ as soon as it has paused.
+    while (frames < MAX_FRAMES_PER_CYCLE && !shared.isPaused() && sender.advance(1) > 0) {
+      frames++;
+    }
+    if (sender.hasOutcome()) {
+      end(slot, sender.takeOutcome(), peers);
+    }
+    return frames;
+  }
+
+  private void end(int slot, Offer outcome, PeerTable peers) {
+    long bit = 1L << slot;
+    boolean hasBegun = outcome == Offer.SENT || outcome == Offer.ABANDONED;
+    if ((answering & bit) != 0 && !hasBegun) {
+      // The stream to a new peer takes a moment to connect.
+      answered[slot] = 0;
+    } else {
+      learner.counters().count(outcome);
+    }
+    if (outcome == Offer.SENT && (pushing & peers.remote() & bit) != 0) {
+      controller.onSent();
+    }
+    pushing &= ~bit;
+    answering &= ~bit;
+  }
+
+  private FrameSender senderTo(int slot) {
+    if (senders[slot] == null) {
+      senders[slot] = newSender.get();
+    }
+    return senders[slot];
+  }
+}

@@ -1,0 +1,80 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.messages.GroupMessage.Request;
+import dev.starling.learning.external.ExternalLearner;
+import dev.starling.random.RandomStream;
+import java.util.concurrent.TimeUnit;
+
+/** One member's request for the whole model of a peer. Used by the lane's thread. */
+final class ModelFetch {
+  /** Time without a frame from the giver after which the request has failed. */
+  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ExternalLearner learner;
+  private final RandomStream random;
+  private Request request = Request.NONE;
+  private int giverIncarnation;
+  private long frames;
+  private long heardNs;
+
+  /** The outcome of {@link #poll}. */
+  enum Status {
+    /** There is no request, or the last one has just failed. */
+    IDLE,
+    RUNNING,
+    /** The trainer has applied the model. Reported once. */
+    APPLIED
+  }
+
+  ModelFetch(ExternalLearner learner, RandomStream random) {
+    this.learner = learner;
+    this.random = random;
+  }
+
+  /** Returns the request for the heartbeat. */
+  Request request() {
+    return request;
+  }
+
+  /**
+   * @param weight mixing weight of the giver's model, in (0, 1]
+   */
+  void begin(Peer giver, float weight, long nowNs) {
+    request = new Request(giver.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2);
+    giverIncarnation = giver.state().incarnation();
+    frames = learner.framesFrom(giver.slot());
+    heardNs = nowNs;
+    learner.awaitModel(request.number(), weight);
+  }
+
+  Status poll(GroupView view, long nowNs) {
+    if (request.equals(Request.NONE)) {
+      return Status.IDLE;
+    }
+    if (learner.hasAwaitedModel()) {
+      return learner.isInboxEmpty() ? end(Status.APPLIED) : Status.RUNNING;
+    }
+    Peer giver = view.peer(request.giver()).orElse(null);
+    if (giver == null || giver.state().incarnation() != giverIncarnation) {
+      return end(Status.IDLE);
+    }
+    if (learner.framesFrom(giver.slot()) != frames) {
+      frames = learner.framesFrom(giver.slot());
+      heardNs = nowNs;
+    }
+    return nowNs - heardNs > TIMEOUT_NS ? end(Status.IDLE) : Status.RUNNING;
+  }
+
+  /** Drops the request, if there is one. The learner then ignores all pushes. */
+  void cancel() {
+    if (!request.equals(Request.NONE)) {
+      request = Request.NONE;
+      learner.ignorePushes();
+    }
+  }
+
+  private Status end(Status status) {
+    cancel();
+    return status;
+  }
+}

@@ -1,0 +1,175 @@
+package dev.starling.cluster.group;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.joining.JoinProbe;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks for members at the ports of the listed machines, and at the addresses of former peers. The
+ * search never ends, which is how the parts of a group meet again. Only open ports are reported,
+ * because Akka would keep a connection attempt running for each closed one. Has its own thread,
+ * since name lookups block.
+ */
+final class PeerFinder implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerFinder.class);
+  private static final long INTERVAL_SECONDS = 3;
+  private static final int CONNECT_MILLIS = 1_000;
+  private static final int MAX_REMEMBERED = 1_024;
+
+  private final GroupSettings settings;
+  private final Set<String> remembered = ConcurrentHashMap.newKeySet();
+  private final Set<String> warned = new HashSet<>();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(PeerFinder::daemon);
+  private volatile Set<String> connected;
+
+  /**
+   * @param own this member's address
+   */
+  PeerFinder(GroupSettings settings, String own) {
+    this.settings = settings;
+    connected = Set.of(own);
+  }
+
+  /**
+   * @param found receives the open addresses of each search, on the finder's thread
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the executor.
+  void start(Consumer<List<String>> found) {
+    thread.scheduleWithFixedDelay(
+        () -> found.accept(open(candidates())), 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Sets the addresses that need no search now, but will once they are missing from this list. */
+  void onConnected(Set<String> addresses) {
+    connected = Set.copyOf(addresses);
+    if (remembered.size() < MAX_REMEMBERED) {
+      remembered.addAll(addresses);
+    }
+  }
+
+  /** Warns, once, that the open port at {@code address} does not answer, and why. */
+  void diagnose(String address) {
+    thread.execute(
+        () -> {
+          HostPort node = HostPort.parse(address, 0);
+          if (!warned.contains(address) && !open(Set.of(node)).isEmpty()) {
+            warned.add(address);
+            try {
+              JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
+              LOG.warn(
+                  "{} accepts connections but does not answer: it may be another program, or be"
+                      + " unable to connect back to {}",
+                  address,
+                  settings.bind().host());
+            } catch (NodeException refused) {
+              LOG.warn("{} cannot join the group: {}", address, refused.getMessage());
+            }
+          }
+        });
+  }
+
+  private Set<HostPort> candidates() {
+    Set<HostPort> candidates = new LinkedHashSet<>();
+    addPorts(settings.bind(), candidates);
+    settings.nodes().forEach(node -> addPorts(node, candidates));
+    remembered.forEach(address -> candidates.add(HostPort.parse(address, 0)));
+    candidates.removeIf(candidate -> connected.contains(candidate.toString()));
+    return candidates;
+  }
+
+  private void addPorts(HostPort first, Set<HostPort> candidates) {
+    try {
+      String host = InetAddress.getByName(first.host()).getHostAddress();
+      for (int i = 0; i < GroupSettings.PORTS; i++) {
+        candidates.add(new HostPort(host, first.port() + i));
+      }
+    } catch (UnknownHostException unknown) {
+      if (warned.add(first.host())) {
+        LOG.warn("The host {} is unknown; the search for members continues", first.host());
+      }
+    }
+  }
+
+  /** Connects to all candidates at once, and returns those that accept. */
+  private static List<String> open(Set<HostPort> candidates) {
+    List<String> open = new ArrayList<>();
+    List<SocketChannel> channels = new ArrayList<>();
+    try (Selector selector = Selector.open()) {
+      int pending = 0;
+      for (HostPort candidate : candidates) {
+        SocketChannel channel = SocketChannel.open();
+        channels.add(channel);
+        pending += connect(channel, candidate, selector, open) ? 1 : 0;
+      }
+      int ended = 1;
+      while (pending > 0 && ended > 0) {
+        ended = selector.select(key -> finish(key, open), CONNECT_MILLIS);
+        pending -= ended;
+      }
+    } catch (IOException fault) {
+      LOG.warn("The search for members failed, and will be repeated: {}", fault.toString());
+    } finally {
+      CloseHelper.quietCloseAll(channels);
+    }
+    return open;
+  }
+
+  /** Returns whether the connection is still pending. */
+  private static boolean connect(
+      SocketChannel channel, HostPort to, Selector selector, List<String> open) {
+    try {
+      channel.configureBlocking(false);
+      if (channel.connect(new InetSocketAddress(to.host(), to.port()))) {
+        open.add(to.toString());
+        return false;
+      }
+      channel.register(selector, SelectionKey.OP_CONNECT, to);
+      return true;
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+
+  private static void finish(SelectionKey key, List<String> open) {
+    key.cancel();
+    try {
+      if (((SocketChannel) key.channel()).finishConnect()) {
+        open.add(key.attachment().toString());
+      }
+    } catch (IOException refused) {
+      // No member has this port.
+    }
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread finder = new Thread(work, "member-finder");
+    finder.setDaemon(true);
+    return finder;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.starling.ops.member;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.learning.external.TensorLayout;
+import dev.starling.learning.external.TensorLayout.Tensor;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the layout that a trainer sends as one line of JSON; see docs/formats.md. Stateless. */
+public final class LayoutJson {
+  private static final int MAX_BYTES = 16 << 20;
+
+  private LayoutJson() {}
+
+  /**
+   * Reads the first line of {@code input}, and nothing beyond it.
+   *
+   * @throws IllegalArgumentException if the line is no valid layout
+   */
+  public static TensorLayout read(InputStream input) throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (int next = input.read(); next >= 0 && next != '\n'; next = input.read()) {
+      if (line.size() == MAX_BYTES) {
+        throw invalid("is longer than " + MAX_BYTES + " bytes");
+      }
+      line.write(next);
+    }
+    JsonNode root;
+    try {
+      root = new ObjectMapper().readTree(line.toByteArray());
+    } catch (IOException malformed) {
+      throw invalid(
+          "is not JSON: "
+              + (malformed instanceof JacksonException json
+                  ? json.getOriginalMessage()
+                  : malformed.getMessage()));
+    }
+    if (!root.path("tensors").isArray()) {
+      throw invalid("must be one line of JSON with the array \"tensors\"");
+    }
+    return new TensorLayout(tensors(root.path("tensors")), tensors(root.path("frozen")));
+  }
+
+  private static List<Tensor> tensors(JsonNode array) {
+    List<Tensor> tensors = new ArrayList<>();
+    for (JsonNode tensor : array) {
+      if (!tensor.path("name").isTextual() || !tensor.path("shape").isArray()) {
+        throw invalid("needs a \"name\" and a \"shape\" for tensor " + tensors.size());
+      }
+      String name = tensor.path("name").asText();
+      List<Long> shape = new ArrayList<>();
+      for (JsonNode size : tensor.path("shape")) {
+        if (!size.isIntegralNumber() || !size.canConvertToLong()) {
+          throw invalid("has the size " + size + " in tensor " + name + ", which is no integer");
+        }
+        shape.add(size.longValue());
+      }
+      String details = tensor.path("type").asText() + " " + tensor.path("hash").asText();
+      tensors.add(new Tensor(name, shape, details.strip()));
+    }
+    return tensors;
+  }
+
+  private static IllegalArgumentException invalid(String problem) {
+    return new IllegalArgumentException("the layout on standard input " + problem);
+  }
+}
