@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -43,6 +45,16 @@ final class SettingLayers {
   /** A configuration file next to this file belongs to a run directory. */
   private static final String METRICS = "metrics.csv";
 
+  /** Parsed once, because an experiment loads thousands of configurations. */
+  private static final Config DEFAULTS =
+      ConfigFactory.parseString(
+          Keys.all().stream()
+              .map(key -> key.name() + " = " + ConfigReference.defaultLiteral(key))
+              .collect(Collectors.joining("\n")));
+
+  /** Every proper prefix of a key's path. */
+  private static final Set<String> SECTIONS = sections();
+
   private SettingLayers() {}
 
   /** Returns the user's file and each override, in ascending priority. */
@@ -55,7 +67,7 @@ final class SettingLayers {
 
   /** Merges the layers over the defaults. */
   static Config merge(List<Config> layers) {
-    Config config = defaults();
+    Config config = DEFAULTS;
     for (Config layer : layers) {
       config = layer.withFallback(config);
     }
@@ -64,16 +76,14 @@ final class SettingLayers {
     return config;
   }
 
-  private static Config defaults() {
-    return ConfigFactory.parseString(
-        Keys.all().stream()
-            .map(key -> key.name() + " = " + ConfigReference.defaultLiteral(key))
-            .collect(Collectors.joining("\n")));
-  }
-
-  private static boolean isSection(String path) {
-    String prefix = path + ".";
-    return Keys.names().stream().anyMatch(name -> name.startsWith(prefix));
+  private static Set<String> sections() {
+    Set<String> sections = new HashSet<>();
+    for (String name : Keys.names()) {
+      for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+        sections.add(name.substring(0, dot));
+      }
+    }
+    return Set.copyOf(sections);
   }
 
   /** Reads a file; in an older run directory, missing keys get their {@link #FORMER} values. */
@@ -146,7 +156,7 @@ final class SettingLayers {
   private static void requireKnown(ConfigValue value, String key) {
     boolean branches = value.valueType() == ConfigValueType.OBJECT;
     String place = Place.prefix(value.origin());
-    if (key.equals(AKKA) || isSection(key)) {
+    if (key.equals(AKKA) || SECTIONS.contains(key)) {
       if (!branches) {
         throw new RunConfigException(
             place + key + " is a section: write " + key + " { … } with its keys inside");

@@ -89,6 +89,12 @@ public record TrialPlan(
         overrides, method, burnInSeconds, repeats, figures, stepSizes, stepSizeFactor, none);
   }
 
+  /** Returns a copy that measures nothing. */
+  public TrialPlan withoutMetrics() {
+    return new TrialPlan(
+        overrides, method, burnInSeconds, repeats, Set.of(), stepSizes, stepSizeFactor, condition);
+  }
+
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
   public long seed(long seed, int k) {
     return seed + BETWEEN_REPEATS * k;

@@ -24,9 +24,7 @@ public final class VirtualTrials implements TrialHost {
 
   private final TuningLog log = new TuningLog();
   private final StepSizeChoice choice =
-      new StepSizeChoice(
-          (plan, seed) ->
-              log.loss(plan, seed, () -> runOnce(plan, seed, new DecayProbe()).validationLoss()));
+      new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
   @Override
   public void resumeIn(Path directory) {
@@ -148,12 +146,23 @@ public final class VirtualTrials implements TrialHost {
    */
   private record Measured(double[] figures, double validationLoss) {}
 
+  /** Runs {@code plan} without its metrics, whose probes can take longer than the training. */
+  private static double validationLoss(TrialPlan plan, long seed) {
+    return measure(config(plan, seed), plan.withoutMetrics(), new DecayProbe()).validationLoss();
+  }
+
   private static Measured runOnce(TrialPlan plan, long seed, DecayProbe decay) {
+    return measure(config(plan, seed), plan, decay);
+  }
+
+  private static RunConfig config(TrialPlan plan, long seed) {
     // At most instants some synchronous learner has stepped and not yet mixed, and would be the
     // worst.
     boolean needsTarget = plan.figures().stream().anyMatch(LearnerFigure::needsTarget);
-    RunConfig config =
-        EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
+    return EqualWork.config(needsTarget ? plan.with("measuring.after-mixing=true") : plan, seed);
+  }
+
+  private static Measured measure(RunConfig config, TrialPlan plan, DecayProbe decay) {
     RunAssembly assembly = RunAssembly.openForAllLearners(config.describe(ID));
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), assembly.description());
     try (TrialObserver observer = new TrialObserver(assembly, plan, decay)) {
