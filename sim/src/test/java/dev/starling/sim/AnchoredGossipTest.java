@@ -38,7 +38,6 @@ class AnchoredGossipTest {
         "gossip.capacity=freshest",
         "gossip.capacity=fixed gossip.rate=0",
         "run.learners=1",
-        "clock.kind=paced steps.schedule=constant",
         "run.stages=2"
       })
   void shouldFallBackToPlainGossip(String keys) {
@@ -71,13 +70,14 @@ class AnchoredGossipTest {
         .isGreaterThan(worstAccuracy(SMALL + "algorithm.name=gossip " + keys) - 0.03);
   }
 
-  @Test
-  void shouldNotFollowTheLastLearnersAtAConstantLearningRate() {
+  @ParameterizedTest
+  @ValueSource(strings = {"steps.schedule=constant", "clock.speeds=[0.1,1,1,1]"})
+  void shouldNotFollowTheLastPacedLearners(String key) {
     String keys =
-        "run.model=softmax run.learners=16 run.updates=300 clock.kind=paced run.seed=1"
-            + " steps.schedule=constant algorithm.name=";
-    assertThat(worstAccuracy(keys + "anchored-gossip"))
-        .isGreaterThan(worstAccuracy(keys + "gossip"));
+        "run.model=softmax run.learners=16 run.updates=300 clock.kind=paced run.seed=1 "
+            + key
+            + " algorithm.name=";
+    assertThat(worstAccuracy(keys + "auto")).isGreaterThan(worstAccuracy(keys + "gossip"));
   }
 
   @Test

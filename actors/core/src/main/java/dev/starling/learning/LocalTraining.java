@@ -75,8 +75,8 @@ final class LocalTraining implements AutoCloseable {
     stepSize = schedule.rateAt(updates, elapsedNs) * factor * taper;
   }
 
-  boolean isAnchoredAtConstantRate() {
-    return anchor != null && schedule.shape() == StepSchedule.Shape.CONSTANT;
+  boolean isAnchored() {
+    return anchor != null;
   }
 
   /**

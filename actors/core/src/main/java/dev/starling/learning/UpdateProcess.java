@@ -179,11 +179,10 @@ final class UpdateProcess implements AutoCloseable {
    * learners reach it at different times, and the remaining ones minimise the loss of their own
    * data only. Under plain gossip a learner's model drifts toward its data, which shrinks its
    * gradient. A gradient at the anchor stays large until every model has followed. Free-running
-   * learners need no factor, because the lead keeps them together. Decaying schedules are left as
-   * they are.
+   * learners need no factor, because the lead keeps them together.
    */
   private double taper() {
-    if (!training.isAnchoredAtConstantRate() || !clock.isPaced() || settings.limit() == 0) {
+    if (!training.isAnchored() || !clock.isPaced() || settings.limit() == 0) {
       return 1;
     }
     double stillTraining = versions.shareBelow(settings.limit());

@@ -29,7 +29,6 @@ final class DefaultAlgorithm {
     String name =
         usesPlainGossip(settings, layers)
                 || isWithoutGossip(settings)
-                || endsWithFewLearnersAtFullRate(settings)
                 || preview.sparseDefaults().isPresent()
             ? AlgorithmSettings.GOSSIP.name()
             : AlgorithmSettings.ANCHORED_GOSSIP;
@@ -51,17 +50,6 @@ final class DefaultAlgorithm {
                 key ->
                     !settings.isDefault(key)
                         || overrides.stream().anyMatch(layer -> layer.hasPath(key.name())));
-  }
-
-  /**
-   * Paced learners reach an update limit at different times. At a constant learning rate the last
-   * ones then pull all models toward their own data. Anchored gossip lowers its learning rate
-   * against that, but too few runs have been measured to make it the default here.
-   */
-  private static boolean endsWithFewLearnersAtFullRate(Settings settings) {
-    return settings.get(Keys.CLOCK).equals("paced")
-        && settings.get(Keys.SCHEDULE).equals("constant")
-        && settings.get(Keys.UPDATES) > 0;
   }
 
   private static boolean isWithoutGossip(Settings settings) {

@@ -384,7 +384,7 @@ public final class Keys {
                   + " block; 'starling config' lists them at its end.")
           .auto(
               "anchored-gossip",
-              "anchored-gossip; gossip with paced clocks at a constant rate up to run.updates, with run.stages, with one learner, with the default steps of a linear model on sparse data, with a gossip rate of 0, or with an option that only gossip has (gossip.protocol, gossip.mixing, gossip.weight, an opportunistic gossip.capacity)");
+              "anchored-gossip; gossip with run.stages, with one learner, with the default steps of a linear model on sparse data, with a gossip rate of 0, or with an option that only gossip has (gossip.protocol, gossip.mixing, gossip.weight, an opportunistic gossip.capacity)");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")
