@@ -74,6 +74,10 @@ class ArchitectureTest {
       mayOnlySee("model", "params", "random", "data", "learning", "algorithm");
 
   @ArchTest
+  static final ArchRule privacyShouldSeeOnlyWhatATaskNeeds =
+      mayOnlySee("privacy", "model", "data", "learning", "params", "random");
+
+  @ArchTest
   static final ArchRule savedModelsShouldSeeModelsAndData = mayOnlySee("saved", "model", "data");
 
   @ArchTest
@@ -95,6 +99,7 @@ class ArchitectureTest {
           "measure",
           "model",
           "data",
+          "privacy",
           "saved");
 
   @ArchTest

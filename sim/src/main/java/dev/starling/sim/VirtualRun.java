@@ -12,6 +12,7 @@ import dev.starling.measure.RunProgress;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.ReportAggregator;
 import dev.starling.model.Evaluation;
+import dev.starling.privacy.StepAccount;
 import dev.starling.run.LearnerSource;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -21,7 +22,9 @@ import dev.starling.summary.RunEnd;
 import dev.starling.summary.RunMeasurements;
 import dev.starling.version.Version;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -91,7 +94,7 @@ public final class VirtualRun {
                 run.seed(),
                 run.clock().isPaced(),
                 run.faults().loss(),
-                new AssembledLearners(assembly, workspace),
+                new AssembledLearners(assembly, workspace, new HashMap<>()),
                 options);
         EvaluatedModels models =
             new EvaluatedModels(cluster, workspace.parameters(), run.isStaged())) {
@@ -255,11 +258,12 @@ public final class VirtualRun {
   }
 
   /** Creates the learners of an assembly; they share a workspace, because one thread runs them. */
-  private record AssembledLearners(RunAssembly assembly, Workspace workspace)
+  private record AssembledLearners(
+      RunAssembly assembly, Workspace workspace, Map<Integer, StepAccount> accounts)
       implements LearnerSource {
     @Override
     public Learner newLearner(int id, int incarnation) {
-      return assembly.newLearner(id, incarnation, workspace);
+      return assembly.newSimulatedLearner(id, incarnation, workspace, accounts);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.util.List;
@@ -133,7 +134,8 @@ class StagedRunTest {
             Checkpoints.NONE,
             "",
             stages,
-            List.of());
+            List.of(),
+            PrivacySettings.OFF);
     return VirtualRun.run(RunAssembly.open(run), VirtualOptions.DEFAULT, listener);
   }
 }

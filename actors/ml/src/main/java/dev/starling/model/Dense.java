@@ -154,7 +154,7 @@ final class Dense implements AutoCloseable {
    * #forward}.
    */
   void gradient(ParameterVector input, int rows, ParameterVector gradient) {
-    deltaProducts.copyFrom(0, deltas, 0, rows * outputs);
+    loadDeltas(rows);
     if (rows == 1 && outputs == 1) {
       Kernels.multiple(deltas[0], input, gradient, firstWeight, inputs);
       gradient.set(firstBias, deltas[0]);
@@ -166,6 +166,11 @@ final class Dense implements AutoCloseable {
         result.wrap(gradient, firstWeight, inputs, outputs));
     sumDeltas(rows);
     gradient.copyFrom(firstBias, bias, 0, outputs);
+  }
+
+  /** Copies the deltas off-heap. Takes the place of {@link #gradient} before {@link #propagate}. */
+  void loadDeltas(int rows) {
+    deltaProducts.copyFrom(0, deltas, 0, rows * outputs);
   }
 
   /** Writes a first layer's slice of the gradient. */

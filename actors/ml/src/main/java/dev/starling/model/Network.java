@@ -109,6 +109,26 @@ final class Network implements Model {
     return mean;
   }
 
+  /** Computes the activations and the deltas of every layer for a batch, but no gradient. */
+  void backpropagate(ParameterVector theta, Batch batch) {
+    forward(theta, batch);
+    loss.lossAndDeltas(last.values(), last.outputs(), batch, last.deltas());
+    for (int i = layers.length - 1; i > 0; i--) {
+      layers[i].loadDeltas(batch.rows());
+      layers[i].propagate(theta, batch.rows(), layers[i - 1]);
+    }
+  }
+
+  /** Returns a layer's activations after {@link #backpropagate}, rows × outputs. */
+  float[] activations(int layer) {
+    return layers[layer].values();
+  }
+
+  /** Returns a layer's deltas after {@link #backpropagate}, rows × outputs. */
+  float[] deltas(int layer) {
+    return layers[layer].deltas();
+  }
+
   @Override
   public void predict(ParameterVector theta, Batch batch, float[] outputs) {
     forward(theta, batch);

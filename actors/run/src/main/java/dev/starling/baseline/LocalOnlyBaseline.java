@@ -37,7 +37,7 @@ public final class LocalOnlyBaseline {
                     objective.pooled(), objective.meanSamples(), Objective.DEFAULT_SCALE_CAP));
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
-    try (Learner learner = assembly.newLearner(id, 0, settings, workspace)) {
+    try (Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
       new StandaloneHost(paced, seconds).train(learner, updates, () -> progress.add(gradients));
       return new BaselineScore(
           workspace.evaluate(learner.parameters(), assembly.data().test()),

@@ -24,6 +24,7 @@ import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.NamedTopology;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.topology.Topology;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ final class DescriptionReader {
   private static final String ACCURACY = "accuracy:";
   private static final double NANOS_PER_SECOND = 1e9;
   private static final String UNNAMED = "unnamed";
+  private static final List<String> LOSS_DRIVEN = List.of("gossip-aga", "teleportation-search");
 
   private final Settings settings;
   private final AlgorithmKeys algorithm;
@@ -94,7 +96,13 @@ final class DescriptionReader {
         Stream.of(settings.get(Keys.STAGE_NODES).split("[,;]", -1))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
-            .toList());
+            .toList(),
+        new PrivacySettings(
+            settings.get(Keys.DP_EPSILON),
+            settings.get(Keys.DP_DELTA),
+            settings.get(Keys.DP_CLIP_NORM),
+            settings.get(Keys.DP_SAMPLING_RATE),
+            settings.get(Keys.DP_PARAMETER_NOISE)));
   }
 
   /** Parses the model, split and topology early, so that an error can name its file and line. */
@@ -104,6 +112,10 @@ final class DescriptionReader {
     Topology topology =
         settings.checked(
             "run.topology", () -> NamedTopology.open(run.topology(), run.learners(), run.seed()));
+    if (run.privacy().isEnabled() && LOSS_DRIVEN.contains(algorithm.spec().name())) {
+      throw settings.refused(
+          AlgorithmKeys.NAME, "needs the training loss, which DP-SGD (privacy.epsilon) withholds");
+    }
     if (run.gossip().isByUpdates()) {
       settings.checked(
           AlgorithmKeys.NAME, () -> algorithm.spec().requireFits(topology, algorithm.values()));

@@ -96,6 +96,15 @@ final class IdleKeys {
     if (isSet("checkpoint.interval", settings) && !isSet(CHECKPOINTS, settings)) {
       lines.add(settings.idle("checkpoint.interval", CHECKPOINTS + " names no directory"));
     }
+    if (settings.get(Keys.DP_EPSILON) == 0) {
+      Keys.all().stream()
+          .filter(key -> key.section().equals("privacy") && key != Keys.DP_EPSILON)
+          .filter(
+              key ->
+                  settings.get(key) instanceof Double value
+                      && value != Double.parseDouble(key.example()))
+          .forEach(key -> lines.add(settings.idle(key.name(), "privacy.epsilon is 0")));
+    }
     if (isSet("run.init", settings) && !settings.text("run.from").isEmpty()) {
       lines.add(settings.idle("run.init", "all learners begin from the model that run.from names"));
     }

@@ -48,7 +48,8 @@ public final class RunConfig {
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
     List<Config> layers = SettingLayers.read(file, overrides);
     Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings started = new Settings(WarmStartDefaults.in(typed));
+    Settings started =
+        new Settings(PrivacyDefaults.in(new Settings(WarmStartDefaults.in(typed)), layers));
     DataPreview preview = new DataPreview(started);
     Settings named = new Settings(DefaultAlgorithm.in(started, layers, preview));
     Settings given = new Settings(ControlKeys.in(named));
@@ -131,6 +132,10 @@ public final class RunConfig {
       return OptionalInt.empty();
     }
     String key = Keys.RECORDED_LEARNER.name();
+    if (run.privacy().isEnabled()) {
+      throw settings.refused(
+          key, "a learner with secure noise (privacy.epsilon) cannot be replayed");
+    }
     int last = run.learners() - 1;
     return OptionalInt.of(
         settings

@@ -324,6 +324,41 @@ public final class Keys {
                   + " gives every update the same weight.",
               "per-learner biases the model towards fast learners and small partitions.");
 
+  // privacy
+
+  public static final Key<Double> DP_EPSILON =
+      number("privacy.epsilon", "0", "[0.01, 100]")
+          .orZero()
+          .help(
+              "Trains with differential privacy (DP-SGD): the epsilon that each learner or site may spend on its rows; 0 for none. Requires --schema.",
+              "Unless they are set, run.updates then follows from the budget, run.model is linear, logistic or softmax, the optimizer is sgd, and steps.size is 0.5 for logistic and softmax, else 0.2.");
+
+  public static final Key<Double> DP_DELTA =
+      number("privacy.delta", "0.00001", "(0, 0.1]")
+          .help("The delta of differential privacy; choose it well below 1 / rows.");
+
+  public static final Key<Double> DP_CLIP_NORM =
+      number("privacy.clip-norm", "1", "[0.001, 1000]")
+          .help(
+              "Largest Euclidean norm of one row's gradient under DP-SGD.",
+              "The noise grows in proportion.");
+
+  public static final Key<Double> DP_SAMPLING_RATE =
+      number("privacy.sampling-rate", "auto", "[0, 1]")
+          .help(
+              "Probability with which DP-SGD includes a row in a batch (Poisson sampling).",
+              "A learner lowers the rate to expect at most 4,096 rows, and raises it to expect at least steps.batch.")
+          .auto("0", "the rate at which the noise multiplier is about 4; 0 if steps.batch is set");
+
+  public static final Key<Double> DP_PARAMETER_NOISE =
+      number("privacy.parameter-noise", "auto", "[0, inf)")
+          .help(
+              "Lowers steps.size until the noise that a whole run of DP-SGD adds to a parameter has at most this standard deviation; 0 for no limit.",
+              "The limit assumes sgd. Few rows and a small budget give a low learning rate.")
+          .auto(
+              "0",
+              "0.2 for logistic and softmax, else 0.07; 0 if a learning rate, a momentum or another optimizer is set");
+
   // clock
 
   public static final Key<String> CLOCK =

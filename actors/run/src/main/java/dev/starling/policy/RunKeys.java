@@ -48,7 +48,8 @@ public final class RunKeys {
           "privacy.epsilon",
           "privacy.delta",
           "privacy.clip-norm",
-          "privacy.limit-step-size");
+          "privacy.sampling-rate",
+          "privacy.parameter-noise");
 
   /** Sections that configure the submitter's own process. */
   private static final List<String> SUBMITTER_SECTIONS =

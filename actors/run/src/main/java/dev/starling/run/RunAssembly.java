@@ -9,7 +9,9 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.ShareableText;
 import dev.starling.data.partition.Partitions;
 import dev.starling.learning.Learner;
+import dev.starling.learning.LocalTask;
 import dev.starling.learning.settings.LearnerSettings;
+import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.learning.stage.StageLoad;
 import dev.starling.learning.stage.StageNetwork;
@@ -23,6 +25,9 @@ import dev.starling.model.Models;
 import dev.starling.model.PartitionTask;
 import dev.starling.model.StagedModel;
 import dev.starling.params.ParameterVector;
+import dev.starling.privacy.DpSgdTask;
+import dev.starling.privacy.NoiseSource;
+import dev.starling.privacy.StepAccount;
 import dev.starling.random.RandomStream;
 import dev.starling.saved.SavedModel;
 import dev.starling.topology.Topologies;
@@ -32,6 +37,7 @@ import dev.starling.version.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -55,6 +61,8 @@ public final class RunAssembly {
   private final Origins origins;
   private final double meanSamples;
   private final float[] classWeights;
+  private final Optional<PrivacyPlans> privacyPlans;
+  private final OptimizerSettings optimizer;
 
   private RunAssembly(RunDescription description, NodeShare share, Optional<SavedModel> from) {
     this.description = description;
@@ -81,6 +89,12 @@ public final class RunAssembly {
       throw new IllegalArgumentException(
           "sample weights cannot be used with run.stages, because stages exchange only targets");
     }
+    PrivacySettings privacy = description.privacy();
+    privacyPlans =
+        privacy.isEnabled()
+            ? Optional.of(new PartitionPlans(description, data.train(), partitions))
+            : Optional.empty();
+    optimizer = privacy.limit(description, meanSamples, description.learners());
   }
 
   /**
@@ -135,6 +149,9 @@ public final class RunAssembly {
   }
 
   private static RunAssembly read(RunDescription description, NodeData node) {
+    if (description.privacy().isEnabled()) {
+      PartitionPlans.requireProtectable(description);
+    }
     Optional<SavedModel> from = StartingModel.of(description, node);
     NodeShare share =
         from.isPresent()
@@ -155,6 +172,7 @@ public final class RunAssembly {
   private boolean hasDataOf(RunDescription run) {
     return run.seed() == description.seed()
         && run.learners() == description.learners()
+        && run.privacy().equals(description.privacy())
         && run.from().equals(description.from())
         && run.data().equals(description.data());
   }
@@ -280,22 +298,72 @@ public final class RunAssembly {
 
   /** Creates learner {@code id} on its partition. Close it before the workspace. */
   public Learner newLearner(int id, int incarnation, Workspace workspace) {
-    return newLearner(id, incarnation, settingsOf(id), workspace);
+    LocalTask task =
+        privacyPlans.isPresent()
+            ? privateTask(
+                id,
+                privacyPlans.get().accountOf(id, incarnation),
+                Optional.of(NoiseSource.secure()),
+                workspace)
+            : plainTask(id, incarnation, workspace);
+    return learner(id, incarnation, settingsOf(id), task, workspace);
   }
 
-  /** Creates learner {@code id} with other settings, for example with gossip disabled. */
-  public Learner newLearner(
-      int id, int incarnation, LearnerSettings settings, Workspace workspace) {
+  /**
+   * Creates a learner like {@link #newLearner}, but under DP-SGD its noise follows from the seed.
+   *
+   * @param accounts the simulation's step accounts by learner, which outlive the incarnations;
+   *     filled by this method
+   */
+  public Learner newSimulatedLearner(
+      int id, int incarnation, Workspace workspace, Map<Integer, StepAccount> accounts) {
+    LocalTask task =
+        privacyPlans.isPresent()
+            ? privateTask(
+                id,
+                accounts.computeIfAbsent(id, any -> StepAccount.of(description.stepsPerLearner())),
+                Optional.empty(),
+                workspace)
+            : plainTask(id, incarnation, workspace);
+    return learner(id, incarnation, settingsOf(id), task, workspace);
+  }
+
+  /**
+   * Creates learner {@code id} with other settings, for example with gossip disabled. The learner
+   * trains without DP-SGD, so its model must not be shared.
+   */
+  public Learner newBaselineLearner(int id, LearnerSettings settings, Workspace workspace) {
+    return learner(id, 0, settings, plainTask(id, 0, workspace), workspace);
+  }
+
+  /** Returns the learners' plans of DP-SGD; empty if the run has no privacy. */
+  public Optional<PrivacyPlans> privacyPlans() {
+    return privacyPlans;
+  }
+
+  private LocalTask plainTask(int id, int incarnation, Workspace workspace) {
+    return description.isStaged()
+        ? stage(id, incarnation, workspace)
+        : task(partitions.rows(id), workspace);
+  }
+
+  private LocalTask privateTask(
+      int id, StepAccount account, Optional<NoiseSource> secureNoise, Workspace workspace) {
+    int[] rows = partitions.rows(id);
+    return new DpSgdTask(
+        task(rows, workspace),
+        data.train(),
+        rows,
+        workspace.clippedSum(),
+        privacyPlans.orElseThrow().planOf(id),
+        account,
+        secureNoise);
+  }
+
+  private Learner learner(
+      int id, int incarnation, LearnerSettings settings, LocalTask task, Workspace workspace) {
     return new Learner(
-        id,
-        settings,
-        description.isStaged()
-            ? stage(id, incarnation, workspace)
-            : task(partitions.rows(id), workspace),
-        topology,
-        description.seed(),
-        incarnation,
-        workspace.sharedParts());
+        id, settings, task, topology, description.seed(), incarnation, workspace.sharedParts());
   }
 
   /** Creates a single learner on the whole training set, for the centralised baseline. */
@@ -307,7 +375,7 @@ public final class RunAssembly {
   }
 
   public LearnerSettings settingsOf(int id) {
-    return LearnerPlan.of(description, meanSamples, id);
+    return LearnerPlan.of(description, meanSamples, id).withOptimizer(optimizer);
   }
 
   private static DataSet sampleOf(DataSet part, int most) {

@@ -37,6 +37,7 @@ import java.util.Locale;
  * @param stages number of pipeline stages per replica of the model; 1 if each learner holds the
  *     whole model
  * @param stageNodes the node of each learner's stage, by name; empty to let the cluster choose
+ * @param privacy settings of DP-SGD
  */
 @RecordBuilder
 public record RunDescription(
@@ -59,7 +60,8 @@ public record RunDescription(
     Checkpoints checkpoints,
     String from,
     int stages,
-    List<String> stageNodes)
+    List<String> stageNodes,
+    PrivacySettings privacy)
     implements RunDescriptionBuilder.With {
   private static final double NANOS = 1e9;
 
@@ -85,6 +87,7 @@ public record RunDescription(
       }
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
+    privacy.requireFits(data, model, limits, stages);
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
@@ -119,6 +122,11 @@ public record RunDescription(
   /** Returns whether the run is pipeline-parallel, so that a learner holds only some layers. */
   public boolean isStaged() {
     return stages > 1;
+  }
+
+  /** Returns the mini-batches that each learner trains on; 0 if the updates have no limit. */
+  public long stepsPerLearner() {
+    return Math.multiplyExact(limits.updates(), steps.perUpdate());
   }
 
   /** Returns the run's identity in frames and checkpoints: the FNV-1a hash of its id. */
@@ -180,7 +188,8 @@ public record RunDescription(
         checkpoints,
         from,
         1,
-        List.of());
+        List.of(),
+        PrivacySettings.OFF);
   }
 
   /** Creates a description without stages, churn, checkpoints or a warm start. */

@@ -3,6 +3,7 @@ package dev.starling.run;
 import dev.starling.data.DataSet;
 import dev.starling.learning.SharedParts;
 import dev.starling.model.Batch;
+import dev.starling.model.ClippedGradientSum;
 import dev.starling.model.Evaluation;
 import dev.starling.model.Evaluator;
 import dev.starling.model.Model;
@@ -25,6 +26,9 @@ public final class Workspace implements AutoCloseable {
 
   /** Allocated lazily in a run with stages, whose learners do not need a whole gradient. */
   private ParameterVector gradient;
+
+  /** Allocated lazily, because only DP-SGD needs it. */
+  private ClippedGradientSum clippedSum;
 
   private final SharedParts sharedParts = new SharedParts();
 
@@ -83,6 +87,13 @@ public final class Workspace implements AutoCloseable {
       gradient = ParameterVector.allocate(model.parameters());
     }
     return gradient;
+  }
+
+  ClippedGradientSum clippedSum() {
+    if (clippedSum == null) {
+      clippedSum = new ClippedGradientSum(model, batch);
+    }
+    return clippedSum;
   }
 
   SharedParts sharedParts() {

@@ -24,6 +24,7 @@ import java.util.Objects;
  * @param metrics ROC AUC, PR AUC, F1 and log loss of the saved model on the test set
  * @param fit training against test score of the saved model
  * @param sites the scores of each site, in learner order; null unless the partitions are sites
+ * @param privacy the guarantee and the parameters of DP-SGD
  * @param consensus distance between the final models
  * @param bounds the centralised and local-only baselines, if they were computed
  * @param updates number and rate of updates
@@ -57,6 +58,7 @@ public record RunSummary(
     ClassifierMetrics metrics,
     FitSummary fit,
     List<SiteSummary> sites,
+    PrivacySummary privacy,
     ConsensusSummary consensus,
     BaselineSummary bounds,
     UpdateSummary updates,

@@ -224,6 +224,7 @@ class RunConfigTest {
               target = ""
               without = ""
               categorical = ""
+              schema = ""
               task = ""
               header = "auto"
               encoding = ""

@@ -59,6 +59,7 @@ import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnEvent;
 import dev.starling.run.ChurnPlan;
 import dev.starling.run.DataPlacement;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
@@ -142,6 +143,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(331, UpdatePace.class)
         .record(128, RunDescription.Measuring.class)
         .record(129, RunDescription.Faults.class)
+        .record(390, PrivacySettings.class)
         .record(136, ChurnPlan.class)
         .record(137, ChurnEvent.class)
         .record(202, Checkpoints.class)

@@ -53,6 +53,9 @@ public enum TrainKeyOption {
   STEP_SIZE(Group.STEPS, Keys.STEP_SIZE, "ETA", "--lr"),
   STEP_SCHEDULE(Group.STEPS, Keys.SCHEDULE, "cosine|constant"),
 
+  DP_EPSILON(Group.PRIVACY, Keys.DP_EPSILON, "EPSILON"),
+  DP_DELTA(Group.PRIVACY, Keys.DP_DELTA, "DELTA"),
+
   ALGORITHM(Group.GOSSIP, Keys.ALGORITHM, "NAME"),
   CLOCK(Group.GOSSIP, Keys.CLOCK, "natural|paced"),
   UPDATE_RATE(Group.GOSSIP, Keys.UPDATE_RATE, "R"),
@@ -84,6 +87,7 @@ public enum TrainKeyOption {
     TRAINED("Data and model"),
     LENGTH("Stopping criteria"),
     STEPS("Optimizer"),
+    PRIVACY("Differential privacy"),
     GOSSIP("Clocks and gossip"),
     MACHINE("This machine"),
     RESULTS("Results"),

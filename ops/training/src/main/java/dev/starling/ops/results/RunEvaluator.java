@@ -17,6 +17,7 @@ import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.ModelScore;
+import dev.starling.summary.PrivacySummary;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.RunSummaryBuilder;
 import dev.starling.summary.Spread;
@@ -34,6 +35,7 @@ import java.util.function.DoubleUnaryOperator;
 public final class RunEvaluator {
   private static final int MAX_SEEN = 2_000;
 
+  private final RunAssembly assembly;
   private final RunDescription run;
   private final ModelSpec kind;
   private final EvaluationSet evaluationSet;
@@ -47,6 +49,7 @@ public final class RunEvaluator {
 
   /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
   public RunEvaluator(RunAssembly assembly) {
+    this.assembly = assembly;
     run = assembly.description();
     DataSplit data = assembly.data();
     // Parse now, because a model file may change during training.
@@ -105,6 +108,7 @@ public final class RunEvaluator {
         measured.toBuilder()
             .metrics(metrics)
             .fit(fit)
+            .privacy(PrivacySummary.of(assembly, outcome.measured().host().isRealTime()))
             .sites(sites.summaries(baselines))
             .target(target.isEmpty() ? null : target);
     if (measured.accuracy() != null) {

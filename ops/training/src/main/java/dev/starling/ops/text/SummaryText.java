@@ -49,6 +49,9 @@ public final class SummaryText {
     if (summary.sites() != null) {
       new SiteTable(summary.sites()).addTo(lines);
     }
+    if (summary.privacy() != null) {
+      PrivacyText.add(summary.privacy(), lines);
+    }
     lines.addAll(lifecycle(summary));
     lines.addAll(staleness(summary));
     lines.addAll(membershipEvents(summary));

@@ -1,0 +1,255 @@
+package dev.starling.privacy;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.agrona.concurrent.EpochClock;
+
+/**
+ * A write-ahead log of the privacy loss of one table, over all runs: a file with one JSON object
+ * per line. A line is on disk before the release that it pays for is computed, so a crash can waste
+ * budget but never hide a release.
+ *
+ * <p>The ledger keeps no state in memory. Each operation locks and reads the file, so processes
+ * that share a ledger cannot overspend together. Thread-safe.
+ */
+public final class PrivacyLedger {
+  /** The steps of a run are charged in about this many blocks; a crash wastes at most one. */
+  private static final int BLOCKS = 20;
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** File locks exclude other processes, but throw if two threads of one process meet. */
+  private static final Object IN_PROCESS = new Object();
+
+  private final Path file;
+  private final EpochClock clock;
+
+  /**
+   * One line of the file.
+   *
+   * @param time ISO 8601, in UTC
+   * @param rows the noisy row count that was released; null for steps of DP-SGD
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Entry(
+      String time,
+      String run,
+      double samplingRate,
+      double noiseMultiplier,
+      long steps,
+      Integer rows) {
+    SampledGaussian mechanism() {
+      return new SampledGaussian(samplingRate, noiseMultiplier, steps);
+    }
+  }
+
+  /**
+   * @param file created, with its directory, at the first charge
+   */
+  public PrivacyLedger(Path file, EpochClock clock) {
+    this.file = file.toAbsolutePath();
+    this.clock = clock;
+  }
+
+  /** Returns all that has been charged. */
+  public RdpAccountant spent() {
+    return accountant(entries());
+  }
+
+  /** Returns the steps of DP-SGD that have been charged to a run; empty if there are none. */
+  public Optional<SampledGaussian> stepsOf(String run) {
+    return stepsOf(run, entries());
+  }
+
+  /** Returns the noisy row count that was released in a run, with its cost; empty if none was. */
+  public Optional<NoisyCount> rowCountOf(String run) {
+    return entries().stream()
+        .filter(entry -> entry.run().equals(run) && entry.rows() != null)
+        .map(entry -> new NoisyCount(entry.rows(), entry.noiseMultiplier()))
+        .findFirst();
+  }
+
+  /**
+   * Charges a noisy row count, which may be released afterwards.
+   *
+   * @param total the budget of all runs together, if there is one
+   * @return false, and nothing is charged, if the count would exceed {@code total}
+   */
+  public boolean chargeRowCount(String run, NoisyCount count, Optional<PrivacyBudget> total) {
+    return append(entries -> entry(run, count.mechanism(), count.rows()), total).isPresent();
+  }
+
+  /**
+   * Returns an account that allows the steps of {@code planned}, less those that were charged to
+   * the same run before, for example before a crash.
+   *
+   * @param total the budget of all runs together, if there is one; no step exceeds it
+   */
+  public StepAccount account(String run, SampledGaussian planned, Optional<PrivacyBudget> total) {
+    return new StepAccount() {
+      private long paidFor;
+      private boolean isSpent;
+
+      @Override
+      public boolean charge() {
+        if (paidFor == 0 && !isSpent) {
+          paidFor = chargeBlock(run, planned, total);
+          isSpent = paidFor == 0;
+        }
+        if (isSpent) {
+          return false;
+        }
+        paidFor--;
+        return true;
+      }
+    };
+  }
+
+  private long chargeBlock(String run, SampledGaussian planned, Optional<PrivacyBudget> total) {
+    long block = Math.max(1, planned.steps() / BLOCKS);
+    return append(
+            entries -> {
+              long charged = stepsOf(run, entries).map(SampledGaussian::steps).orElse(0L);
+              long steps = Math.max(0, Math.min(block, planned.steps() - charged));
+              return entry(run, planned.withSteps(steps), null);
+            },
+            total)
+        .map(Entry::steps)
+        .orElse(0L);
+  }
+
+  private Entry entry(String run, SampledGaussian mechanism, Integer rows) {
+    return new Entry(
+        Instant.ofEpochMilli(clock.time()).toString(),
+        run,
+        mechanism.samplingRate(),
+        mechanism.noiseMultiplier(),
+        mechanism.steps(),
+        rows);
+  }
+
+  private static Optional<SampledGaussian> stepsOf(String run, List<Entry> entries) {
+    return entries.stream()
+        .filter(entry -> entry.run().equals(run) && entry.rows() == null)
+        .map(Entry::mechanism)
+        .reduce((earlier, later) -> later.withSteps(earlier.steps() + later.steps()));
+  }
+
+  private static RdpAccountant accountant(List<Entry> entries) {
+    RdpAccountant accountant = RdpAccountant.EMPTY;
+    for (Entry entry : entries) {
+      accountant = accountant.plus(entry.mechanism());
+    }
+    return accountant;
+  }
+
+  private List<Entry> entries() {
+    synchronized (IN_PROCESS) {
+      // Files.notExists is false if the answer is unknown, so an unreadable ledger is not empty.
+      if (Files.notExists(file)) {
+        return List.of();
+      }
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        channel.lock(0, Long.MAX_VALUE, true);
+        return parse(completeLines(channel));
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read the privacy ledger " + file + ": " + e, e);
+      }
+    }
+  }
+
+  /** Appends the entry that {@code next} derives from the earlier ones, if the budget allows. */
+  private Optional<Entry> append(Function<List<Entry>, Entry> next, Optional<PrivacyBudget> total) {
+    synchronized (IN_PROCESS) {
+      try (FileChannel channel = openForWriting()) {
+        channel.lock();
+        ByteBuffer lines = completeLines(channel);
+        long end = lines.remaining();
+        List<Entry> entries = parse(lines);
+        Entry entry = next.apply(entries);
+        RdpAccountant after = accountant(entries).plus(entry.mechanism());
+        if (entry.steps() == 0 || !total.map(after::isWithin).orElse(true)) {
+          return Optional.empty();
+        }
+        channel.truncate(end).position(end);
+        String separator = end > 0 && lines.get((int) end - 1) != '\n' ? "\n" : "";
+        ByteBuffer line =
+            StandardCharsets.UTF_8.encode(separator + JSON.writeValueAsString(entry) + "\n");
+        while (line.hasRemaining()) {
+          channel.write(line);
+        }
+        channel.force(true);
+        if (end == 0) {
+          forceDirectory();
+        }
+        return Optional.of(entry);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot write the privacy ledger " + file + ": " + e, e);
+      }
+    }
+  }
+
+  private FileChannel openForWriting() throws IOException {
+    Files.createDirectories(file.getParent());
+    return FileChannel.open(
+        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  }
+
+  private void forceDirectory() throws IOException {
+    try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
+      directory.force(true);
+    }
+  }
+
+  /**
+   * Reads the file without a torn last line. The write of such a line never returned, so nothing
+   * was released for it. A last line that lacks only its newline, as an editor may leave it,
+   * counts.
+   */
+  private static ByteBuffer completeLines(FileChannel channel) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(channel.size()));
+    int read = 0;
+    while (bytes.hasRemaining() && read >= 0) {
+      read = channel.read(bytes);
+    }
+    int end = bytes.position();
+    while (end > 0 && bytes.get(end - 1) != '\n' && bytes.get(end - 1) != '}') {
+      end--;
+    }
+    return bytes.position(0).limit(end);
+  }
+
+  private List<Entry> parse(ByteBuffer bytes) {
+    List<Entry> entries = new ArrayList<>();
+    List<String> lines = StandardCharsets.UTF_8.decode(bytes).toString().lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      try {
+        Entry entry = JSON.readValue(lines.get(i), Entry.class);
+        if (entry == null || entry.run() == null || entry.mechanism().steps() == 0) {
+          throw new IllegalArgumentException("no run or no steps");
+        }
+        entries.add(entry);
+      } catch (JsonProcessingException | IllegalArgumentException e) {
+        throw new IllegalStateException(
+            "%s:%d: the privacy ledger is damaged, so the spent budget is unknown; restore the file from a backup"
+                .formatted(file, i + 1),
+            e);
+      }
+    }
+    return entries;
+  }
+}

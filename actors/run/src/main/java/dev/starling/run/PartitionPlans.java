@@ -1,0 +1,83 @@
+package dev.starling.run;
+
+import dev.starling.data.DataSet;
+import dev.starling.data.SourceSpec;
+import dev.starling.data.partition.Partitions;
+import dev.starling.privacy.DpSgdPlan;
+import dev.starling.privacy.PrivacyLedger;
+import dev.starling.privacy.RdpAccountant;
+import dev.starling.privacy.SampledGaussian;
+import dev.starling.privacy.StepAccount;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.concurrent.SystemEpochClock;
+
+/**
+ * Plans DP-SGD for a run on shared data. Each learner has the run's whole budget for its partition,
+ * whose size counts as public.
+ */
+final class PartitionPlans implements PrivacyPlans {
+  private final RunDescription run;
+  private final Partitions partitions;
+  private final Map<Double, SampledGaussian> bySamplingRate = new ConcurrentHashMap<>();
+
+  /**
+   * @throws IllegalArgumentException if the samples have weights
+   */
+  PartitionPlans(RunDescription run, DataSet train, Partitions partitions) {
+    if (train.weights() != null) {
+      throw PrivacySettings.refused(
+          "does not go with sample weights, which are normalized by their mean without noise");
+    }
+    this.run = run;
+    this.partitions = partitions;
+  }
+
+  /** Rejects a run whose data are preprocessed or shared in a way that DP-SGD does not protect. */
+  static void requireProtectable(RunDescription run) {
+    if (run.data().placement().isLocal()) {
+      throw PrivacySettings.refused(
+          "does not go with data.placement = local, whose nodes trust the submitter; use --sites");
+    }
+    if (!SourceSpec.parse(run.data().source()).options().containsKey("schema")
+        && run.from().isEmpty()) {
+      throw PrivacySettings.refused(
+          "needs a declared schema, because scales and categories fitted on the rows would reveal"
+              + " them: write one with 'starling schema', and pass it with --schema FILE");
+    }
+    if (run.data().split().startsWith("copies")) {
+      throw PrivacySettings.refused(
+          "does not go with data.split = copies, under which several learners spend on one row");
+    }
+  }
+
+  @Override
+  public DpSgdPlan planOf(int learner) {
+    PrivacySettings privacy = run.privacy();
+    int rows = partitions.size(learner);
+    SampledGaussian mechanism =
+        bySamplingRate.computeIfAbsent(
+            privacy.samplingRate(rows, run.steps().batch()),
+            rate -> RdpAccountant.calibrate(privacy.budget(), rate, run.stepsPerLearner()));
+    return new DpSgdPlan(mechanism, privacy.clipNorm(), rows);
+  }
+
+  /**
+   * Keeps the account beside the checkpoints. Without checkpoints nobody knows how many steps a
+   * lost learner took, so its successor takes none.
+   */
+  @Override
+  public StepAccount accountOf(int learner, int incarnation) {
+    SampledGaussian planned = planOf(learner).mechanism();
+    if (!run.checkpoints().isOn()) {
+      return StepAccount.of(incarnation == 0 ? planned.steps() : 0);
+    }
+    Path file =
+        Path.of(run.checkpoints().directory(), "privacy-%016x".formatted(run.key()))
+            .resolve("learner-" + learner + ".jsonl");
+    return new PrivacyLedger(file, SystemEpochClock.INSTANCE)
+        .account(run.id(), planned, Optional.empty());
+  }
+}
