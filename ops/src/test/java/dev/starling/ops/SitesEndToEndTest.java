@@ -93,6 +93,8 @@ class SitesEndToEndTest {
             directory.readMetrics().get(directory.readMetrics().size() - 1).accuracy().median(),
             within(0.04));
     assertThat(directory.split()).content().contains("north");
+    assertThat(directory.root().resolve("sites.csv")).content().contains("north,2,models/2.npy\n");
+    assertThat(directory.links()).content().containsPattern("(?m)^1,2,.*,east,north$");
     assertThat(directory.root().resolve("report.html"))
         .content()
         .contains("0 (&lt;odd&gt;)", "harms 1 of 3")
@@ -183,5 +185,21 @@ class SitesEndToEndTest {
             .metrics();
 
     assertThat(metrics.logLoss()).as("seed %d", SEED).isLessThan(metrics.logLossOfShares());
+  }
+
+  @Test
+  void shouldWarnOfUnseenCategoriesWhenEvaluatingOtherData() throws IOException {
+    Path data =
+        Files.writeString(
+            folder.resolve("known.csv"), "colour,ripe\n" + "red,yes\ngreen,no\n".repeat(20));
+    Path other = Files.writeString(folder.resolve("other.csv"), "colour,ripe\nred,yes\nblue,no\n");
+    String model =
+        run("simulate", data, "--updates", "5", "--no-bounds", "--set", "output.report=false")
+            .root()
+            .toString();
+
+    assertThat(Capture.of("evaluate", model, "--data", other.toString()).err())
+        .contains("column 'colour': 1 row contains 'blue', not seen in training");
+    assertThat(Capture.of("evaluate", model).err()).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.data.sample.NearDuplicates;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
@@ -65,7 +66,7 @@ final class DataPreview {
                     weightDecay(
                         optimizer.equals("adam"),
                         isNetwork,
-                        split.train().size(),
+                        split.train().size() / NearDuplicates.clusterRows(split.train(), split.schema()),
                         countedFeatures(split.schema())))
             .map(
                 decay ->

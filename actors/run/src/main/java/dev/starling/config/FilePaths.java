@@ -18,6 +18,7 @@ final class FilePaths {
           "run.from", Pattern.compile("()(.+)"),
           "churn.trace", Pattern.compile("()(.+)"),
           "data.validation", Pattern.compile("()(.+)"),
+          "data.schema", Pattern.compile("()(.+)"),
           "data.test", Pattern.compile("()(.+)"),
           "cluster.tls.key", Pattern.compile("()(.+)"),
           "cluster.tls.certificate", Pattern.compile("()(.+)"),

@@ -1,5 +1,7 @@
 package dev.starling.rundir;
 
+import dev.starling.data.text.CsvText;
+import java.util.List;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.measure.LinkTable;
 
@@ -10,20 +12,28 @@ import dev.starling.measure.LinkTable;
 final class LinkFiles {
   private LinkFiles() {}
 
-  static String links(LinkTable table) {
-    StringBuilder csv =
-        new StringBuilder("source,target,sent,mixed,stalenessMean,lastHeardSeconds\n");
+  /**
+   * @param sites each learner's site, for two more columns; empty if the data have no sites
+   */
+  static String links(LinkTable table, List<String> sites) {
+    StringBuilder csv = new StringBuilder("source,target,sent,mixed,stalenessMean,lastHeardSeconds");
+    csv.append(sites.isEmpty() ? "\n" : ",sourceSite,targetSite\n");
     for (LinkTable.Link link : table.rows()) {
       csv.append(link.source()).append(',').append(link.target()).append(',');
       csv.append(link.sent()).append(',').append(link.mixed()).append(',');
       csv.append(cell(link.staleness())).append(',');
-      csv.append(cell(link.lastHeardSeconds())).append('\n');
+      csv.append(cell(link.lastHeardSeconds()));
+      if (!sites.isEmpty()) {
+        csv.append(',').append(CsvText.of(sites.get(link.source()), ','));
+        csv.append(',').append(CsvText.of(sites.get(link.target()), ','));
+      }
+      csv.append('\n');
     }
     return csv.toString();
   }
 
   /** Returns the data dictionary of {@link #links}: name, unit and meaning of each column. */
-  static String linksDictionary(LinkTable table) {
+  static String linksDictionary(LinkTable table, List<String> sites) {
     String rows = table.rows().size() == table.links() ? "all" : "the " + table.rows().size();
     String share = rows.equals("all") ? " " : " stalest of ";
     String origins = table.isOfAllOrigins() ? " links of the run" : " links of tracked origins";
@@ -37,7 +47,7 @@ final class LinkFiles {
     stalenessMean,updates,"mean staleness of the target about the source after the burn-in, over all paths; empty: not measured"
     lastHeardSeconds,s,"run time of the last push mixed; empty: never"
     """
-        .formatted(which);
+        .formatted(which) + (sites.isEmpty() ? "" : "sourceSite,,\"the sender's site\"\ntargetSite,,\"the receiver's site\"\n");
   }
 
   static String shares(StalenessDetail detail) {

@@ -1,5 +1,6 @@
 package dev.starling.rundir;
 
+import dev.starling.data.text.CsvText;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.saved.IoErrors;
@@ -233,10 +234,24 @@ public final class RunDirectory {
     return Files.isRegularFile(metrics()) ? MetricsCsv.resume(metrics(), seconds) : openMetrics();
   }
 
-  /** Writes {@link #links}, {@link #linksColumns} and {@link #shares}. */
-  public void writeStaleness(StalenessDetail detail) {
-    write(links(), LinkFiles.links(detail.links()));
-    write(linksColumns(), LinkFiles.linksDictionary(detail.links()));
+  /** Writes {@code sites.csv}, which gives the learner and the model file of each site. */
+  public void writeSites(List<String> sites) {
+    StringBuilder csv = new StringBuilder("site,learner,model\n");
+    for (int learner = 0; learner < sites.size(); learner++) {
+      csv.append(CsvText.of(sites.get(learner), ',')).append(',').append(learner);
+      csv.append(",models/").append(model(learner).getFileName()).append('\n');
+    }
+    write(root.resolve("sites.csv"), csv.toString());
+  }
+
+  /**
+   * Writes {@link #links}, {@link #linksColumns} and {@link #shares}.
+   *
+   * @param sites each learner's site; empty if the data have no sites
+   */
+  public void writeStaleness(StalenessDetail detail, List<String> sites) {
+    write(links(), LinkFiles.links(detail.links(), sites));
+    write(linksColumns(), LinkFiles.linksDictionary(detail.links(), sites));
     write(shares(), LinkFiles.shares(detail));
   }
 

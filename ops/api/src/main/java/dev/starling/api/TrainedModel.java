@@ -1,5 +1,7 @@
 package dev.starling.api;
 
+import dev.starling.ops.predict.Threshold;
+import java.util.Optional;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
 import dev.starling.ops.predict.Predictor;
@@ -21,9 +23,15 @@ import java.util.stream.IntStream;
  */
 public final class TrainedModel {
   private final SavedModel saved;
+  private final Optional<Threshold> threshold;
 
   TrainedModel(SavedModel saved) {
+    this(saved, Optional.empty());
+  }
+
+  private TrainedModel(SavedModel saved, Optional<Threshold> threshold) {
     this.saved = saved;
+    this.threshold = threshold;
   }
 
   /**
@@ -49,6 +57,26 @@ public final class TrainedModel {
   /** Returns the class labels; empty for regression. */
   public List<String> classes() {
     return saved.description().data().target().classes();
+  }
+
+  /**
+   * Returns this binary classifier with another decision threshold, as {@code predict --threshold}
+   * has. The probabilities stay the same, and {@link #saveIn} does not store the threshold.
+   *
+   * @param label the class to predict whenever its probability is at least {@code probability}
+   * @param probability from 0 to 1
+   * @throws IllegalArgumentException unless the model has two classes and {@code label} is one
+   */
+  public TrainedModel withThreshold(String label, double probability) {
+    if (classes().size() != 2 || !classes().contains(label)) {
+      throw new IllegalArgumentException(
+          "a threshold needs one of two classes, but got '%s' for the classes %s"
+              .formatted(label, classes()));
+    }
+    if (!(probability >= 0 && probability <= 1)) {
+      throw new IllegalArgumentException("a threshold must be from 0 to 1, was " + probability);
+    }
+    return new TrainedModel(saved, Optional.of(new Threshold(classes().indexOf(label), probability)));
   }
 
   /** Returns a copy of the parameter vector θ. */
@@ -87,6 +115,7 @@ public final class TrainedModel {
   public Prediction predict(Map<String, ?> cells) {
     float[] features = SampleFeatures.of(saved.description().data(), cells);
     try (Predictor predictor = new Predictor(saved.description(), saved.theta())) {
+      predictor.decideBy(threshold);
       predictor.take(features, 1);
       if (!predictor.classifies()) {
         return new Prediction("", Map.of(), predictor.number(0));

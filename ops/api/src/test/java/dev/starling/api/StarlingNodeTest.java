@@ -75,6 +75,10 @@ class StarlingNodeTest {
     assertThat(result.updates()).isEqualTo(300);
     assertThat(last.get().updates()).isEqualTo(300);
     Prediction large = result.model().predict(19, 1400);
+    assertThat(result.model().withThreshold("klein & süß", 0).predict(19, 1400))
+        .isEqualTo(new Prediction("klein & süß", large.probabilities(), Double.NaN));
+    assertThatThrownBy(() -> result.model().withThreshold("medium", 0.5))
+        .hasMessageContaining("one of two classes");
     assertThat(large.label()).isEqualTo("large, \"very\"");
     assertThat(large.probabilities().values().stream().mapToDouble(p -> p).sum())
         .isCloseTo(1, within(1e-5));

@@ -128,7 +128,7 @@ public final class SweepTable {
     row.add(
         Double.isNaN(result.low())
             ? ABSENT
-            : figure(result.low()) + " … " + figure(result.high(), unit));
+            : number(result.low(), unit) + " … " + figure(result.high(), unit));
     if (!hasPredictions) {
       return row;
     }
@@ -153,12 +153,16 @@ public final class SweepTable {
   }
 
   private static String figure(double value, String unit) {
-    return unit.isEmpty() || Double.isNaN(value) ? figure(value) : figure(value) + " " + unit;
+    return unit.isEmpty() || Double.isNaN(value) ? number(value, unit) : number(value, unit) + " " + unit;
   }
 
-  private static String figure(double value) {
+  /** Formats a figure without its unit. A percentage has one decimal, as in a run's summary. */
+  private static String number(double value, String unit) {
     if (Double.isNaN(value)) {
       return ABSENT;
+    }
+    if (unit.equals("%")) {
+      return String.format(Locale.ROOT, "%.1f", value);
     }
     double size = Math.abs(value);
     if (size < 0.1) {

@@ -1,5 +1,6 @@
 package dev.starling.data.sample;
 
+import java.util.function.IntPredicate;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import java.util.List;
@@ -58,6 +59,21 @@ public interface SampleFile {
    */
   default List<String> cells(String column) {
     throw new DataException(name() + " has no column '" + column + "'; only tables have columns");
+  }
+
+  /**
+   * Returns the same samples with only those categories that the training set would have by itself.
+   *
+   * @param isTraining tests the index of a sample
+   * @param notes receives a note if categories are left out
+   */
+  default SampleFile withCategoriesOf(IntPredicate isTraining, List<String> notes) {
+    return this;
+  }
+
+  /** Returns a warning for each column that holds categories for which there is no feature. */
+  default List<String> unknownCategories() {
+    return List.of();
   }
 
   /** Returns the non-zero features if the samples are to be stored sparsely. */

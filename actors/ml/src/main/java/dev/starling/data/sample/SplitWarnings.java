@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds reasons why the scores on a split may mislead: a class that a set lacks, a column that
+ * Finds reasons why the scores on a split may mislead: a class that a set lacks, near duplicates, a column that
  * identifies rows or persons, and a column that leaks the target. Stateless.
  */
 public final class SplitWarnings {
@@ -74,6 +74,14 @@ public final class SplitWarnings {
                       : "",
                   effect));
     }
+  }
+
+  /** Returns a line if rows that were split at random have near duplicates. */
+  public static List<String> ofRows(DataSplit data) {
+    return NearDuplicates.clusterRows(data.train(), data.schema()) == 1
+        ? List.of()
+        : List.of(
+            "warning: most rows have near duplicates, so the test set flatters the model; if they belong to one person or device, keep them together with --holdout-by");
   }
 
   /** Returns a line for each suspicious column of a table, from a sample of the training set. */

@@ -1,5 +1,7 @@
 package dev.starling.data.source;
 
+import dev.starling.data.FeatureColumn;
+import dev.starling.data.NumberedColumns;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
@@ -130,6 +132,18 @@ public final class DataSources {
     return isTable || source.kind().equals("libsvm")
         ? FileSamples.like(source, isTable, schema, seed)
         : SchemaChange.of(open(source, seed), schema);
+  }
+
+  /** Returns a warning for each column of a table with categories that {@code schema} lacks. */
+  public static List<String> unknownCategories(String spec, DataSchema schema) {
+    if (schema.columns() instanceof NumberedColumns
+        || schema.columns().stream().noneMatch(FeatureColumn::isCategorical)) {
+      return List.of();
+    }
+    SourceSpec source = located(SourceSpec.parse(spec), null);
+    return source.kind().equals("csv")
+        ? FileSamples.file(source, true, schema).unknownCategories()
+        : List.of();
   }
 
   /** Returns whether both names refer to the same data, ignoring their options. */

@@ -47,6 +47,7 @@ final class FileSplit {
 
   private final List<String> notes = new ArrayList<>();
   private SampleFile file;
+  private boolean hasTestRows;
   private List<String> testSites = List.of();
 
   private FileSplit(SourceSpec source, boolean isTable, long seed, DataSchema known) {
@@ -93,6 +94,9 @@ final class FileSplit {
     List<String> sites =
         siteColumn().isEmpty() ? List.of() : filledCells(siteColumn(), "--split by");
     byte[] parts = parts(sites, heldBy, times);
+    if (known == null && isStratified()) {
+      file = file.withCategoriesOf(row -> parts[row] == StratifiedHoldOut.TRAIN, notes);
+    }
     SampleReader.OtherPart validation = other("validation");
     SampleReader.OtherPart test = other("test");
     testSites = select(sites, parts, StratifiedHoldOut.TEST);
@@ -120,7 +124,7 @@ final class FileSplit {
     if (joined != null) {
       file =
           known == null
-              ? TableFile.open(joined.text(), spec, notes)
+              ? TableFile.open(joined.text(), spec, joined.categorical(), notes)
               : TableFile.like(joined.text(), spec, known);
       notes.replaceAll(joined::withOwnRows);
       notes.addAll(0, joined.notes());
@@ -150,7 +154,7 @@ final class FileSplit {
         IntStream.range(0, file.size())
             .filter(row -> sets.isEmpty() || !sets.get(row).equals(JoinedTable.TEST))
             .toArray();
-    boolean hasTestRows = free.length < file.size();
+    hasTestRows = free.length < file.size();
     if (hasTestRows && !option("test").isEmpty()) {
       throw new DataException(file.name() + " has test files of its own; remove --test");
     }
@@ -241,6 +245,9 @@ final class FileSplit {
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));
       all.addAll(isTable ? SplitWarnings.ofColumns(data) : List.of());
+      if (isTable && option(HOLDOUT_BY).isEmpty() && option("test").isEmpty() && !hasTestRows) {
+        all.addAll(SplitWarnings.ofRows(data));
+      }
     }
     return new DataSplit(data.train(), data.validation(), data.test(), data.schema(), all, sites);
   }

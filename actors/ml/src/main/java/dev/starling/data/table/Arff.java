@@ -1,5 +1,12 @@
 package dev.starling.data.table;
 
+import java.util.TimeZone;
+import java.util.Date;
+import java.time.ZoneOffset;
+import java.time.Instant;
+import java.text.SimpleDateFormat;
+import java.text.ParsePosition;
+import java.text.DateFormat;
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextFile;
@@ -25,8 +32,9 @@ final class Arff implements RowSyntax {
 
   /**
    * @param categories the values of a nominal attribute in their order; otherwise empty
+   * @param dates the declared format of a date attribute; otherwise null
    */
-  private record Attribute(String name, boolean isNumeric, Set<String> categories) {
+  private record Attribute(String name, boolean isNumeric, Set<String> categories, DateFormat dates) {
     /** Returns the value of an attribute that a sparse row omits. */
     String omitted() {
       return isNumeric ? "0" : categories.stream().findFirst().orElse(MISSING);
@@ -107,15 +115,42 @@ final class Arff implements RowSyntax {
         categories.add(tokens.value().strip());
         tokens.skip(',');
       }
-      return new Attribute(name, false, categories);
+      return new Attribute(name, false, categories, null);
     }
     String type = tokens.value().toLowerCase(Locale.ROOT);
     return switch (type) {
-      case "numeric", "real", "integer" -> new Attribute(name, true, Set.of());
-      case "string", "date" -> new Attribute(name, false, Set.of());
+      case "numeric", "real", "integer" -> new Attribute(name, true, Set.of(), null);
+      case "string" -> new Attribute(name, false, Set.of(), null);
+      case "date" -> new Attribute(name, false, Set.of(), tokens.isAtEnd() ? null : dates(tokens));
       default ->
           throw tokens.error("declares a type other than numeric, nominal, string or date", type);
     };
+  }
+
+  /** ARFF defines its date formats as those of {@link SimpleDateFormat}. */
+  private static DateFormat dates(ArffTokens tokens) {
+    StringBuilder pattern = new StringBuilder(tokens.value());
+    while (!tokens.isAtEnd()) {
+      pattern.append(' ').append(tokens.value());
+    }
+    SimpleDateFormat format;
+    try {
+      format = new SimpleDateFormat(pattern.toString(), Locale.ENGLISH);
+    } catch (IllegalArgumentException invalid) {
+      throw tokens.error("declares an invalid date format", pattern.toString());
+    }
+    format.setLenient(false);
+    format.setTimeZone(TimeZone.getTimeZone(ZoneOffset.UTC));
+    // The default depends on the current date; this is the century of POSIX.
+    format.set2DigitYearStart(Date.from(Instant.parse("1969-01-01T00:00:00Z")));
+    return format;
+  }
+
+  /** Returns the date in ISO 8601; null if {@code value} does not have the format. */
+  private static String isoDate(String value, DateFormat format) {
+    ParsePosition end = new ParsePosition(0);
+    Date date = format.parse(value, end);
+    return date == null || end.getIndex() < value.length() ? null : date.toInstant().toString();
   }
 
   private static List<String> cells(ArffTokens tokens, List<Attribute> attributes) {
@@ -162,15 +197,19 @@ final class Arff implements RowSyntax {
 
   private static String checked(ArffTokens tokens, Attribute attribute) {
     String value = tokens.value().strip();
+    if (value.equals(MISSING)) {
+      return value;
+    }
+    String cell = attribute.dates() == null ? value : isoDate(value, attribute.dates());
     boolean fits =
         attribute.isNumeric()
             ? tokens.isNumber(value) || value.equalsIgnoreCase("nan")
             : attribute.categories().isEmpty() || attribute.categories().contains(value);
-    if (!fits && !value.equals(MISSING)) {
+    if (!fits || cell == null) {
       throw tokens.error(
           "has a value that its @attribute does not allow",
           "'%s' in column '%s'".formatted(value, attribute.name()));
     }
-    return value;
+    return cell;
   }
 }

@@ -1,5 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.data.HeapFullException;
+import java.util.Set;
+import java.util.HashSet;
 import dev.starling.data.DataException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.NumberText;
@@ -33,6 +36,9 @@ public final class JoinedTable {
 
   private static final int MAX_NOTES = 5;
 
+  /** The text is kept in pieces of about this size, so that growing it never copies much. */
+  private static final int CHUNK_CHARS = 1 << 17;
+
   private final String name;
   private final SourceSpec source;
   private final List<byte[]> texts = new ArrayList<>();
@@ -44,6 +50,8 @@ public final class JoinedTable {
 
   private final List<String> notes = new ArrayList<>();
 
+  private final Set<String> categorical = new HashSet<>();
+  private long bytes;
   private List<String> columns;
   private Path firstFile;
   private boolean hasHeader;
@@ -73,6 +81,7 @@ public final class JoinedTable {
       hasHeader = format.hasHeader();
     }
     int[] places = places(path, own);
+    format.categorical().forEach(column -> categorical.add(own.get(column)));
     NumberText numbers = options.numbers(format);
     TableSurvey.forEachRow(
         file,
@@ -158,6 +167,9 @@ public final class JoinedTable {
     int start = text.length();
     append(cells, site, isTest ? TEST : "train", text);
     line += text.substring(start).lines().count();
+    if (text.length() > CHUNK_CHARS) {
+      flush();
+    }
   }
 
   private static void append(List<String> cells, String site, String set, StringBuilder to) {
@@ -173,7 +185,11 @@ public final class JoinedTable {
   }
 
   private void flush() {
-    texts.add(text.toString().getBytes(StandardCharsets.UTF_8));
+    byte[] chunk = text.toString().getBytes(StandardCharsets.UTF_8);
+    bytes += chunk.length;
+    HeapFullException.require(
+        bytes, () -> "%s, of which %,d rows have been joined so far, already".formatted(name, line - 1));
+    texts.add(chunk);
     text.setLength(0);
   }
 
@@ -188,6 +204,11 @@ public final class JoinedTable {
   /** Returns the name of the column of sites: {@code site}, unless the files have such a column. */
   public String siteColumn() {
     return columns.contains("site") ? "site (of the file)" : "site";
+  }
+
+  /** Returns the names of the columns that a file declares categorical, as ARFF does. */
+  public Set<String> categorical() {
+    return Set.copyOf(categorical);
   }
 
   /** Returns the name of the column that marks test rows. */

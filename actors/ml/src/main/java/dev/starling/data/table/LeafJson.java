@@ -1,5 +1,8 @@
 package dev.starling.data.table;
 
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -25,11 +28,19 @@ import java.util.regex.Pattern;
  */
 public final class LeafJson {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Python's json module writes NaN, although JSON has no such number. */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .build();
+
   private static final String USER_DATA = "user_data";
   private static final Set<String> KEYS = Set.of("users", "num_samples", "hierarchies", USER_DATA);
   private static final int HEAD_BYTES = 256;
-  private static final Pattern START = Pattern.compile("\\s*\\{\\s*\"(\\w+)\"\\s*:\\s*[\\[{]");
+
+  /** Allows the bytes of UTF-8's byte order mark. */
+  private static final Pattern START = Pattern.compile("(?:\\xEF\\xBB\\xBF)?\\s*\\{\\s*\"(\\w+)\"\\s*:\\s*[\\[{]");
 
   private LeafJson() {}
 
@@ -65,6 +76,10 @@ public final class LeafJson {
         } else {
           parser.skipChildren();
         }
+      }
+      if (parser.nextToken() != null) {
+        throw new DataException(
+            file + " goes on after LEAF's JSON object; keep several files apart, in one folder");
       }
     } catch (JsonProcessingException error) {
       throw new DataException(file + " is not valid JSON: " + error.getOriginalMessage(), error);

@@ -34,8 +34,20 @@ public final class TableFile {
    * @param notes receives notes on what was inferred and preprocessed
    */
   public static SampleFile open(TextFile file, SourceSpec spec, List<String> notes) {
+    return open(file, spec, Set.of(), notes);
+  }
+
+  /**
+   * Opens a table that was joined from files which may declare their columns' types.
+   *
+   * @param categorical names of the columns that those files declare categorical
+   */
+  public static SampleFile open(
+      TextFile file, SourceSpec spec, Set<String> categorical, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
+    TableFormat format =
+        TotalRows.marked(file, TableFormatGuess.of(file, options), options)
+            .withCategorical(categorical);
     notes.addAll(format.warnings());
     requireColumns(file, format);
     int target = TableColumns.target(format, options, file.name());

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import java.util.HashSet;
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
 import java.util.List;
@@ -45,6 +46,14 @@ record TableFormat(
     List<String> all = Stream.concat(warnings.stream(), notes.stream()).toList();
     return new TableFormat(
         syntax, decimalComma, skippedRows, columns, lastColumn, names, all, skipped, categorical);
+  }
+
+  /** Returns a copy in which the columns of these names, too, are declared categorical. */
+  TableFormat withCategorical(Set<String> declared) {
+    Set<Integer> all = new HashSet<>(categorical);
+    declared.stream().map(names::indexOf).filter(column -> column >= 0).forEach(all::add);
+    return new TableFormat(
+        syntax, decimalComma, skippedRows, columns, lastColumn, names, warnings, nonSamples, all);
   }
 
   boolean hasHeader() {

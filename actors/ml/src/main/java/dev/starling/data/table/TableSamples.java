@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import java.util.function.IntPredicate;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.ShareableText;
@@ -131,6 +132,49 @@ final class TableSamples implements SampleFile {
             cells.add(
                 distinct.computeIfAbsent(index < row.size() ? row.cell(index) : "", cell -> cell)));
     return cells;
+  }
+
+  @Override
+  public SampleFile withCategoriesOf(IntPredicate isTraining, List<String> notes) {
+    if (encoders.stream().allMatch(encoder -> encoder.categories() == null)) {
+      return this;
+    }
+    List<TrainingCategories> counts = encoders.stream().map(TrainingCategories::new).toList();
+    int[] sample = {0};
+    forEachSample(
+        (row, target) -> {
+          if (isTraining.test(sample[0]++)) {
+            counts.forEach(count -> count.add(row));
+          }
+        });
+    List<ColumnEncoder> fitted =
+        counts.stream().map(count -> count.encoder(options.maxCategories())).toList();
+    DataSchema own = unscaled(fitted, schema.target());
+    int fewer = schema.features() - own.features();
+    if (fewer > 0) {
+      notes.add(
+          "categories with too few training rows for a feature of their own: %,d".formatted(fewer));
+    }
+    return new TableSamples(file, format, options, fitted, targetColumn, labels, own, size);
+  }
+
+  @Override
+  public List<String> unknownCategories() {
+    List<UnknownCategories> unknown = schema.columns().stream().map(UnknownCategories::new).toList();
+    double[] coded = new double[features];
+    forEachSample(
+        (row, target) -> {
+          code(row, coded);
+          int at = 0;
+          for (int index = 0; index < encoders.size(); index++) {
+            ColumnEncoder encoder = encoders.get(index);
+            if (encoder.isUnknown(row, coded, at)) {
+              unknown.get(index).add(row.cell(encoder.column()));
+            }
+            at += encoder.features();
+          }
+        });
+    return unknown.stream().flatMap(column -> column.warnings().stream()).toList();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.starling.data.source;
 
+import dev.starling.data.sample.NearDuplicates;
+import dev.starling.random.RandomStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -195,6 +197,73 @@ class SiteDataTest {
       assertThat(DataSources.open(tiny + "?by=site", seed).sites().names())
           .as("seed %d", seed)
           .hasSize(13);
+    }
+  }
+
+  @Test
+  void shouldReadLeafAsPythonWritesItAndLoseNoUser() throws IOException {
+    String user = "\"u\": {\"x\": [" + "[NaN, 2], [3, 4], ".repeat(5) + "[0, 1]], \"y\": [0,1,0,1,0,1,0,1,0,1,0]}";
+    String json = "{\"user_data\": {" + user + "}}";
+    Path file = Files.writeString(folder.resolve("leaf.json"), "\uFEFF" + json);
+
+    assertThat(DataSources.open(file.toString(), SEED).train().features()).isEqualTo(2);
+    Files.writeString(file, json + json);
+    assertThatThrownBy(() -> DataSources.open(file.toString(), SEED))
+        .hasMessageContaining("goes on after");
+    Files.writeString(file, "{\"user_data\": {" + user.replace("\"y\"", "\"y\": [], \"y\"") + "}}");
+    assertThatThrownBy(() -> DataSources.open(file.toString(), SEED))
+        .hasMessageContaining("Duplicate field 'y'");
+  }
+
+  @Test
+  void shouldKeepNominalAttributesCategoricalInAFolderOfArffFiles() throws IOException {
+    String header = "@relation r\n@attribute ward {1,2,3}\n@attribute dose {0.5,1.5}\n@data";
+    write("sites/a.arff", header, 30, i -> (1 + i % 3) + "," + i % 2 + ".5");
+    write("sites/b.arff", header, 30, i -> (1 + i % 3) + "," + i % 2 + ".5");
+
+    DataSplit data = DataSources.open(folder.resolve("sites").toString(), SEED);
+
+    assertThat(data.schema().columns().get(0).categories()).containsExactly("1", "2", "3");
+    assertThat(data.schema().target().classes()).containsExactly("0.5", "1.5");
+  }
+
+  @Test
+  void shouldTakeCategoriesFromTheTrainingRowsAlone() throws IOException {
+    Path file =
+        write("wards.csv", "day,ward,age,state", 100, i -> i + (i < 90 ? ",old," : i < 95 ? ",new," : ",,") + patient(i));
+
+    for (String options : List.of("", "&categorical=ward", "&categorical=ward&max-categories=1")) {
+      DataSplit data = DataSources.open(file + "?holdout-by=time:day" + options, SEED);
+
+      assertThat(data.schema().columns().get(1).categories()).containsExactly("old");
+    }
+  }
+
+  @Test
+  void shouldWarnOfNearDuplicatesUnlessTheyAreHeldOutTogether() throws IOException {
+    for (int visits : new int[] {1, 3, 8}) {
+      RandomStream random = RandomStream.named(SEED, "table", 0);
+      double[] centre = new double[6];
+      Path file =
+          write(
+              "visits.csv",
+              "who,a,b,c,d,e,f,state",
+              400,
+              i -> {
+                StringBuilder row = new StringBuilder().append(i / visits + 100).append(',');
+                for (int column = 0; column < centre.length; column++) {
+                  centre[column] = i % visits == 0 ? random.nextGaussian() : centre[column];
+                  row.append(centre[column] + 0.05 * random.nextGaussian()).append(',');
+                }
+                return row + (i / visits % 2 == 0 ? "ill" : "well");
+              });
+      DataSplit together = DataSources.open(file + "?holdout-by=who", SEED);
+
+      assertThat(NearDuplicates.clusterRows(together.train(), together.schema())).isEqualTo(visits);
+      assertThat(together.notes()).noneMatch(note -> note.contains("near duplicates"));
+      assertThat(DataSources.open(file + "?without=who", SEED).notes())
+          .filteredOn(note -> note.contains("near duplicates"))
+          .hasSize(visits == 1 ? 0 : 1);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.data.table;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +47,19 @@ class JsonLinesAndArffTest {
     assertThat(read.features().get(1)).containsExactly(Double.NaN, 3, 4, Double.NaN);
     assertThat(read.features().get(2)).containsExactly(1.5, 5, Double.NaN, 9);
     assertThat(read.decodedTargets()).containsExactly("oak", "elm", "oak", "elm");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yyyyMMdd, 20240403", "dd/MM/yyyy, 03/04/2024", "MM/dd/yy HH, 04/03/24 00"})
+  void shouldReadArffDatesInTheirDeclaredFormat(String format, String date) {
+    String header = "@relation r\n@attribute day date '%s'\n@attribute y {a,b}\n@data\n".formatted(format);
+
+    ReadSamples read = ReadSamples.ofTable(header + "'%s',a\n?,b\n".formatted(date), "");
+
+    assertThat(read.features().get(0))
+        .containsExactly((double) Instant.parse("2024-04-03T00:00:00Z").getEpochSecond());
+    assertThatThrownBy(() -> ReadSamples.ofTable(header + "'%sx',a\n".formatted(date), ""))
+        .hasMessageContainingAll("row 5", "@attribute does not allow");
   }
 
   @Test

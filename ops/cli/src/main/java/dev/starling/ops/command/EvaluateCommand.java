@@ -1,5 +1,6 @@
 package dev.starling.ops.command;
 
+import dev.starling.data.text.TextCell;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.DataSet;
 import dev.starling.data.Target;
@@ -130,7 +131,7 @@ public final class EvaluateCommand implements Callable<Integer> {
                 data, Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    evaluated.doubt().ifPresent(line -> console.people().println("starling: " + line));
+    evaluated.warnings().forEach(line -> console.people().println("starling: " + TextCell.plain(line)));
     printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {
       printCurvature(evaluated.model(), evaluated.samples());

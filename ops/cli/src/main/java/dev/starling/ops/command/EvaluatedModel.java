@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 /**
  * A saved model and the samples to evaluate it on.
  *
- * @param doubt a warning that the score may be too optimistic, with the reason; empty if none
+ * @param warnings reasons why the score may mislead, one line each
  */
-record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt) {
+record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) {
   private static final String CONFIG = "config.conf";
   private static final String VERSIONS = "versions.txt";
 
   private EvaluatedModel(SavedModel model, DataSet samples) {
-    this(model, samples, Optional.empty());
+    this(model, samples, List.of());
   }
 
   /**
@@ -93,7 +93,7 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
     String own = run.data().source();
     DataSchema known = model.description().data();
     if (config.isEmpty() || !(wanted.data() == null || DataSources.areSame(wanted.data(), own))) {
-      return new EvaluatedModel(model, others(wanted, run, known));
+      return ofOtherData(wanted, run, model);
     }
     if (run.data().placement().isLocal()) {
       return new EvaluatedModel(model, heldOut(run, wanted.partOrTest(), known));
@@ -104,14 +104,15 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
         wanted.partOrTest().of(split),
         // No warning with an explicit seed: that user knows it draws a different split.
         wanted.seed() == null
-            ? TrainedData.change(config.get().resolveSibling(VERSIONS), split)
-            : Optional.empty());
+            ? TrainedData.change(config.get().resolveSibling(VERSIONS), split).stream().toList()
+            : List.of());
   }
 
   /**
    * Reads other data by the run's {@code data.reading}, so that a stored model keeps its scores.
    */
-  private static DataSet others(Wanted wanted, RunDescription run, DataSchema known) {
+  private static EvaluatedModel ofOtherData(Wanted wanted, RunDescription run, SavedModel model) {
+    DataSchema known = model.description().data();
     String source = wanted.data();
     boolean isTable = DataSources.isTable(source);
     ReadingVersion reading = ReadingVersion.of(SourceSpec.parse(run.data().source()));
@@ -120,9 +121,10 @@ record EvaluatedModel(SavedModel model, DataSet samples, Optional<String> doubt)
           DataSources.with(
               source, Map.of(ReadingVersion.OPTION, Integer.toString(reading.number())));
     }
-    return wanted.part() == null && isTable
+    DataSet samples = wanted.part() == null && isTable
         ? DataSources.like(source, known)
         : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
+    return new EvaluatedModel(model, samples, DataSources.unknownCategories(source, known));
   }
 
   private static DataSet heldOut(RunDescription run, DataPart part, DataSchema known) {

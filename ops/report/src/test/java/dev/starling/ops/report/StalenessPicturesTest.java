@@ -47,7 +47,7 @@ class StalenessPicturesTest {
   @Test
   void shouldWriteTheTablesWithTheirDictionary(@TempDir Path folder) throws Exception {
     RunDirectory directory = RunDirectory.create(folder.resolve("run"));
-    directory.writeStaleness(detail(3, LAW));
+    directory.writeStaleness(detail(3, LAW), List.of());
     assertThat(Files.readAllLines(directory.links()))
         .startsWith("source,target,sent,mixed,stalenessMean,lastHeardSeconds", "0,1,10,9,1.0,7.5")
         .contains("2,1,10,0,3.0,")

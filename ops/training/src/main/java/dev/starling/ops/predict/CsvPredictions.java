@@ -1,5 +1,6 @@
 package dev.starling.ops.predict;
 
+import dev.starling.data.text.CsvText;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.sample.PredictionInput.Cell;
 import dev.starling.saved.UniqueNames;

@@ -68,7 +68,7 @@ public final class Predictor implements AutoCloseable {
   }
 
   /** Sets the decision threshold; without one, the most probable class is predicted. */
-  void decideBy(Optional<Threshold> decision) {
+  public void decideBy(Optional<Threshold> decision) {
     threshold = decision;
   }
 

@@ -1,5 +1,6 @@
 package dev.starling.ops.results;
 
+import java.util.List;
 import dev.starling.baseline.Baselines;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.process.Versions;
@@ -61,8 +62,12 @@ public final class ResultFiles {
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
     model.writeJson();
+    List<String> sites = split.table().sites();
+    if (!sites.isEmpty()) {
+      directory.writeSites(sites);
+    }
     if (detail != null) {
-      directory.writeStaleness(detail);
+      directory.writeStaleness(detail, sites);
     }
     writeSummary(null);
   }

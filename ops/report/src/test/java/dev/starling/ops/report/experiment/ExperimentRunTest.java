@@ -136,7 +136,7 @@ class ExperimentRunTest {
   @Test
   void shouldClipAccuracyIntervalsAndPrintTheirUnit() throws Exception {
     List<String> table = run(accuracy("", "{ label = a }", 2), directory, 1);
-    assertThat(table.get(1)).endsWith("0.00000 … 100.0 %");
+    assertThat(table.get(1)).endsWith("0.0 … 100.0 %");
     assertThat(table).anyMatch(line -> line.contains("clipped to the metric's range"));
     assertThat(Files.readString(directory.resolve("summary.csv"))).contains(",0.0,100.0,");
     assertThat(Files.readString(directory.resolve("results.md")))

@@ -1,4 +1,4 @@
-package dev.starling.ops.predict;
+package dev.starling.data.text;
 
 import java.util.regex.Pattern;
 
@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
  * Escapes CSV cells, including against formula injection. Text that begins like a spreadsheet
  * formula is prefixed with an apostrophe, which marks it as text; numbers are unchanged. Stateless.
  */
-final class CsvText {
+public final class CsvText {
   /** The last four are the full-width forms that East Asian keyboards produce. */
   private static final String BEGINS_FORMULA = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
 
@@ -18,7 +18,7 @@ final class CsvText {
   /**
    * @param separator the column delimiter
    */
-  static String of(String text, char separator) {
+  public static String of(String text, char separator) {
     boolean isRun =
         text.length() > 1
             && BEGINS_FORMULA.indexOf(text.charAt(0)) >= 0

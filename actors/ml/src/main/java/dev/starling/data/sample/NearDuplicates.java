@@ -1,0 +1,95 @@
+package dev.starling.data.sample;
+
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.FeatureColumn;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Detects tables whose rows come in tight clusters, such as repeated measurements of persons. Such
+ * a table holds fewer independent samples than rows.
+ *
+ * <p>Sort a row's Euclidean distances to the other rows, over the continuous columns. The row has j
+ * near duplicates if distance j + 1 is more than {@value #GAP} times distance j. Among independent
+ * samples in D dimensions that has a probability of {@value #GAP}^(−jD), so at least {@value
+ * #MIN_COLUMNS} continuous columns are required. The rule is this project's own. Stateless.
+ */
+public final class NearDuplicates {
+  private static final int GAP = 3;
+  private static final int MIN_COLUMNS = 4;
+  private static final int MAX_COLUMNS = 32;
+  private static final int MIN_ROWS = 50;
+  private static final int MAX_ROWS = 20_000;
+  private static final int PROBES = 63;
+
+  /** Larger clusters, and fewer than {@link #MIN_CLUSTERS}, are structure rather than repetition. */
+  private static final int MAX_CLUSTER_ROWS = 100;
+
+  private static final int MIN_CLUSTERS = 12;
+
+  /** A column with fewer distinct values makes equal rows by chance. */
+  private static final int MIN_DISTINCT = 16;
+
+  private NearDuplicates() {}
+
+  /** Returns the median number of rows in a row's cluster; 1 if most rows have no near duplicate. */
+  public static int clusterRows(DataSet rows, DataSchema schema) {
+    if (rows.isSparse() || rows.size() < MIN_ROWS || rows.size() > MAX_ROWS) {
+      return 1;
+    }
+    int[] features = continuousFeatures(rows, schema);
+    if (features.length < MIN_COLUMNS) {
+      return 1;
+    }
+    return IntStream.range(0, PROBES)
+        .map(probe -> clusterRowsOf(rows, features, probe * rows.size() / PROBES))
+        .sorted()
+        .toArray()[PROBES / 2];
+  }
+
+  private static int[] continuousFeatures(DataSet rows, DataSchema schema) {
+    List<Integer> features = new ArrayList<>();
+    int first = 0;
+    for (FeatureColumn column : schema.columns()) {
+      if (features.size() < MAX_COLUMNS
+          && !column.isCategorical()
+          && !column.isTime()
+          && isContinuous(rows, first)) {
+        features.add(first);
+      }
+      first += column.features();
+    }
+    return features.stream().mapToInt(feature -> feature).toArray();
+  }
+
+  private static boolean isContinuous(DataSet rows, int feature) {
+    long distinct =
+        IntStream.range(0, rows.size())
+            .mapToDouble(row -> rows.feature(row, feature))
+            .distinct()
+            .limit(MIN_DISTINCT)
+            .count();
+    return distinct == MIN_DISTINCT;
+  }
+
+  private static int clusterRowsOf(DataSet rows, int[] features, int row) {
+    double[] squares = new double[rows.size()];
+    for (int other = 0; other < squares.length; other++) {
+      for (int feature : features) {
+        double difference = rows.feature(row, feature) - rows.feature(other, feature);
+        squares[other] += difference * difference;
+      }
+    }
+    // The first is the distance of the row to itself.
+    Arrays.sort(squares);
+    for (int size = Math.min(MAX_CLUSTER_ROWS, rows.size() / MIN_CLUSTERS); size > 1; size--) {
+      if (squares[size] > GAP * GAP * squares[size - 1]) {
+        return size;
+      }
+    }
+    return 1;
+  }
+}
