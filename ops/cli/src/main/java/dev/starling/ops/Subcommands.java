@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.ops.command.SchemaCommand;
 import dev.starling.data.NearestName;
 import dev.starling.ops.command.AlgorithmsCommand;
 import dev.starling.ops.command.BenchCommand;
@@ -58,6 +59,7 @@ final class Subcommands {
             of(ReplayCommand.class, () -> new ReplayCommand(console, interruption)),
             of(RunsCommand.class, () -> new RunsCommand(console, interruption)),
             of(CompareCommand.class, () -> new CompareCommand(console)),
+            of(SchemaCommand.class, () -> new SchemaCommand(console)),
             of(EvaluateCommand.class, () -> new EvaluateCommand(console)),
             of(PredictCommand.class, () -> new PredictCommand(console)),
             of(ExperimentCommand.class, () -> new ExperimentCommand(console)),

@@ -1,0 +1,218 @@
+package dev.starling.ops.command;
+
+import dev.starling.data.DataException;
+import dev.starling.data.DataSet;
+import dev.starling.data.NearestName;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaDraft;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteData;
+import dev.starling.data.schema.SiteMapping;
+import dev.starling.data.schema.SiteTables;
+import dev.starling.data.text.TextCell;
+import dev.starling.ops.launch.VersionLines;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.terminal.Console;
+import dev.starling.policy.SitePolicy;
+import dev.starling.saved.IoErrors;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code starling schema}: proposes a schema for a table, or checks a table against one. */
+@Command(
+    name = "schema",
+    header = "Writes a schema for sites to agree on, or checks a table against one.",
+    description = {
+      "",
+      "A schema names the columns, their categories and their ranges, so that sites encode their"
+          + " tables alike without sharing rows. The proposed schema has no rare category and no"
+          + " extreme value. Edit it, and pass it to 'starling train --schema'. This command uses"
+          + " no network.",
+      ""
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionLines.class,
+    footer = {
+      "",
+      "Examples:",
+      "  starling schema train.csv --target disease --out schema.json",
+      "  starling schema my-site --check schema.json"
+    })
+public final class SchemaCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "FILE|DIR",
+      description =
+          "A table with a header, or a site's directory, whose train.csv is read under its"
+              + " site.conf.")
+  private Path place;
+
+  @Option(
+      names = "--target",
+      paramLabel = "COLUMN",
+      description = "Name of the target column. Default: the last column.")
+  private String target;
+
+  @Option(
+      names = "--without",
+      paramLabel = "COLUMN",
+      split = ",",
+      description = "Names of columns to leave out.")
+  private List<String> without = new ArrayList<>();
+
+  @Option(
+      names = "--categorical",
+      paramLabel = "COLUMN",
+      split = ",",
+      description = "Names of columns that are categorical although they hold numbers.")
+  private List<String> categorical = new ArrayList<>();
+
+  @Option(
+      names = "--task",
+      paramLabel = "TASK",
+      description = "classification or regression. Default: inferred from the target.")
+  private String task;
+
+  @Option(
+      names = "--min-rows",
+      paramLabel = "K",
+      description =
+          "Least number of rows behind a listed category and each end of a range. Default: 5, or"
+              + " the site's min-count.")
+  private Integer minRows;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "A new file for the schema. Default: standard output.")
+  private Path out;
+
+  @Option(
+      names = "--check",
+      paramLabel = "SCHEMA",
+      description =
+          "Reads the table, and a site's test.csv, under this schema or model.json, and prints the"
+              + " warnings that a run would get.")
+  private Path check;
+
+  public SchemaCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    requireValidOptions();
+    boolean isSite = Files.isDirectory(place);
+    SitePolicy policy = isSite ? SitePolicy.read(place) : SitePolicy.DEFAULT;
+    SiteMapping mapping = SiteMapping.of(policy.mapping().root().unwrapped());
+    SiteTables tables =
+        isSite ? SiteTables.in(place, mapping) : new SiteTables(place, Optional.empty(), mapping);
+    if (check == null) {
+      propose(tables, policy);
+    } else {
+      check(tables, SchemaJson.read(check));
+    }
+    return ExitCode.OK.number();
+  }
+
+  private void requireValidOptions() {
+    boolean proposes =
+        Stream.of(target, task, minRows, out).anyMatch(option -> option != null)
+            || !without.isEmpty()
+            || !categorical.isEmpty();
+    if (check != null && proposes) {
+      throw new IllegalArgumentException(
+          "--check takes the columns and the target from the schema: remove the other options");
+    }
+    if (minRows != null && minRows < 1) {
+      throw new IllegalArgumentException("--min-rows must be at least 1, was " + minRows);
+    }
+    if (task != null && !Set.of("classification", "regression").contains(task)) {
+      throw new IllegalArgumentException(
+          "--task must be classification or regression, was '" + task + "'");
+    }
+  }
+
+  private void propose(SiteTables tables, SitePolicy policy) {
+    List<String> names = tables.columns();
+    for (String name : Stream.concat(without.stream(), categorical.stream()).toList()) {
+      if (!names.contains(name)) {
+        throw new DataException(
+            "%s has no column '%s'%s"
+                .formatted(tables.trainFile(), name, NearestName.question(name, names)));
+      }
+    }
+    SchemaDraft draft =
+        SchemaDraft.of(
+            tables.trainFile(),
+            tables.mapping(),
+            target != null ? target : defaultTarget(names),
+            name -> !without.contains(name) && policy.allowsColumn(name),
+            Set.copyOf(categorical),
+            task == null ? "" : task,
+            minRows == null ? policy.minCount() : minRows);
+    draft.notes().forEach(this::note);
+    write(SchemaJson.write(draft.schema()));
+  }
+
+  private String defaultTarget(List<String> names) {
+    String last =
+        names.stream().filter(name -> !without.contains(name)).reduce("", (one, next) -> next);
+    note("column '%s' is the target (choose another with --target)".formatted(last));
+    return last;
+  }
+
+  private void write(String json) {
+    if (out == null) {
+      console.result().print(json);
+      return;
+    }
+    try {
+      Files.writeString(out, json, StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException error) {
+      throw new IllegalArgumentException(
+          "--out " + out + " exists, and may hold edits: remove it or name another file", error);
+    } catch (IOException error) {
+      throw new IllegalArgumentException(
+          "--out " + out + " cannot be written: " + IoErrors.reason(error), error);
+    }
+    note("wrote %s; check its ranges and categories before you share it".formatted(out));
+  }
+
+  private void check(SiteTables tables, AgreedSchema schema) {
+    SiteData data = tables.read(schema);
+    data.notes().forEach(this::note);
+    data.warnings().forEach(line -> console.result().println("warning: " + TextCell.plain(line)));
+    console
+        .result()
+        .println(
+            "%s can be read under %s: %,d training rows, %,d test rows, %s"
+                .formatted(
+                    place,
+                    check,
+                    data.train().size(),
+                    data.test().map(DataSet::size).orElse(0),
+                    switch (data.warnings().size()) {
+                      case 0 -> "no warning";
+                      case 1 -> "1 warning";
+                      default -> data.warnings().size() + " warnings";
+                    }));
+  }
+
+  private void note(String line) {
+    console.people().println("starling: " + TextCell.plain(line));
+  }
+}
