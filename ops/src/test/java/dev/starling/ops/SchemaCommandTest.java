@@ -51,7 +51,8 @@ class SchemaCommandTest {
 
     assertThat(Capture.of("schema", site.toString(), "--check", schema.toString()).out())
         .contains("column 'age' is mostly outside", "column 'pain' has categories", "2 warnings");
-    Files.writeString(site.resolve("site.conf"), "mapping { age.divide = 12, pain.lowercase = true }");
+    Files.writeString(
+        site.resolve("site.conf"), "mapping { age.divide = 12, pain.lowercase = true }");
     assertThat(Capture.of("schema", site.toString(), "--check", schema.toString()).out())
         .contains("60 training rows, 0 test rows, no warning");
   }
@@ -61,7 +62,9 @@ class SchemaCommandTest {
     Path site = site("second", "secret", 1, "dull");
     Files.writeString(site.resolve("site.conf"), "columns = [pain]");
 
-    assertThat(Capture.of("schema", site.toString()).out()).contains("pain").doesNotContain("secret");
+    assertThat(Capture.of("schema", site.toString()).out())
+        .contains("pain")
+        .doesNotContain("secret");
   }
 
   @Test
@@ -70,7 +73,18 @@ class SchemaCommandTest {
 
     Capture run =
         Capture.of(
-            "simulate", "--data", table, "--schema", schema.toString(), "--updates", "5", "--no-bounds", "--set", "output.report=false", "--out", out.toString());
+            "simulate",
+            "--data",
+            table,
+            "--schema",
+            schema.toString(),
+            "--updates",
+            "5",
+            "--no-bounds",
+            "--set",
+            "output.report=false",
+            "--out",
+            out.toString());
 
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(SchemaJson.read(out.resolve("model.json")).data())
@@ -80,12 +94,15 @@ class SchemaCommandTest {
 
   @Test
   void shouldRefuseBadInputInOneLine() {
-    assertRefused(ExitCode.USAGE, "may hold edits", table, "--target", "ill", "--out", schema.toString());
-    assertRefused(ExitCode.USAGE, "remove the other", table, "--check", schema.toString(), "--target", "ill");
+    assertRefused(
+        ExitCode.USAGE, "may hold edits", table, "--target", "ill", "--out", schema.toString());
+    assertRefused(
+        ExitCode.USAGE, "remove the other", table, "--check", schema.toString(), "--target", "ill");
     assertRefused(ExitCode.USAGE, "at least 1", table, "--min-rows", "0");
     assertRefused(ExitCode.DATA, "did you mean", table, "--without", "pains");
     assertRefused(ExitCode.DATA, "lacks the target column 'sick'", table, "--target", "sick");
-    assertRefused(ExitCode.DATA, "fewer than two classes", table, "--target", "ill", "--min-rows", "31");
+    assertRefused(
+        ExitCode.DATA, "fewer than two classes", table, "--target", "ill", "--min-rows", "31");
     assertRefused(ExitCode.DATA, "not valid JSON", table, "--check", table);
     assertRefused(ExitCode.DATA, "train.csv", folder.toString());
   }

@@ -1,10 +1,11 @@
 package dev.starling.config;
 
-import dev.starling.data.sample.NearDuplicates;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.sample.NearDuplicates;
+import dev.starling.data.sample.ResidualVariance;
 import dev.starling.data.source.DataSources;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -28,6 +29,9 @@ final class DataPreview {
   private static final double MIN_ADAM_DECAY = 0.1;
   private static final double MAX_ADAM_DECAY = 10;
   private static final double MAX_SGD_DECAY = 0.1;
+
+  /** A target of which a linear model leaves this share or more gets the full decay. */
+  private static final double USUAL_RESIDUAL_SHARE = 0.1;
 
   private final Settings settings;
   private boolean isRead;
@@ -61,17 +65,23 @@ final class DataPreview {
             && (isRead || isSmallTable());
     return applies
         ? data()
-            .map(
-                split ->
-                    weightDecay(
-                        optimizer.equals("adam"),
-                        isNetwork,
-                        split.train().size() / NearDuplicates.clusterRows(split.train(), split.schema()),
-                        countedFeatures(split.schema())))
+            .map(split -> weightDecay(optimizer.equals("adam"), isNetwork, split))
             .map(
                 decay ->
                     new BigDecimal(decay, new MathContext(2)).stripTrailingZeros().toPlainString())
         : Optional.empty();
+  }
+
+  /**
+   * Counts a cluster of near duplicates as one sample. As in ridge regression, the decay is in
+   * proportion to the noise of a nearly linear target, which the usual decay would underfit.
+   */
+  private static double weightDecay(boolean isAdam, boolean isNetwork, DataSplit data) {
+    int samples = data.train().size() / NearDuplicates.clusterRows(data.train(), data.schema());
+    double decay = weightDecay(isAdam, isNetwork, samples, countedFeatures(data.schema()));
+    double noise = Math.min(1, ResidualVariance.share(data.train()) / USUAL_RESIDUAL_SHARE);
+    // A network's spare units need some decay even without noise.
+    return Math.max(isAdam && isNetwork ? MIN_ADAM_DECAY : 0, decay * noise);
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.starling.rundir;
 
-import dev.starling.data.text.CsvText;
-import java.util.List;
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.starling.data.text.CsvText;
 import dev.starling.measure.LinkTable;
+import java.util.List;
 
 /**
  * Formats the staleness tables as CSV: {@code links.csv} has one row per link, and {@code
@@ -16,7 +16,8 @@ final class LinkFiles {
    * @param sites each learner's site, for two more columns; empty if the data have no sites
    */
   static String links(LinkTable table, List<String> sites) {
-    StringBuilder csv = new StringBuilder("source,target,sent,mixed,stalenessMean,lastHeardSeconds");
+    StringBuilder csv =
+        new StringBuilder("source,target,sent,mixed,stalenessMean,lastHeardSeconds");
     csv.append(sites.isEmpty() ? "\n" : ",sourceSite,targetSite\n");
     for (LinkTable.Link link : table.rows()) {
       csv.append(link.source()).append(',').append(link.target()).append(',');
@@ -47,7 +48,10 @@ final class LinkFiles {
     stalenessMean,updates,"mean staleness of the target about the source after the burn-in, over all paths; empty: not measured"
     lastHeardSeconds,s,"run time of the last push mixed; empty: never"
     """
-        .formatted(which) + (sites.isEmpty() ? "" : "sourceSite,,\"the sender's site\"\ntargetSite,,\"the receiver's site\"\n");
+            .formatted(which)
+        + (sites.isEmpty()
+            ? ""
+            : "sourceSite,,\"the sender's site\"\ntargetSite,,\"the receiver's site\"\n");
   }
 
   static String shares(StalenessDetail detail) {

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.starling.run.RunDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -82,6 +88,33 @@ class AutoValuesTest {
     assertThat(steps.stepSize()).isEqualTo(size);
     assertThat(steps.optimizer().momentum()).isEqualTo(momentum);
     assertThat(steps.optimizer().weightDecay()).isEqualTo(weightDecay);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "linear, 1, 1, 0.1, 0.1",
+    "linear, 1, 0.02, 0.0001, 0.001",
+    "mlp:64, 1, 1, 0.46, 0.46",
+    "mlp:64, 1, 0.02, 0.1, 0.1",
+    "mlp:64, 8, 1, 3.7, 3.7"
+  })
+  void shouldFitTheWeightDecayToTheNoiseAndTheIndependentRows(
+      String model, int copies, double noise, double least, double most, @TempDir Path folder)
+      throws IOException {
+    Random random = new Random(1);
+    StringBuilder text = new StringBuilder("who,a,b,c,d,y\n");
+    for (int person = 0; person < 400 / copies; person++) {
+      double[] x = DoubleStream.generate(random::nextGaussian).limit(4).toArray();
+      double y = x[0] + noise * random.nextGaussian();
+      text.append(
+          ("p" + person + "," + x[0] + "," + x[1] + "," + x[2] + "," + x[3] + "," + y + "\n")
+              .repeat(copies));
+    }
+    Path file = Files.writeString(folder.resolve("table.csv"), text);
+
+    RunConfig config = set("data.source=" + file, "data.holdout-by=who", "run.model=" + model);
+
+    assertThat(config.describe("run").steps().optimizer().weightDecay()).isBetween(least, most);
   }
 
   @Test

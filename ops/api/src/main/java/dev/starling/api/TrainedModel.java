@@ -1,10 +1,9 @@
 package dev.starling.api;
 
-import dev.starling.ops.predict.Threshold;
-import java.util.Optional;
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
 import dev.starling.ops.predict.Predictor;
+import dev.starling.ops.predict.Threshold;
 import dev.starling.saved.ModelJson;
 import dev.starling.saved.NpyFile;
 import dev.starling.saved.SavedModel;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -76,7 +76,8 @@ public final class TrainedModel {
     if (!(probability >= 0 && probability <= 1)) {
       throw new IllegalArgumentException("a threshold must be from 0 to 1, was " + probability);
     }
-    return new TrainedModel(saved, Optional.of(new Threshold(classes().indexOf(label), probability)));
+    return new TrainedModel(
+        saved, Optional.of(new Threshold(classes().indexOf(label), probability)));
   }
 
   /** Returns a copy of the parameter vector θ. */

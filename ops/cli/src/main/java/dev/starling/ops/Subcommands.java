@@ -1,6 +1,5 @@
 package dev.starling.ops;
 
-import dev.starling.ops.command.SchemaCommand;
 import dev.starling.data.NearestName;
 import dev.starling.ops.command.AlgorithmsCommand;
 import dev.starling.ops.command.BenchCommand;
@@ -17,6 +16,7 @@ import dev.starling.ops.command.NodeCommand;
 import dev.starling.ops.command.PredictCommand;
 import dev.starling.ops.command.ReplayCommand;
 import dev.starling.ops.command.RunsCommand;
+import dev.starling.ops.command.SchemaCommand;
 import dev.starling.ops.command.SimulateCommand;
 import dev.starling.ops.command.StatusCommand;
 import dev.starling.ops.command.StopCommand;

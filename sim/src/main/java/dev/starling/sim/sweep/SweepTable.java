@@ -153,7 +153,9 @@ public final class SweepTable {
   }
 
   private static String figure(double value, String unit) {
-    return unit.isEmpty() || Double.isNaN(value) ? number(value, unit) : number(value, unit) + " " + unit;
+    return unit.isEmpty() || Double.isNaN(value)
+        ? number(value, unit)
+        : number(value, unit) + " " + unit;
   }
 
   /** Formats a figure without its unit. A percentage has one decimal, as in a run's summary. */

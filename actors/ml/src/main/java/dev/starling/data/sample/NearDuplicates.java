@@ -25,7 +25,9 @@ public final class NearDuplicates {
   private static final int MAX_ROWS = 20_000;
   private static final int PROBES = 63;
 
-  /** Larger clusters, and fewer than {@link #MIN_CLUSTERS}, are structure rather than repetition. */
+  /**
+   * Larger clusters, and fewer than {@link #MIN_CLUSTERS}, are structure rather than repetition.
+   */
   private static final int MAX_CLUSTER_ROWS = 100;
 
   private static final int MIN_CLUSTERS = 12;
@@ -35,7 +37,9 @@ public final class NearDuplicates {
 
   private NearDuplicates() {}
 
-  /** Returns the median number of rows in a row's cluster; 1 if most rows have no near duplicate. */
+  /**
+   * Returns the median number of rows in a row's cluster; 1 if most rows have no near duplicate.
+   */
   public static int clusterRows(DataSet rows, DataSchema schema) {
     if (rows.isSparse() || rows.size() < MIN_ROWS || rows.size() > MAX_ROWS) {
       return 1;

@@ -1,10 +1,10 @@
 package dev.starling.data.sample;
 
-import java.util.function.IntPredicate;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** A file of samples that can be read in multiple passes. */
 public interface SampleFile {

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds reasons why the scores on a split may mislead: a class that a set lacks, near duplicates, a column that
- * identifies rows or persons, and a column that leaks the target. Stateless.
+ * Finds reasons why the scores on a split may mislead: a class that a set lacks, near duplicates, a
+ * column that identifies rows or persons, and a column that leaks the target. Stateless.
  */
 public final class SplitWarnings {
 

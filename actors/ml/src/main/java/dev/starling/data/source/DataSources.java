@@ -1,12 +1,12 @@
 package dev.starling.data.source;
 
-import dev.starling.data.FeatureColumn;
-import dev.starling.data.NumberedColumns;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
+import dev.starling.data.FeatureColumn;
 import dev.starling.data.NearestName;
+import dev.starling.data.NumberedColumns;
 import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;

@@ -1,24 +1,24 @@
 package dev.starling.data.table;
 
-import java.util.TimeZone;
-import java.util.Date;
-import java.time.ZoneOffset;
-import java.time.Instant;
-import java.text.SimpleDateFormat;
-import java.text.ParsePosition;
-import java.text.DateFormat;
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.LineNumberReader;
 import java.io.Reader;
+import java.text.DateFormat;
+import java.text.ParsePosition;
+import java.text.SimpleDateFormat;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +34,8 @@ final class Arff implements RowSyntax {
    * @param categories the values of a nominal attribute in their order; otherwise empty
    * @param dates the declared format of a date attribute; otherwise null
    */
-  private record Attribute(String name, boolean isNumeric, Set<String> categories, DateFormat dates) {
+  private record Attribute(
+      String name, boolean isNumeric, Set<String> categories, DateFormat dates) {
     /** Returns the value of an attribute that a sparse row omits. */
     String omitted() {
       return isNumeric ? "0" : categories.stream().findFirst().orElse(MISSING);

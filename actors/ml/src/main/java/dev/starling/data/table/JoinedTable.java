@@ -1,9 +1,7 @@
 package dev.starling.data.table;
 
-import dev.starling.data.HeapFullException;
-import java.util.Set;
-import java.util.HashSet;
 import dev.starling.data.DataException;
+import dev.starling.data.HeapFullException;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -13,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -188,7 +188,8 @@ public final class JoinedTable {
     byte[] chunk = text.toString().getBytes(StandardCharsets.UTF_8);
     bytes += chunk.length;
     HeapFullException.require(
-        bytes, () -> "%s, of which %,d rows have been joined so far, already".formatted(name, line - 1));
+        bytes,
+        () -> "%s, of which %,d rows have been joined so far, already".formatted(name, line - 1));
     texts.add(chunk);
     text.setLength(0);
   }

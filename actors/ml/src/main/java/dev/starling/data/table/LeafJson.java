@@ -1,13 +1,13 @@
 package dev.starling.data.table;
 
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.DataException;
 import dev.starling.data.text.DataFile;
 import java.io.IOException;
@@ -40,7 +40,8 @@ public final class LeafJson {
   private static final int HEAD_BYTES = 256;
 
   /** Allows the bytes of UTF-8's byte order mark. */
-  private static final Pattern START = Pattern.compile("(?:\\xEF\\xBB\\xBF)?\\s*\\{\\s*\"(\\w+)\"\\s*:\\s*[\\[{]");
+  private static final Pattern START =
+      Pattern.compile("(?:\\xEF\\xBB\\xBF)?\\s*\\{\\s*\"(\\w+)\"\\s*:\\s*[\\[{]");
 
   private LeafJson() {}
 

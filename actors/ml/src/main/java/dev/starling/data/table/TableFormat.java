@@ -1,8 +1,8 @@
 package dev.starling.data.table;
 
-import java.util.HashSet;
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

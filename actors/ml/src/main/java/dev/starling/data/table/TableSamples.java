@@ -1,6 +1,5 @@
 package dev.starling.data.table;
 
-import java.util.function.IntPredicate;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.ShareableText;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.ObjDoubleConsumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -160,7 +160,8 @@ final class TableSamples implements SampleFile {
 
   @Override
   public List<String> unknownCategories() {
-    List<UnknownCategories> unknown = schema.columns().stream().map(UnknownCategories::new).toList();
+    List<UnknownCategories> unknown =
+        schema.columns().stream().map(UnknownCategories::new).toList();
     double[] coded = new double[features];
     forEachSample(
         (row, target) -> {

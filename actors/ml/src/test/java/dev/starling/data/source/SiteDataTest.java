@@ -1,7 +1,5 @@
 package dev.starling.data.source;
 
-import dev.starling.data.sample.NearDuplicates;
-import dev.starling.random.RandomStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,8 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.partition.Partitioners;
 import dev.starling.data.partition.Partitions;
+import dev.starling.data.sample.NearDuplicates;
+import dev.starling.random.RandomStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,7 +202,10 @@ class SiteDataTest {
 
   @Test
   void shouldReadLeafAsPythonWritesItAndLoseNoUser() throws IOException {
-    String user = "\"u\": {\"x\": [" + "[NaN, 2], [3, 4], ".repeat(5) + "[0, 1]], \"y\": [0,1,0,1,0,1,0,1,0,1,0]}";
+    String user =
+        "\"u\": {\"x\": ["
+            + "[NaN, 2], [3, 4], ".repeat(5)
+            + "[0, 1]], \"y\": [0,1,0,1,0,1,0,1,0,1,0]}";
     String json = "{\"user_data\": {" + user + "}}";
     Path file = Files.writeString(folder.resolve("leaf.json"), "\uFEFF" + json);
 
@@ -230,7 +233,11 @@ class SiteDataTest {
   @Test
   void shouldTakeCategoriesFromTheTrainingRowsAlone() throws IOException {
     Path file =
-        write("wards.csv", "day,ward,age,state", 100, i -> i + (i < 90 ? ",old," : i < 95 ? ",new," : ",,") + patient(i));
+        write(
+            "wards.csv",
+            "day,ward,age,state",
+            100,
+            i -> i + (i < 90 ? ",old," : i < 95 ? ",new," : ",,") + patient(i));
 
     for (String options : List.of("", "&categorical=ward", "&categorical=ward&max-categories=1")) {
       DataSplit data = DataSources.open(file + "?holdout-by=time:day" + options, SEED);

@@ -1,6 +1,5 @@
 package dev.starling.data.table;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.source.ReadSamples;
 import dev.starling.random.RandomStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,8 @@ class JsonLinesAndArffTest {
   @ParameterizedTest
   @CsvSource({"yyyyMMdd, 20240403", "dd/MM/yyyy, 03/04/2024", "MM/dd/yy HH, 04/03/24 00"})
   void shouldReadArffDatesInTheirDeclaredFormat(String format, String date) {
-    String header = "@relation r\n@attribute day date '%s'\n@attribute y {a,b}\n@data\n".formatted(format);
+    String header =
+        "@relation r\n@attribute day date '%s'\n@attribute y {a,b}\n@data\n".formatted(format);
 
     ReadSamples read = ReadSamples.ofTable(header + "'%s',a\n?,b\n".formatted(date), "");
 

@@ -1,10 +1,10 @@
 package dev.starling.ops.command;
 
-import dev.starling.data.text.TextCell;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.data.DataSet;
 import dev.starling.data.Target;
 import dev.starling.data.source.DataSources;
+import dev.starling.data.text.TextCell;
 import dev.starling.model.Curvature;
 import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
@@ -131,7 +131,9 @@ public final class EvaluateCommand implements Callable<Integer> {
                 data, Map.of("target", target, "header", header, "encoding", encoding));
     EvaluatedModel evaluated =
         EvaluatedModel.find(new EvaluatedModel.Wanted(file, source, model, seed, part));
-    evaluated.warnings().forEach(line -> console.people().println("starling: " + TextCell.plain(line)));
+    evaluated
+        .warnings()
+        .forEach(line -> console.people().println("starling: " + TextCell.plain(line)));
     printScores(evaluated.model(), evaluated.samples());
     if (stepSize != null) {
       printCurvature(evaluated.model(), evaluated.samples());

@@ -121,9 +121,10 @@ record EvaluatedModel(SavedModel model, DataSet samples, List<String> warnings) 
           DataSources.with(
               source, Map.of(ReadingVersion.OPTION, Integer.toString(reading.number())));
     }
-    DataSet samples = wanted.part() == null && isTable
-        ? DataSources.like(source, known)
-        : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
+    DataSet samples =
+        wanted.part() == null && isTable
+            ? DataSources.like(source, known)
+            : wanted.partOrTest().of(DataSources.like(source, run.seed(), null, known));
     return new EvaluatedModel(model, samples, DataSources.unknownCategories(source, known));
   }
 

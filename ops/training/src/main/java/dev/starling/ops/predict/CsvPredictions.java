@@ -1,8 +1,8 @@
 package dev.starling.ops.predict;
 
-import dev.starling.data.text.CsvText;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.starling.data.sample.PredictionInput.Cell;
+import dev.starling.data.text.CsvText;
 import dev.starling.saved.UniqueNames;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.starling.ops.results;
 
-import java.util.List;
 import dev.starling.baseline.Baselines;
 import dev.starling.metrics.MetricsSeries;
 import dev.starling.ops.process.Versions;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.ServiceLoader;
 
 /**
