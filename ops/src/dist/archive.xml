@@ -31,6 +31,18 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
+      <directory>python</directory>
+      <outputDirectory>python</outputDirectory>
+      <includes>
+        <include>pyproject.toml</include>
+        <include>starling/*.py</include>
+        <include>starling/py.typed</include>
+        <include>examples/*.py</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>../sim/experiments</directory>
       <outputDirectory>experiments</outputDirectory>
       <fileMode>0644</fileMode>

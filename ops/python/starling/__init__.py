@@ -1,0 +1,13 @@
+"""Asynchronous gossip training for your own PyTorch or NumPy training loop.
+
+    gossip = starling.join(model, optimizer, group="gpt", nodes=["10.0.0.1", "10.0.0.2"], bind="10.0.0.1")
+    ...  # the training loop, unchanged
+    gossip.finish()
+
+The package starts a Starling node beside the training process, and shares the parameters with it through memory.
+The network protocol and the algorithm are in the node. The manual is docs/pytorch.md.
+"""
+from ._errors import StarlingError
+from ._member import Member, join
+
+__all__ = ["Member", "StarlingError", "join"]

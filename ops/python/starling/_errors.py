@@ -1,0 +1,5 @@
+"""The package's exception."""
+
+
+class StarlingError(RuntimeError):
+    """The node could not be started, or refused the model or an option."""

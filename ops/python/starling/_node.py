@@ -1,0 +1,162 @@
+"""Starts, restarts and stops the node, a `starling member` process."""
+from __future__ import annotations
+
+import contextlib
+import json
+import logging
+import os
+import select
+import subprocess
+import threading
+import weakref
+from typing import IO, Any, Callable, Mapping
+
+from ._errors import StarlingError
+from ._launcher import find_launcher
+
+LOG = logging.getLogger("starling")
+POLL_SECONDS = 0.25
+HUNG_SECONDS = 30.0
+STOP_SECONDS = 5.0
+MAX_BACKOFF_SECONDS = 30.0
+
+
+def command_line(file: IO[bytes], options: Mapping[str, Any]) -> list[str]:
+    """Returns the node's command. Keywords become options, which the node validates; None keeps the default."""
+    command = [find_launcher(), "member", f"--file=/proc/self/fd/{file.fileno()}", f"--parent={os.getpid()}"]
+    for name, value in options.items():
+        if isinstance(value, (list, tuple)):
+            value = ",".join(map(str, value)) or None
+        if value is not None:
+            command.append(f"--{name.replace('_', '-')}={value}")
+    return command
+
+
+class NodeProcess:
+    """One start of the node. The node ends when its standard input closes or the trainer ends."""
+
+    def __init__(self, command: list[str], file: IO[bytes], layout: Mapping[str, Any]) -> None:
+        try:
+            # In a session of its own the node does not get Ctrl-C, which the trainer may want to handle.
+            self.process = subprocess.Popen(
+                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, pass_fds=[file.fileno()],
+                start_new_session=True)
+        except OSError as error:
+            raise StarlingError(f"cannot start {command[0]}: {error.strerror}") from error
+        assert self.process.stdin and self.process.stdout
+        self._input, self._output = self.process.stdin, self.process.stdout
+        self._unread = b""
+        _PROCESSES.add(self)
+        # A node that refuses its options ends without reading; await_event reports that.
+        with contextlib.suppress(BrokenPipeError):
+            self._input.write(json.dumps(layout).encode() + b"\n")
+            self._input.flush()
+
+    def await_event(self, name: str, meanwhile: Callable[[], None] = lambda: None) -> dict[str, Any]:
+        """Returns the node's next event of this name, and calls `meanwhile` every few milliseconds until then."""
+        while True:
+            line = self._read_line(meanwhile)
+            event: dict[str, Any] = json.loads(line) if line.startswith(b"{") else {}
+            if event.get("event") == "error":
+                raise StarlingError(event["message"])
+            if event.get("event") == name:
+                return event
+
+    def _read_line(self, meanwhile: Callable[[], None]) -> bytes:
+        readable = select.poll()
+        readable.register(self._output, select.POLLIN)
+        while b"\n" not in self._unread:
+            meanwhile()
+            if readable.poll(5):
+                chunk = os.read(self._output.fileno(), 1 << 16)
+                if not chunk:
+                    raise StarlingError(
+                        f"the node ended with exit code {self.process.wait()} before it joined; "
+                        "its message is on standard error")
+                self._unread += chunk
+        line, _, self._unread = self._unread.partition(b"\n")
+        return line
+
+    def close_input(self) -> None:
+        with contextlib.suppress(BrokenPipeError):
+            self._input.close()
+
+    def stop(self) -> None:
+        self.close_input()
+        try:
+            self.process.wait(STOP_SECONDS)
+        except subprocess.TimeoutExpired:
+            self.process.kill()
+            self.process.wait()
+        self._output.close()
+
+
+class Supervisor:
+    """Restarts a node that has ended or hangs, from a daemon thread, so that the trainer never waits for it."""
+
+    def __init__(self, node: NodeProcess, joined: dict[str, Any], start: Callable[[], NodeProcess],
+                 heartbeat: Callable[[], int]) -> None:
+        self.node = node
+        self.joined = joined
+        self._start = start
+        self._heartbeat = heartbeat
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(target=self._supervise, name="starling-supervisor", daemon=True)
+        self._thread.start()
+
+    def stop(self) -> None:
+        self._stopping.set()
+        self._thread.join()
+
+    def _supervise(self) -> None:
+        backoff_seconds = 0.0
+        while (uptime_seconds := self._watch()) is not None:
+            if uptime_seconds > MAX_BACKOFF_SECONDS:
+                backoff_seconds = 0.0
+            LOG.warning("starling: the node ended with exit code %d; training continues, and the node restarts in %g s",
+                        self.node.process.returncode, backoff_seconds)
+            if self._stopping.wait(backoff_seconds):
+                break
+            backoff_seconds = min(max(1.0, 2 * backoff_seconds), MAX_BACKOFF_SECONDS)
+            self._restart()
+        self.node.stop()
+
+    def _watch(self) -> float | None:
+        """Returns the node's uptime once it has ended, or None once the supervisor is stopped."""
+        # Polls are counted instead of clock time, so that a suspended machine does not look like a hung node.
+        polls = polls_at_beat = 0
+        beat = self._heartbeat()
+        while not self._stopping.wait(POLL_SECONDS):
+            polls += 1
+            if self.node.process.poll() is not None:
+                return polls * POLL_SECONDS
+            if beat != (beat := self._heartbeat()):
+                polls_at_beat = polls
+            elif (polls - polls_at_beat) * POLL_SECONDS >= HUNG_SECONDS:
+                self.node.process.kill()
+        return None
+
+    def _restart(self) -> None:
+        def abort_if_stopping() -> None:
+            if self._stopping.is_set():
+                raise InterruptedError
+
+        self.node.stop()
+        try:
+            self.node = self._start()
+            self.joined = self.node.await_event("joined", abort_if_stopping)
+            LOG.warning("starling: the node has rejoined its group")
+        except StarlingError as error:
+            LOG.warning("starling: the node could not rejoin its group: %s", error)
+        except InterruptedError:
+            self.node.process.kill()
+
+
+def _close_inherited_inputs() -> None:
+    """A forked child, such as a DataLoader worker, must not keep a node's standard input open."""
+    for node in _PROCESSES:
+        node.close_input()
+
+
+_PROCESSES: weakref.WeakSet[NodeProcess] = weakref.WeakSet()
+os.register_at_fork(after_in_child=_close_inherited_inputs)

@@ -1,0 +1,59 @@
+"""Errors of `join`."""
+import shutil
+import subprocess
+
+import numpy as np
+import pytest
+import torch
+from torch import nn
+
+import starling
+
+
+def test_a_wrong_starling_home_is_named(monkeypatch, tmp_path):
+    monkeypatch.setenv("STARLING_HOME", str(tmp_path))
+    with pytest.raises(starling.StarlingError, match=f"STARLING_HOME is {tmp_path}, which has no bin/starling"):
+        starling.join(np.zeros(3), group="g")
+
+
+def test_a_node_without_java_reports_its_exit_code(monkeypatch, tmp_path, capfd):
+    monkeypatch.setenv("JAVA_HOME", str(tmp_path))
+    with pytest.raises(starling.StarlingError, match="exit code 4"):
+        starling.join(np.zeros(3), group="g")
+    assert "no Java found" in capfd.readouterr().err
+
+
+def test_a_missing_directory_is_named(tmp_path):
+    with pytest.raises(starling.StarlingError, match="cannot create the shared file in .*missing"):
+        starling.join(np.zeros(3), group="g", directory=tmp_path / "missing")
+
+
+def test_a_full_directory_is_an_error_and_not_a_signal(group, tmp_path):
+    mount = ["mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", str(tmp_path)]
+    if not shutil.which("mount") or subprocess.run(mount, capture_output=True).returncode:
+        pytest.skip("mounting a small file system needs root")
+    try:
+        with pytest.raises(starling.StarlingError, match="space"):
+            starling.join(np.zeros(1_000_000), directory=tmp_path, **group)
+    finally:
+        subprocess.run(["umount", "--lazy", str(tmp_path)], check=True)
+
+
+def test_a_model_beyond_the_limit_is_refused(group):
+    model = nn.Module()
+    model.huge = nn.Parameter(torch.zeros(1).expand(600_000_000))
+    with pytest.raises(starling.StarlingError, match="600,?000,?000"):
+        starling.join(model, **group)
+
+
+@pytest.mark.parametrize("model, optimizer, error, message", [
+    ([1.0], None, TypeError, "the model is a list"),
+    (nn.Linear(1, 1), "gpt", TypeError, "the optimizer is a str"),
+    (nn.Linear(1, 1, device="meta"), None, TypeError, "'weight' is sparse or on the meta device"),
+    (nn.Linear(1, 1, dtype=torch.complex64), None, TypeError, "'weight' has the type torch.complex64"),
+    (nn.Linear(1, 1).requires_grad_(False), None, starling.StarlingError, "no trainable parameters"),
+    ({}, None, starling.StarlingError, "no trainable parameters"),
+])
+def test_an_unsupported_argument_is_refused(model, optimizer, error, message):
+    with pytest.raises(error, match=message):
+        starling.join(model, optimizer, group="g")

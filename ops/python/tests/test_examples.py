@@ -1,0 +1,42 @@
+"""Runs the examples for a few steps."""
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from support import TIMEOUT_SECONDS
+
+EXAMPLES = Path(__file__).parents[1] / "examples"
+
+
+@pytest.fixture
+def example(monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", str(EXAMPLES.parent))
+
+    def run(script, *arguments):
+        return subprocess.run([sys.executable, EXAMPLES / script, *arguments], stdout=subprocess.PIPE, text=True,
+                              check=True, timeout=2 * TIMEOUT_SECONDS).stdout
+    return run
+
+
+def test_the_gpt_learns(example, group):
+    output = example("char_gpt.py", "--steps", "60", "--bind", group["bind"])
+    # Guessing among the text's hundred characters gives ln 100 = 4.6.
+    assert float(re.search(r"validation loss ([\d.]+), mean of 1 models", output)[1]) < 3.6
+
+
+def test_the_resnet_learns(example, group):
+    output = example("resnet.py", "--epochs", "1", "--bind", group["bind"])
+    assert float(re.search(r"test accuracy ([\d.]+)", output)[1]) > 0.3
+
+
+def test_the_comparison_runs_every_method_and_large_batch_equals_ddp(example):
+    methods = ["ddp", "large-batch", "powersgd", "post-local,period=2", "diloco,period=2", "starling"]
+    output = example("compare.py", "--steps", "6", "--width", "16", *methods)
+    losses = {line["run"]: line["loss"] for line in map(json.loads, re.findall(r"(?m)^\{.*", output))}
+    assert list(losses) == methods
+    assert all(loss < 4.8 for loss in losses.values())
+    # Both are rounded to four decimals, and sum the gradients in another order.
+    assert losses["large-batch"] == pytest.approx(losses["ddp"], abs=0.001)

@@ -1,0 +1,66 @@
+"""NumPy members, the staleness bound, and the death of a trainer."""
+import os
+import signal
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import numpy as np
+import pytest
+from support import has_ended, until
+
+import starling
+
+# Joins and never steps. The forked child stands for a DataLoader worker that outlives its parent.
+PEER = """
+import os, sys, numpy as np, starling
+arrays = {"w": np.arange(6.0).reshape(2, 3), "b": np.ones(2, np.float32)}
+gossip = starling.join(arrays, group=sys.argv[1], bind=sys.argv[2], nodes=[sys.argv[2]], directory=sys.argv[3])
+assert "torch" not in sys.modules
+if os.fork() == 0:
+    os.read(int(sys.argv[4]), 1)
+    os._exit(0)
+print(gossip.stats()["node_pid"], flush=True)
+sys.stdin.read()
+"""
+
+
+def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(group, tmp_path):
+    reader, writer = os.pipe()
+    peer = subprocess.Popen(
+        [sys.executable, "-c", PEER, group["group"], group["bind"], str(tmp_path), str(reader)], pass_fds=[reader],
+        stdin=subprocess.PIPE, stdout=subprocess.PIPE, cwd=Path(starling.__file__).parents[1])
+    try:
+        peers_node = int(peer.stdout.readline())
+        arrays = {"w": np.zeros((3, 2)).T, "b": np.zeros(2, np.float32)}
+        with ThreadPoolExecutor(1) as pool, starling.join(arrays, max_lead=5, **group) as gossip:
+            assert arrays["w"].tolist() == [[0, 1, 2], [3, 4, 5]]
+
+            def train():
+                for _ in range(100):
+                    with gossip.step():
+                        arrays["b"] += 1
+
+            until(lambda: gossip.size == 2)
+            training = pool.submit(train)
+            until(lambda: gossip.stats()["steps"] >= 5 and gossip.stats()["pushes_sent"] > 0)
+            assert gossip.stats()["steps"] <= 6
+
+            peer.send_signal(signal.SIGKILL)
+            peer.wait()
+            until(lambda: has_ended(peers_node))
+            assert list(tmp_path.iterdir()) == []
+            until(training.done)
+            assert arrays["b"].tolist() == [101, 101]
+            assert gossip.stats()["wait_seconds"] > 0
+    finally:
+        peer.kill()
+        for descriptor in (reader, writer):
+            os.close(descriptor)
+
+
+@pytest.mark.parametrize("array", [np.zeros(3, int), [1.0], np.broadcast_to(np.zeros(1), 3)])
+def test_an_array_that_cannot_be_mixed_in_place_is_refused_by_name(array):
+    with pytest.raises(TypeError, match="'bias' must be a writable NumPy array"):
+        starling.join({"bias": array}, group="g")

@@ -1,0 +1,135 @@
+"""Two members in this process, each with its node. The tests share them, because starting a JVM is slow."""
+import contextlib
+import math
+import os
+import signal
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+import torch
+from conftest import new_group
+from support import TIMEOUT_SECONDS, Trainer, differing, until
+
+import starling
+
+# An integer buffer, which each member keeps for itself.
+LOCAL = {"norm.num_batches_tracked"}
+
+
+class Pair:
+    def __init__(self, cleanup):
+        self.group = new_group()
+        self.first, self.second = Trainer(seed=1), Trainer(seed=2)
+        self.members = []
+        for trainer in (self.first, self.second):
+            self.members.append(cleanup.enter_context(starling.join(trainer.model, trainer.optimizer, **self.group)))
+            if trainer is self.first:
+                for _ in range(10):
+                    trainer.step()
+        self.differing_after_join = differing(self.first.model, self.second.model)
+
+    def exchange(self, pushes=5):
+        """Trains until each member has applied more pushes."""
+        targets = [member.stats()["pushes_applied"] + pushes for member in self.members]
+        until(lambda: all(member.stats()["pushes_applied"] >= n for member, n in zip(self.members, targets)),
+              self.first.step, self.second.step)
+
+    def finish(self):
+        with ThreadPoolExecutor(2) as pool:
+            return list(pool.map(lambda member: member.finish(TIMEOUT_SECONDS), self.members))
+
+
+@pytest.fixture(scope="module")
+def pair():
+    with contextlib.ExitStack() as cleanup:
+        yield Pair(cleanup)
+
+
+def test_a_late_joiner_starts_from_its_peers_model(pair):
+    assert pair.differing_after_join == LOCAL
+
+
+def test_ranks_are_distinct_and_progress_is_shared(pair):
+    first, second = pair.members
+    until(lambda: first.size == second.size == 2)
+    assert {first.rank, second.rank} == {0, 1}
+    until(lambda: first.progress() == second.progress() >= 10)
+    before = second.progress()
+    for _ in range(8):
+        pair.first.step()
+    until(lambda: second.progress() == before + 4)
+
+
+def test_finish_gives_both_the_same_parameters_and_running_statistics(pair):
+    pair.exchange()
+    assert {"gain", "norm.running_mean", "lora_up.weight"} <= differing(pair.first.model, pair.second.model)
+    assert pair.finish() == [2, 2]
+    assert differing(pair.first.model, pair.second.model) <= LOCAL
+
+
+def test_finish_gives_up_after_its_timeout_and_keeps_the_model(pair, caplog):
+    pair.exchange()
+    assert pair.members[0].finish(timeout=0.1) == 0
+    assert "not all members finished within 0.1 s" in caplog.text
+    pair.exchange()
+
+
+def test_a_step_mixes_even_after_a_parameter_was_given_other_memory(pair):
+    model = pair.second.model
+    model.lora_up.weight.data = model.lora_up.weight.data + 100
+    until(lambda: model.lora_up.weight.mean() < 75 and pair.first.model.lora_up.weight.mean() > 10,
+          pair.first.step, pair.second.step)
+
+
+def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):
+    first, second = pair.members
+    weight = pair.second.model.lora_down.weight.data
+    with second.paused():
+        original = weight.clone()
+        weight.fill_(1e6)
+        target = second.stats()["pushes_received"] + 5
+        until(lambda: second.stats()["pushes_received"] >= target, pair.first.step, pair.second.step)
+        assert weight.min() > 1e5
+        weight.copy_(original)
+    pair.exchange()
+    assert pair.first.model.lora_down.weight.abs().max() < 1e3
+
+
+def test_nans_do_not_reach_the_other_member(pair):
+    first, second = pair.members
+    weight = pair.second.model.lora_down.weight.data
+    original = weight.clone()
+    weight.fill_(math.nan)
+    target = second.stats()["pushes_received"] + 20
+
+    def step_without_gradients():
+        pair.second.optimizer.zero_grad(set_to_none=True)
+        pair.second.optimizer.step()
+
+    until(lambda: second.stats()["pushes_received"] >= target, pair.first.step, step_without_gradients)
+    assert all(parameter.isfinite().all() for parameter in pair.first.model.parameters())
+    weight.copy_(original)
+    pair.exchange()
+
+
+def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pair):
+    other, untouched = Trainer(seed=3), Trainer(seed=3)
+    for trainer in (other, untouched):
+        trainer.model.frozen.bias.data[0] += 1
+    with pytest.raises(starling.StarlingError, match="frozen.bias"):
+        starling.join(other.model, other.optimizer, **pair.group)
+    other.step()
+    untouched.step()
+    assert differing(other.model, untouched.model) == set()
+
+
+def test_a_killed_node_is_restarted_and_rejoins_while_both_train(pair, caplog):
+    second = pair.members[1]
+    os.kill(second.stats()["node_pid"], signal.SIGKILL)
+    until(lambda: "has rejoined" in caplog.text, pair.first.step, pair.second.step)
+    assert "exit code -9" in caplog.text
+    assert second.stats()["node_starts"] == 2
+    pair.exchange()
+    until(lambda: all(member.size == 2 for member in pair.members))
+    assert pair.finish() == [2, 2]
+    assert torch.equal(pair.first.model.matrix, pair.second.model.matrix)
