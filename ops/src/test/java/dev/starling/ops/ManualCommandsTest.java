@@ -46,7 +46,9 @@ class ManualCommandsTest {
     for (List<String> typed : page.commands()) {
       List<String> words = withDataFromHere(typed);
       ParseResult parsed = commandLine(words).parseArgs(words.toArray(new String[0]));
-      if (parsed.hasSubcommand() && MAKING_RUNS.contains(words.get(0))) {
+      if (parsed.hasSubcommand()
+          && MAKING_RUNS.contains(words.get(0))
+          && !words.contains("--sites")) {
         requireRun(parsed.subcommand());
       }
     }

@@ -27,14 +27,7 @@ public final class LocalOnlyBaseline {
 
   /** Trains learner {@code id} on the workspace of the calling thread. */
   public BaselineScore train(int id, long updates, Workspace workspace, BaselineProgress progress) {
-    LearnerSettings own = assembly.settingsOf(id);
-    Objective objective = own.objective();
-    LearnerSettings settings =
-        own.withoutGossip()
-            .withOptimizer(LearningRates.ofBaselines(assembly))
-            .withObjective(
-                new Objective(
-                    objective.pooled(), objective.meanSamples(), Objective.DEFAULT_SCALE_CAP));
+    LearnerSettings settings = settingsOf(id);
     boolean paced = settings.updates().pace().isPaced();
     long gradients = gradientsPerUpdate(assembly);
     try (Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
@@ -47,6 +40,27 @@ public final class LocalOnlyBaseline {
               ? List.of()
               : List.of(SiteScore.of(workspace, learner.parameters(), assembly.data(), id)));
     }
+  }
+
+  /** Trains learner {@code id}, and returns its θ. */
+  public float[] model(int id, long updates) {
+    LearnerSettings settings = settingsOf(id);
+    try (Workspace workspace = assembly.newWorkspace();
+        Learner learner = assembly.newBaselineLearner(id, settings, workspace)) {
+      new StandaloneHost(settings.updates().pace().isPaced(), seconds)
+          .train(learner, updates, () -> {});
+      return learner.parameters().toArray();
+    }
+  }
+
+  private LearnerSettings settingsOf(int id) {
+    LearnerSettings own = assembly.settingsOf(id);
+    Objective objective = own.objective();
+    return own.withoutGossip()
+        .withOptimizer(LearningRates.ofBaselines(assembly))
+        .withObjective(
+            new Objective(
+                objective.pooled(), objective.meanSamples(), Objective.DEFAULT_SCALE_CAP));
   }
 
   /**

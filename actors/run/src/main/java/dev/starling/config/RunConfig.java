@@ -46,7 +46,11 @@ public final class RunConfig {
    * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
-    List<Config> layers = SettingLayers.read(file, overrides);
+    return of(SettingLayers.read(file, overrides));
+  }
+
+  /** Validates the user's file and each override, given in ascending priority. */
+  static RunConfig of(List<Config> layers) {
     Settings typed = new Settings(SettingLayers.merge(layers));
     Settings started =
         new Settings(PrivacyDefaults.in(new Settings(WarmStartDefaults.in(typed)), layers));

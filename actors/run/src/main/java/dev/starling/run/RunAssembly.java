@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -63,8 +64,18 @@ public final class RunAssembly {
   private final float[] classWeights;
   private final Optional<PrivacyPlans> privacyPlans;
   private final OptimizerSettings optimizer;
+  private final UnaryOperator<LocalTask> tasks;
 
   private RunAssembly(RunDescription description, NodeShare share, Optional<SavedModel> from) {
+    this(description, share, from, UnaryOperator.identity());
+  }
+
+  private RunAssembly(
+      RunDescription description,
+      NodeShare share,
+      Optional<SavedModel> from,
+      UnaryOperator<LocalTask> tasks) {
+    this.tasks = tasks;
     this.description = description;
     this.share = share;
     this.from = from;
@@ -125,6 +136,21 @@ public final class RunAssembly {
    */
   public static RunAssembly open(RunDescription description, NodeData node) {
     return open(description, node, 1);
+  }
+
+  /**
+   * Opens a run on a site's own data, on all of which any learner trains.
+   *
+   * @param tasks wraps the task of each learner
+   */
+  public static RunAssembly ofSite(
+      RunDescription description,
+      DataSplit data,
+      Optional<SavedModel> from,
+      UnaryOperator<LocalTask> tasks) {
+    Partitions whole = Partitions.whole(data.train(), description.learners());
+    double meanSamples = description.data().placement().meanSamples();
+    return new RunAssembly(description, new NodeShare(data, whole, meanSamples), from, tasks);
   }
 
   /** Like {@link #open(RunDescription)}, and checks that all learners fit this machine's memory. */
@@ -363,7 +389,13 @@ public final class RunAssembly {
   private Learner learner(
       int id, int incarnation, LearnerSettings settings, LocalTask task, Workspace workspace) {
     return new Learner(
-        id, settings, task, topology, description.seed(), incarnation, workspace.sharedParts());
+        id,
+        settings,
+        tasks.apply(task),
+        topology,
+        description.seed(),
+        incarnation,
+        workspace.sharedParts());
   }
 
   /** Creates a single learner on the whole training set, for the centralised baseline. */

@@ -247,9 +247,17 @@ public record RunDescription(
       boolean areClassesBalanced,
       String print)
       implements RunDescriptionDataBuilder.With {
+    /** The source of a run among sites, each of which trains on its own table. */
+    public static final String SITES = "csv:sites:";
+
     public Data {
       Check.text("data.source", source);
       Check.text("data.split", split);
+    }
+
+    /** Returns whether the run is among sites, which take nothing from the coordinator on trust. */
+    public boolean isAtSites() {
+      return source.equals(SITES) && placement.isLocal();
     }
 
     /** Creates a value without class weights or a fingerprint. */

@@ -11,6 +11,7 @@ import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -22,6 +23,7 @@ import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.site.SiteCalls;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.measure.LinkGathering;
 import dev.starling.measure.LinkPart;
@@ -161,6 +163,11 @@ public final class ClusterClient implements AutoCloseable {
    */
   public ClusterStatus status() {
     return ask(gate, CoordinatorMessage.GetStatus::new);
+  }
+
+  /** Returns the means to call the cluster's sites as the holder of {@code credentials}. */
+  public SiteCalls sites(Credentials credentials) {
+    return new SiteCalls(system, credentials);
   }
 
   /** Informs the contact node of another node of its cluster. */

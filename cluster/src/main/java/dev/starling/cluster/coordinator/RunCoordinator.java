@@ -23,12 +23,14 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.reporter.NodeReporter;
+import dev.starling.cluster.reporter.SiteControl;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.RunEnd;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
@@ -57,6 +59,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   private final CoordinatorContext coordinator;
   private final CoordinatedShutdown ending;
+  private final Optional<SiteControl> site;
   private final BackupQuery backupQuery = new BackupQuery();
   private Set<ActorRef<ReporterMessage>> all = Set.of();
   private Set<ActorRef<ReporterMessage>> reachable = Set.of();
@@ -78,8 +81,12 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
   /** The membership events of the current run, or else of the last one. */
   private MembershipLog membershipLog = new MembershipLog(MembershipEvents.NONE);
 
-  private RunCoordinator(ActorContext<CoordinatorMessage> context, CoordinatorContext coordinator) {
+  private RunCoordinator(
+      ActorContext<CoordinatorMessage> context,
+      CoordinatorContext coordinator,
+      Optional<SiteControl> site) {
     super(context);
+    this.site = site;
     this.coordinator = coordinator;
     ending = CoordinatedShutdown.get(context.getSystem());
     ActorRef<Receptionist.Listing> listings =
@@ -94,13 +101,24 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
 
   public static Behavior<CoordinatorMessage> create(
       LearnerPlacement learners, Membership membership, NanoClock clock) {
+    return create(learners, membership, clock, Optional.empty());
+  }
+
+  /**
+   * @param site present if the coordinator runs on a site, which screens each run first
+   */
+  public static Behavior<CoordinatorMessage> create(
+      LearnerPlacement learners,
+      Membership membership,
+      NanoClock clock,
+      Optional<SiteControl> site) {
     return WholeMessages.joined(
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
                         new RunCoordinator(
-                            context, parts(context, timers, learners, membership, clock)))));
+                            context, parts(context, timers, learners, membership, clock), site))));
   }
 
   private static CoordinatorContext parts(
@@ -188,6 +206,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     boolean isNew = !backupQuery.isOver();
     backupQuery
         .conclude()
+        .filter(record -> refusalBySite(record.run()).isEmpty())
         .ifPresent(
             record -> {
               membershipLog = new MembershipLog(record.membershipEvents());
@@ -203,9 +222,16 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     return this;
   }
 
+  private Optional<String> refusalBySite(RunDescription run) {
+    return site.flatMap(control -> control.refusal(run));
+  }
+
   private Behavior<CoordinatorMessage> onSubmit(CoordinatorMessage.Submit submit) {
     String id = submit.run().id();
-    if (stopping) {
+    Optional<String> bySite = refusalBySite(submit.run());
+    if (bySite.isPresent()) {
+      submit.submitter().tell(new RunEvent.Refused(bySite.get()));
+    } else if (stopping) {
       submit.submitter().tell(new RunEvent.Refused("the cluster is shutting down"));
     } else if (lifecycle != null) {
       String refusal =

@@ -174,6 +174,9 @@ final class RunLifecycle {
                 return;
               }
               node.prepared(prepared.route());
+              if (run.isAtSites()) {
+                run.admitSite(node);
+              }
               run.stageAffinity().hear(node, prepared);
               run.spared().hear(node, prepared);
               run.statistics().welcome(node.name());
@@ -246,6 +249,9 @@ final class RunLifecycle {
       }
     }
     if (!isOver && run.isOver()) {
+      if (run.isAtSites()) {
+        run.tellNodes(run.mixMessage());
+      }
       run.tell(new RunEvent.Finished(run.result()));
       forget();
     }
@@ -256,6 +262,10 @@ final class RunLifecycle {
     coordinator.log().info("run {}: clocks start", run.id());
     clock.start(run.description().checkpoints().fromSeconds());
     run.nodes().forEach(this::beginOn);
+    if (run.isAtSites()) {
+      run.releaseUnplaced(clock.nowSeconds());
+      run.tellNodes(run.change(clock.nowSeconds()));
+    }
     tellBegun();
     records.send();
     timers.awaitEnd();
@@ -447,6 +457,12 @@ final class RunLifecycle {
   private void dismiss(RunNode node, String name, String cause) {
     if (node.becomesUnfit()) {
       node.named(name);
+      if (run.isAtSites()) {
+        // A site's learner is pinned, so no shard is allocated to a site that stays out.
+        String text = "site " + name + " does not take part: " + cause;
+        run.tell(new RunEvent.Placed(text, clock.nowSeconds()));
+        return;
+      }
       String line = "run {}: node {} failed and is told to leave: {}";
       coordinator.log().warn(line, run.id(), name, cause);
       node.tell(new ReporterMessage.Leave(false));

@@ -7,6 +7,7 @@ import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
+import dev.starling.cluster.site.Site;
 import dev.starling.cluster.tls.TlsSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import java.util.Optional;
  * @param redactsErrors whether exception messages, which may quote the node's files, stay in its
  *     own log; other machines then get the kind of problem and a reference into that log
  * @param advertised the public address of a node behind port forwarding; empty for none
+ * @param site makes the node a site, which trains on its own table under its own policy
  */
 public record NodeSettings(
     String cluster,
@@ -55,7 +57,8 @@ public record NodeSettings(
     Optional<TlsSettings> tls,
     Config overrides,
     boolean redactsErrors,
-    Optional<AdvertisedAddress> advertised) {
+    Optional<AdvertisedAddress> advertised,
+    Optional<Site> site) {
   public static final String DEFAULT_CLUSTER = "starling";
 
   public static final int MAX_LANES = 256;
@@ -110,6 +113,7 @@ public record NodeSettings(
         tls,
         overrides,
         true,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -132,6 +136,7 @@ public record NodeSettings(
         Optional.empty(),
         overrides,
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -165,7 +170,8 @@ public record NodeSettings(
         tls,
         overrides,
         redactsErrors,
-        advertised);
+        advertised,
+        site);
   }
 
   /** Returns a copy that sends full error messages to other machines if {@code isFull}. */
@@ -186,7 +192,8 @@ public record NodeSettings(
         tls,
         overrides,
         !isFull,
-        advertised);
+        advertised,
+        site);
   }
 
   /** Returns a copy that other nodes reach at {@code address}, if present. */
@@ -207,7 +214,30 @@ public record NodeSettings(
         tls,
         overrides,
         redactsErrors,
-        address);
+        address,
+        site);
+  }
+
+  /** Returns a copy that runs as a site, and so redacts its errors. */
+  public NodeSettings asSite(Site opened) {
+    return new NodeSettings(
+        cluster,
+        name,
+        host,
+        port,
+        dataPort,
+        lanes,
+        Optional.empty(),
+        aeronDirectory,
+        mtu,
+        standing,
+        joins,
+        onSplit,
+        tls,
+        overrides,
+        true,
+        advertised,
+        Optional.of(opened));
   }
 
   /** Throws an {@link IllegalArgumentException} unless {@code cluster} is a valid name. */

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
@@ -37,6 +38,10 @@ import dev.starling.cluster.placement.LearnerPlacement;
 import dev.starling.cluster.probe.ProbeResponder;
 import dev.starling.cluster.reporter.NodeContext;
 import dev.starling.cluster.reporter.NodeReporter;
+import dev.starling.cluster.reporter.SiteControl;
+import dev.starling.cluster.site.Site;
+import dev.starling.cluster.site.SiteCalls;
+import dev.starling.cluster.site.SiteService;
 import dev.starling.run.InputLogs;
 import dev.starling.run.NodeData;
 import dev.starling.run.RunAssembly;
@@ -139,6 +144,7 @@ final class NodeStart {
           cluster
               .subscriptions()
               .tell(Subscribe.create(context.spawn(upListener(), "up"), SelfUp.class));
+          Optional<SiteControl> site = settings.site().map(own -> startSite(own, context));
           NodeContext parts =
               new NodeContext(
                   settings.name(),
@@ -148,6 +154,7 @@ final class NodeStart {
                   directory,
                   SystemNanoClock.INSTANCE,
                   new NodeData(settings.name(), settings.data(), opened),
+                  site,
                   settings.redactsErrors(),
                   inputLogs,
                   membership,
@@ -161,7 +168,7 @@ final class NodeStart {
                           // A restart is safe: the nodes hold all that the coordinator knows of a
                           // run.
                           Behaviors.supervise(
-                                  RunCoordinator.create(learners, membership, parts.clock()))
+                                  RunCoordinator.create(learners, membership, parts.clock(), site))
                               .onFailure(
                                   SupervisorStrategy.restart()
                                       .withLimit(MAX_COORDINATOR_FAULTS, Duration.ofMinutes(1))),
@@ -187,6 +194,12 @@ final class NodeStart {
           coordinator.complete(singleton);
           return Behaviors.empty();
         });
+  }
+
+  private SiteControl startSite(Site site, ActorContext<Void> context) {
+    SiteService service = new SiteService(site, settings.name(), context.getSystem());
+    context.spawn(service.actor(), SiteCalls.ACTOR);
+    return service;
   }
 
   private Behavior<SelfUp> upListener() {

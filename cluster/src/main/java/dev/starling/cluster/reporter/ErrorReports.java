@@ -11,7 +11,7 @@ import org.slf4j.Logger;
  * <p>With redaction, the exception's message goes into the node's own log under a reference. Only
  * the {@link ShareableText}, if there is one, and the reference are sent. Thread-safe.
  */
-final class ErrorReports {
+public final class ErrorReports {
   private final String node;
   private final boolean redacts;
   private final Logger log;
@@ -22,14 +22,14 @@ final class ErrorReports {
    *
    * @param redacts false if submitters may read everything that the node can read
    */
-  ErrorReports(String node, boolean redacts, Logger log) {
+  public ErrorReports(String node, boolean redacts, Logger log) {
     this.node = node;
     this.redacts = redacts;
     this.log = log;
   }
 
   /** Logs why the node cannot take part in a run, and returns the line to send. */
-  String ofNode(String runId, Throwable fault) {
+  public String ofNode(String runId, Throwable fault) {
     String local = ErrorLine.of(fault);
     if (!redacts) {
       log.warn("run {}: this node failed: {}", runId, local);

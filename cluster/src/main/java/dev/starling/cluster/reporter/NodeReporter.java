@@ -23,6 +23,7 @@ import dev.starling.cluster.messages.ModelPart;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.WholeMessages;
 import dev.starling.measure.NodeMemory;
+import dev.starling.run.InputLogs;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -71,6 +73,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private LiveLearners learners = new LiveLearners(new BitSet());
   private PeriodicReports reports;
   private boolean running;
+
+  /** Whether a site sends its validation scores to the coordinator. */
+  private boolean releasesLosses;
+
   private int connections;
 
   /** The final message of the run, kept for a coordinator that asks again; null before the end. */
@@ -110,6 +116,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         .onMessage(ReporterMessage.Begin.class, m -> of(m.runId(), () -> begin(m.elapsedNs())))
         .onMessage(ReporterMessage.Change.class, m -> of(m.runId(), () -> change(m)))
         .onMessage(ReporterMessage.Stop.class, m -> of(m.runId(), this::stop))
+        .onMessage(ReporterMessage.Mix.class, m -> of(m.runId(), () -> mix(m)))
         .onMessage(ReporterMessage.Remember.class, this::onRemember)
         .onMessage(ReporterMessage.Recall.class, this::onRecall)
         .onMessage(ReporterMessage.ReadModel.class, this::onReadModel)
@@ -140,7 +147,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     connections = 0;
     run = null;
     endReports();
-    if (asked.data().placement().isUndivided()) {
+    if (asked.data().placement().isUndivided() && node.site().isEmpty()) {
       countOwn();
       return this;
     }
@@ -152,6 +159,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             back -> asReporter.accept(() -> onResumed(back)),
             errors,
             log);
+    if (node.site().isPresent()) {
+      prepareSite(node.site().get(), prepare.run(), listener);
+      return this;
+    }
     tasks.whenDone(
         CompletableFuture.supplyAsync(
             () ->
@@ -163,6 +174,30 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             blocking),
         this::onOpened);
     return this;
+  }
+
+  private void prepareSite(
+      SiteControl site, RunDescription proposed, PreparedRun.Listener listener) {
+    tasks.whenDone(
+        CompletableFuture.supplyAsync(() -> site.admit(proposed), blocking),
+        admitted -> {
+          releasesLosses = admitted.releasesLosses();
+          onOpened(
+              new PreparedRun(admitted.assembly(), admitted.secret(), InputLogs.NONE, listener));
+        });
+  }
+
+  /** Hands the final model of a site's learner to the site. */
+  private void mix(ReporterMessage.Mix mix) {
+    if (node.site().isEmpty() || run == null || running) {
+      return;
+    }
+    double seconds = end == null ? 0 : end.report().elapsedSeconds();
+    AtomicReference<float[]> theta = new AtomicReference<>(new float[0]);
+    tasks.whenDone(
+        node.onEachLane(lane -> lane.visit(learner -> theta.set(learner.model().toArray())))
+            .thenRunAsync(() -> node.site().get().finish(mix, theta.get(), seconds), blocking),
+        done -> {});
   }
 
   /** Counts the node's local samples, from which the coordinator assigns learners. */
@@ -331,7 +366,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private void onResumed(ResumedLearner back) {
     learners.onResumed(back.learner());
-    resumed.add(back, coordinator);
+    resumed.add(node.site().isPresent() ? SiteRedaction.of(back) : back, coordinator);
   }
 
   private void onFinished(int learner) {
@@ -373,7 +408,9 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   /** Sends a message whose size grows with the number of learners. */
   private void tellCoordinator(CoordinatorMessage message) {
-    parts.tell(coordinator, message, asked.learners());
+    CoordinatorMessage sent =
+        node.site().isPresent() ? SiteRedaction.of(message, releasesLosses) : message;
+    parts.tell(coordinator, sent, asked.learners());
   }
 
   private void endReports() {
@@ -404,7 +441,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private Behavior<ReporterMessage> onReadModel(ReporterMessage.ReadModel read) {
     int learner = read.learner();
-    if (run == null || !read.runId().equals(tasks.runId()) || end == null) {
+    if (node.site().isPresent()
+        || run == null
+        || !read.runId().equals(tasks.runId())
+        || end == null) {
       read.replyTo().tell(ModelPart.none(learner));
       return this;
     }

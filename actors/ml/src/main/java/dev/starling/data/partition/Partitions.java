@@ -39,6 +39,15 @@ public final class Partitions {
     return new Partitions(like, 0, new int[0][]);
   }
 
+  /** Gives each of {@code learners} all rows, for a node that may host any one of them. */
+  public static Partitions whole(DataSet train, int learners) {
+    int[] all = new int[train.size()];
+    Arrays.setAll(all, row -> row);
+    int[][] rows = new int[learners][];
+    Arrays.fill(rows, all);
+    return new Partitions(train, 0, rows);
+  }
+
   /** Returns the name of each learner's site; empty unless the partitions are sites. */
   public List<String> siteNames() {
     return siteNames;

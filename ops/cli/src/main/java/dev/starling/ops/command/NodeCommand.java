@@ -4,11 +4,15 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.admission.SiteGate;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.site.Site;
+import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.keys.Keys;
 import dev.starling.ops.launch.LogLevels;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.VersionLines;
@@ -23,6 +27,7 @@ import dev.starling.ops.options.TimelineOption;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.Versions;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.TimelineOutput;
 import dev.starling.ops.web.ClusterPage;
@@ -59,6 +64,7 @@ import picocli.CommandLine.Option;
       "  starling node --bind 10.0.0.2 --join 10.0.0.1",
       "  starling node --bind 10.0.0.3 --join 10.0.0.1 --name ward-3 --data /srv/ward-3",
       "  starling node --bind 192.168.1.5 --advertise 203.0.113.7 --join 203.0.113.9",
+      "  starling node --site /srv/hospital --join 10.0.0.1",
       "  starling node --discover lab",
       "  starling status --cluster 10.0.0.1",
       "",
@@ -135,6 +141,16 @@ public final class NodeCommand implements Callable<Integer> {
               + " any run, if the path in data.source does not exist on this node, its file"
               + " name is looked up in this directory.")
   private Path data;
+
+  @Option(
+      names = "--site",
+      paramLabel = "DIR",
+      description =
+          "Runs the node as a site, which need not trust the submitter. DIR holds train.csv, and"
+              + " optionally test.csv, the policy site.conf and the site's certificate. The site"
+              + " takes part only in runs of 'starling train --sites' that its policy allows, and"
+              + " writes models, reports and audit.jsonl below DIR.")
+  private Path site;
 
   @Option(
       names = "--full-errors",
@@ -263,7 +279,9 @@ public final class NodeCommand implements Callable<Integer> {
 
   private String host() {
     if (bind == null) {
-      return LocalAddress.outward();
+      boolean isUncertified =
+          site != null && tls.settings().or(() -> TlsSettings.in(site)).isEmpty();
+      return isUncertified ? Keys.LOOPBACK_HOST : LocalAddress.outward();
     }
     if (!LocalAddress.canBind(bind)) {
       throw new IllegalArgumentException(
@@ -302,23 +320,59 @@ public final class NodeCommand implements Callable<Integer> {
                 outside.map(HostPort::host).orElse(host),
                 outside.map(HostPort::port).orElse(port)));
     ways.addAll(found);
-    return new NodeSettings(
-            clusterName,
-            Optional.ofNullable(name)
-                .orElseGet(() -> outside.orElse(new HostPort(host, Math.max(1, port))).toString()),
-            host,
-            port,
-            dataPort(),
-            lanes == null ? defaultLanes(clusterName, host) : lanes,
-            Optional.ofNullable(data),
-            driverParent(),
-            mtu == null ? UdpMtu.ofInterface(host) : mtu,
-            true,
-            ways,
-            onSplit,
-            tls.settings(),
-            ConfigFactory.empty())
-        .withFullErrors(fullErrors)
-        .advertising(advertised());
+    Optional<TlsSettings> identity =
+        tls.settings().or(() -> Optional.ofNullable(site).flatMap(TlsSettings::in));
+    Optional<Site> opened = openSite(identity, host, outside.map(HostPort::host).orElse(host));
+    NodeSettings settings =
+        new NodeSettings(
+                clusterName,
+                opened
+                    .map(this::nameOf)
+                    .or(() -> Optional.ofNullable(name))
+                    .orElseGet(
+                        () -> outside.orElse(new HostPort(host, Math.max(1, port))).toString()),
+                host,
+                port,
+                dataPort(),
+                lanes == null ? defaultLanes(clusterName, host) : lanes,
+                Optional.ofNullable(data),
+                driverParent(),
+                mtu == null ? UdpMtu.ofInterface(host) : mtu,
+                true,
+                ways,
+                onSplit,
+                identity,
+                ConfigFactory.empty())
+            .withFullErrors(fullErrors)
+            .advertising(advertised());
+    return opened.map(settings::asSite).orElse(settings);
+  }
+
+  private Optional<Site> openSite(Optional<TlsSettings> identity, String... hosts) {
+    if (site == null) {
+      return Optional.empty();
+    }
+    if (data != null || fullErrors) {
+      throw new IllegalArgumentException(
+          (fullErrors ? "--full-errors" : "--data")
+              + " trusts the submitter, and cannot be combined with --site");
+    }
+    SiteGate.requireCertificate(identity, hosts);
+    return Optional.of(Site.open(site, identity, Versions.starling()));
+  }
+
+  /** Returns the name in the site's certificate, or else --name, or else that of its directory. */
+  private String nameOf(Site opened) {
+    Optional<String> certified = opened.credentials().name();
+    if (name != null && !certified.orElse(name).equals(name)) {
+      throw new IllegalArgumentException(
+          "--name is "
+              + name
+              + ", but the site's certificate names "
+              + certified.get()
+              + ": remove --name");
+    }
+    String directory = String.valueOf(site.toAbsolutePath().normalize().getFileName());
+    return certified.orElse(name == null ? directory.replaceAll("[^\\w.-]", "-") : name);
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClientAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.RunEvent;
@@ -15,6 +16,8 @@ import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.TrainOptions;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.request.TrainRequest;
+import dev.starling.ops.sites.SitesRequest;
+import dev.starling.ops.sites.SitesRun;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.training.ClusterTrainer;
 import dev.starling.ops.training.ControlTls;
@@ -59,6 +62,7 @@ import picocli.CommandLine.Option;
       "  starling train --data csv:mine.csv --set steps.momentum=0.9 --step-size 0.03",
       "  starling train --cluster 10.0.0.1 --learners 48",
       "  starling train --cluster 10.0.0.1 --placement local --data csv:held-out.csv",
+      "  starling train --cluster 10.0.0.1 --sites --target disease",
       "  starling train --clock paced --seconds 60 --set 'churn.events=20s join 8-15'",
       "  starling train --config my.conf --format json > summary.json",
       "  starling train --seconds 3600 --set checkpoint.dir=checkpoints --out long",
@@ -110,9 +114,19 @@ public final class TrainCommand implements Callable<Integer> {
                 + " trusted network.")
     private Seal seal;
 
+    @Option(
+        names = "--sites",
+        description =
+            "Trains on the tables of nodes that were started with --site. Each site checks the run"
+                + " against its policy and keeps the model. Needs --target, --schema or --from.")
+    private boolean isAtSites;
+
+    Optional<TlsSettings> identity(RunConfig config) {
+      return tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
+    }
+
     ClusterClient connect(RunConfig config) {
-      Optional<TlsSettings> identity =
-          tls == null ? ControlTls.of(config) : Optional.of(tls.settings());
+      Optional<TlsSettings> identity = identity(config);
       if (seal == Seal.ON && identity.isEmpty()) {
         throw new IllegalArgumentException(
             "--seal on needs a cluster with TLS certificates: specify --tls-key,"
@@ -140,6 +154,9 @@ public final class TrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (standing != null && standing.isAtSites) {
+      return trainAtSites();
+    }
     if (standing != null && options.isResume()) {
       Optional<TrainRequest> abandoned = options.abandoned();
       if (abandoned.isPresent()) {
@@ -159,6 +176,18 @@ public final class TrainCommand implements Callable<Integer> {
     // Connect first: printing details of the run is pointless if the cluster is unreachable.
     try (ClusterClient cluster = reach(request.config())) {
       return train(request, new RemoteTrainer(request, () -> cluster, console, interruption));
+    }
+  }
+
+  private int trainAtSites() throws InterruptedException {
+    SitesRequest request = options.sitesRequest();
+    RunConfig config = request.config().own();
+    JvmFlags.require();
+    try (ClusterClient cluster = reach(config)) {
+      Credentials credentials = Credentials.of(standing.identity(config));
+      return new SitesRun(request, cluster, credentials, console, interruption)
+          .execute(standing.seal != Seal.OFF)
+          .number();
     }
   }
 

@@ -1,12 +1,14 @@
 package dev.starling.ops.options;
 
 import dev.starling.config.RunConfig;
+import dev.starling.config.SiteConfig;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.ops.resume.DetachedRun;
 import dev.starling.ops.resume.EarlierRun;
 import dev.starling.ops.resume.StoppedRun;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
+import dev.starling.ops.sites.SitesRequest;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
 import dev.starling.ops.terminal.ShellWord;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
@@ -100,6 +103,31 @@ public final class TrainOptions {
    */
   public Optional<TrainRequest> abandoned() {
     return DetachedRun.find(resumed).map(this::goingOn);
+  }
+
+  /**
+   * Validates the options of a run among sites.
+   *
+   * @throws IllegalArgumentException as {@link #request}
+   */
+  public SitesRequest sitesRequest() {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    for (String option : List.of("--resume", "--web", "--timeline", "--average", "--compare")) {
+      if (parsed.hasMatchedOption(option)) {
+        throw new IllegalArgumentException(
+            option
+                + " cannot be combined with --sites: the submitter gets one mixed model and the sites' scores, and nothing of a single learner");
+      }
+    }
+    Map<TrainKeyOption, String> given = TrainKeyOption.given(parsed);
+    try {
+      return new SitesRequest(
+          new SiteConfig(Optional.ofNullable(file), TrainKeyOption.overrides(sets, given)),
+          format == OutputFormat.JSON,
+          quiet);
+    } catch (IllegalArgumentException fault) {
+      throw namingTheOption(fault, given);
+    }
   }
 
   /** Returns whether {@code --resume} was given. */

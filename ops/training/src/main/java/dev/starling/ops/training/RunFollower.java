@@ -17,7 +17,7 @@ import java.util.function.DoubleConsumer;
  * Waits for a run to finish, but never indefinitely: a node failure, a run failure or a timeout
  * also ends the wait. Events may arrive on any thread; one thread calls {@link #follow}.
  */
-final class RunFollower {
+public final class RunFollower {
   /** Minimum timeout between events once training has started. */
   static final long TIMEOUT_SECONDS = 60;
 
@@ -39,13 +39,13 @@ final class RunFollower {
   }
 
   /** Returns a follower for a run that normally reports every {@code evaluationSeconds}. */
-  static RunFollower patient(double evaluationSeconds) {
+  public static RunFollower patient(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
     return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
   }
 
   /** Enqueues an event of the run. */
-  void onEvent(RunEvent event) {
+  public void onEvent(RunEvent event) {
     events.add(event);
   }
 
@@ -65,7 +65,7 @@ final class RunFollower {
    * @throws RunFailedException with a one-line reason, if there is no result; a {@link
    *     LostContactException} if the run may still be going on
    */
-  RunResult follow(
+  public RunResult follow(
       Consumer<RunProgress> progress,
       Consumer<RunEvent.MembershipChange> membershipEvents,
       DoubleConsumer scoring)

@@ -1,0 +1,73 @@
+package dev.starling.federation;
+
+import java.util.stream.IntStream;
+
+/**
+ * Counts of a binary classifier's scores per class. Histograms add over sites, which gives the ROC
+ * AUC over all their rows without any row's score. The {@value #BINS} bins are equally wide in the
+ * logit, from −8 to 8, so that they also separate the small probabilities of a rare class.
+ *
+ * @param negatives rows of class 0 per bin; empty if there is no histogram
+ * @param positives rows of class 1 per bin
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record ScoreHistogram(int[] negatives, int[] positives) {
+  public static final ScoreHistogram NONE = new ScoreHistogram(new int[0], new int[0]);
+
+  static final int BINS = 64;
+  private static final double MAX_LOGIT = 8;
+
+  public ScoreHistogram {
+    if (negatives.length != positives.length
+        || (negatives.length != 0 && negatives.length != BINS)) {
+      throw new IllegalArgumentException("a histogram of scores has " + BINS + " bins per class");
+    }
+  }
+
+  /** Counts the predicted probabilities of class 1, given for the rows of each class. */
+  public static ScoreHistogram of(double[] ofNegatives, double[] ofPositives) {
+    return new ScoreHistogram(counted(ofNegatives), counted(ofPositives));
+  }
+
+  private static int[] counted(double[] probabilities) {
+    int[] counts = new int[BINS];
+    for (double probability : probabilities) {
+      double logit = StrictMath.log(probability / (1 - probability));
+      int bin = (int) ((logit + MAX_LOGIT) / (2 * MAX_LOGIT) * BINS);
+      counts[Math.max(0, Math.min(BINS - 1, bin))]++;
+    }
+    return counts;
+  }
+
+  /** Returns the histogram of the rows of both. */
+  public ScoreHistogram plus(ScoreHistogram other) {
+    if (negatives.length == 0 || other.negatives.length == 0) {
+      return negatives.length == 0 ? other : this;
+    }
+    return new ScoreHistogram(sum(negatives, other.negatives), sum(positives, other.positives));
+  }
+
+  private static int[] sum(int[] first, int[] second) {
+    return IntStream.range(0, BINS).map(bin -> first[bin] + second[bin]).toArray();
+  }
+
+  public int rows() {
+    return IntStream.of(negatives).sum() + IntStream.of(positives).sum();
+  }
+
+  /** Returns the number of rows of the rarer class. */
+  int rarerClassRows() {
+    return Math.min(IntStream.of(negatives).sum(), IntStream.of(positives).sum());
+  }
+
+  /** Returns the ROC AUC, in which a pair within one bin counts half; NaN without both classes. */
+  public double rocAuc() {
+    double orderedPairs = 0;
+    double below = 0;
+    for (int bin = 0; bin < negatives.length; bin++) {
+      orderedPairs += positives[bin] * (below + negatives[bin] / 2.0);
+      below += negatives[bin];
+    }
+    return orderedPairs / (below * IntStream.of(positives).sum());
+  }
+}

@@ -1,0 +1,49 @@
+package dev.starling.federation;
+
+/**
+ * The result of a run at one site.
+ *
+ * @param trainRows 0 if withheld
+ * @param steps mini-batches that the site trained on since its node last started
+ * @param together the final model on the site's test rows
+ * @param alone the local-only baseline on the same rows
+ * @param isDataChanged whether the site's tables changed during the run
+ * @param note why scores are missing; empty if none is
+ */
+public record SiteReport(
+    String site,
+    int trainRows,
+    long steps,
+    TestScore together,
+    TestScore alone,
+    boolean isDataChanged,
+    String note) {
+
+  /**
+   * Returns the part of the report that may leave the site.
+   *
+   * @param statedRows the number of training rows that the site states; 0 for none
+   * @param minCount least rows behind a score
+   */
+  public SiteReport released(int statedRows, boolean releasesScores, int minCount) {
+    if (!releasesScores) {
+      return new SiteReport(
+          site,
+          statedRows,
+          steps,
+          TestScore.NONE,
+          TestScore.NONE,
+          isDataChanged,
+          "scores withheld");
+    }
+    TestScore shown = together.ofAtLeast(minCount);
+    String reason = note;
+    if (shown.rows() < together.rows()) {
+      reason = "scores withheld: fewer than " + minCount + " test rows";
+    } else if (shown.histogram().rows() < together.histogram().rows()) {
+      reason = "AUC withheld: a class has fewer than " + minCount + " test rows";
+    }
+    return new SiteReport(
+        site, statedRows, steps, shown, alone.ofAtLeast(minCount), isDataChanged, reason);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.starling.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.baseline.LocalOnlyBaseline;
+import dev.starling.data.DataSchema;
+import dev.starling.data.DataSet;
+import dev.starling.data.Scale;
+import dev.starling.data.Target;
+import dev.starling.data.schema.SiteData;
+import dev.starling.run.DataPlacement;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Test;
+
+class SiteTrainingTest {
+  private static final int ROWS = 50;
+
+  private static RunDescription run(Map<String, String> keys) {
+    List<SiteRequest.Participant> sites =
+        List.of(new SiteRequest.Participant("a", ROWS), new SiteRequest.Participant("b", 0));
+    return new SiteRequest("id", List.of(), sites, "", true, new float[0], true).describe(keys);
+  }
+
+  /** Returns a site whose target is 3·x in units of 10. */
+  private static SiteTraining site(long seed) {
+    float[] features = new float[ROWS];
+    float[] targets = new float[ROWS];
+    for (int row = 0; row < ROWS; row++) {
+      features[row] = row / 25f - 1;
+      targets[row] = 3 * features[row];
+    }
+    DataSet rows = new DataSet("rows", 1, 0, features, targets);
+    DataSchema schema =
+        DataSchema.ofNumbers("x", 1, Scale.NONE, Target.ofNumber("y", new Scale(5, 10)));
+    return new SiteTraining(
+        run(Map.of("run.model", "linear", "steps.batch", "8")),
+        ModelDescription.of("test", "linear", schema),
+        new float[0],
+        new SiteData(rows, Optional.of(rows), List.of(), List.of()),
+        0,
+        () -> seed);
+  }
+
+  private static float[] trained(SiteTraining site) {
+    return new LocalOnlyBaseline(site.assembly(), 1).model(0, 3);
+  }
+
+  @Test
+  void shouldDrawItsBatchesWithASeedThatTheSubmitterDoesNotKnow() {
+    assertThat(trained(site(1))).isEqualTo(trained(site(1))).isNotEqualTo(trained(site(2)));
+  }
+
+  @Test
+  void shouldReportTheErrorOfARegressionInTheUnitOfTheTarget() {
+    SiteReport report = site(1).report("a", new float[] {3, 0.5f}, 1, false);
+
+    assertThat(report.together().rmse()).isCloseTo(5, Offset.offset(1e-4));
+    assertThat(report.together().accuracy()).isNaN();
+  }
+
+  @Test
+  void shouldHoldOutRowsOnlyForEarlyStoppingAndOnlyIfEnoughRemain() {
+    RunDescription stopsEarly = run(Map.of("run.patience", "3"));
+
+    assertThat(SiteTraining.validationRows(run(Map.of()), 50, 20, 5)).isZero();
+    assertThat(SiteTraining.validationRows(stopsEarly, 50, 20, 5)).isEqualTo(10);
+    assertThat(SiteTraining.validationRows(stopsEarly, 50, 45, 5)).isZero();
+    assertThat(SiteTraining.validationRows(stopsEarly, 24, 10, 5)).isZero();
+  }
+
+  @Test
+  void shouldCountASiteThatWithholdsItsRowsAsAnAverageOne() {
+    assertThat(run(Map.of()).data().placement().shares())
+        .containsExactly(
+            new DataPlacement.Share("a", 0, 1, ROWS), new DataPlacement.Share("b", 1, 1, ROWS));
+  }
+}

@@ -1,0 +1,118 @@
+package dev.starling.cluster.site;
+
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Member;
+import akka.cluster.typed.Cluster;
+import dev.starling.cluster.NodeAddress;
+import dev.starling.cluster.admission.SiteGate;
+import dev.starling.cluster.messages.ReporterMessage;
+import dev.starling.cluster.messages.SiteMessage;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemEpochClock;
+
+/** Fetches tickets and final models from the other members of a site's cluster. Blocks. */
+final class SitePeers {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final long RETRY_MS = 200;
+  private static final long TICKET_MS = 5_000;
+  private static final long MIX_MS = 30_000;
+
+  private final Cluster cluster;
+  private final SiteCalls calls;
+  private final SiteGate gate;
+
+  SitePeers(ActorSystem<?> system, SiteCalls calls, SiteGate gate) {
+    cluster = Cluster.get(system);
+    this.calls = calls;
+    this.gate = gate;
+  }
+
+  String ownAddress() {
+    return NodeAddress.text(cluster.selfMember().address());
+  }
+
+  /** Returns the addresses of the other reachable members. A site calls no other address. */
+  private List<String> others() {
+    List<String> others = new ArrayList<>();
+    for (Member member : cluster.state().getMembers()) {
+      if (!cluster.state().getUnreachable().contains(member)) {
+        others.add(NodeAddress.text(member.address()));
+      }
+    }
+    others.remove(ownAddress());
+    return others;
+  }
+
+  /**
+   * Asks every member for a run's ticket, so that each can object to this site.
+   *
+   * @throws RefusedException if a member and this site are not each other's peers, or nobody has a
+   *     ticket
+   */
+  SiteMessage.Ticket ticket(String runId) {
+    long untilMs = SystemEpochClock.INSTANCE.time() + TICKET_MS;
+    do {
+      Map<String, SiteCalls.Response> responses = ask(others(), new SiteMessage.GetTicket(runId));
+      responses.forEach(
+          (address, response) -> {
+            if (!response.refusal().isEmpty()) {
+              throw new RefusedException(Rule.PEERS, "site " + address + ": " + response.refusal());
+            }
+          });
+      Optional<SiteMessage.Ticket> ticket =
+          responses.values().stream()
+              .flatMap(response -> response.as(SiteMessage.Ticket.class).stream())
+              .findFirst();
+      if (ticket.isPresent()) {
+        return ticket.get();
+      }
+    } while (pausesBefore(untilMs));
+    throw new RefusedException(Rule.SIGNATURE, "no submitter has signed this run");
+  }
+
+  /** Returns the final models of the other sites of a mix by name, without those that time out. */
+  SortedMap<String, SiteMessage.FinalModel> finalModels(ReporterMessage.Mix mix) {
+    SortedMap<String, SiteMessage.FinalModel> models = new TreeMap<>();
+    List<String> missing = new ArrayList<>(mix.sites());
+    missing.retainAll(others());
+    long untilMs = SystemEpochClock.INSTANCE.time() + MIX_MS;
+    do {
+      ask(missing, new SiteMessage.GetFinalModel(mix.runId(), mix.sites()))
+          .forEach(
+              (address, response) -> {
+                Optional<SiteMessage.FinalModel> model = response.as(SiteMessage.FinalModel.class);
+                model.ifPresent(got -> models.put(response.site(), got));
+                if (model.isPresent() || !response.refusal().isEmpty()) {
+                  missing.remove(address);
+                }
+              });
+    } while (!missing.isEmpty() && pausesBefore(untilMs));
+    return models;
+  }
+
+  private Map<String, SiteCalls.Response> ask(
+      List<String> addresses, SiteMessage.Question question) {
+    Map<String, CompletableFuture<SiteCalls.Response>> asked = new TreeMap<>();
+    addresses.forEach(
+        address -> asked.put(address, calls.askPeer(address, question, TIMEOUT, gate)));
+    Map<String, SiteCalls.Response> responses = new TreeMap<>();
+    asked.forEach((address, response) -> responses.put(address, response.join()));
+    return responses;
+  }
+
+  /** Pauses before another attempt, and returns false if there is no time for one. */
+  private boolean pausesBefore(long untilMs) {
+    new SleepingMillisIdleStrategy(RETRY_MS).idle();
+    return SystemEpochClock.INSTANCE.time() < untilMs && !cluster.isTerminated();
+  }
+}

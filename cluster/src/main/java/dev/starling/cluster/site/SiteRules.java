@@ -1,0 +1,127 @@
+package dev.starling.cluster.site;
+
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteStatistics;
+import dev.starling.data.schema.SiteTables;
+import dev.starling.federation.SiteRequest;
+import dev.starling.federation.SiteTraining;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Release;
+import dev.starling.policy.Rule;
+import dev.starling.policy.RunCheck;
+import dev.starling.policy.SitePolicy;
+import dev.starling.run.RunDescription;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies a site's policy to one request. Creating the rules checks all that needs no data, and
+ * checks the keys before any of them is interpreted. Every check throws {@link RefusedException}.
+ */
+final class SiteRules {
+  private final SitePolicy policy;
+  private final RunCheck check;
+  private final SiteRequest request;
+  private final Map<String, String> keys;
+  private final RunDescription run;
+
+  SiteRules(Site site, SiteRequest request) {
+    policy = site.policy();
+    check = new RunCheck(policy);
+    this.request = request;
+    RunCheck.requireRunId(request.runId());
+    site.audit().requireNotEnded(request.runId());
+    keys = new TreeMap<>(check.admitKeys(request.keys()));
+    check.requireSealed(request.isSealed());
+    check.requireSites(Set.copyOf(request.siteNames()).size());
+    site.gate().requirePeers(request.siteNames());
+    if (request.schema().isEmpty() && !policy.models().isEmpty()) {
+      // The default model depends on the schema, and is checked with the proposal.
+      keys.putIfAbsent(Keys.MODEL.name(), policy.models().get(0).replaceFirst("^mlp$", "mlp:1"));
+    }
+    run = request.describe(keys);
+    check.requireTraining(run);
+    if (isPrivate() || run.privacy().isEnabled()) {
+      throw new RefusedException(Rule.PRIVACY_BUDGET, "this site cannot train with DP-SGD");
+    }
+    if (run.data().areClassesBalanced()) {
+      throw new RefusedException(
+          Rule.RUN_KEYS, "data.class-weights needs class counts that all sites share");
+    }
+    if (!request.isSchemaDeclared()) {
+      check.requireStatistics(isPrivate());
+    }
+  }
+
+  /** Refuses a description that the coordinator has from another command than {@code --sites}. */
+  static void requireOfSites(RunDescription run) {
+    if (!run.data().isAtSites()) {
+      throw new RefusedException(
+          Rule.SIGNATURE,
+          "a site trains only by a signed request: submit with starling train --sites");
+    }
+  }
+
+  /** Returns the description by which the site trains. */
+  RunDescription run() {
+    return run;
+  }
+
+  /** Returns whether the site trains with differential privacy. */
+  boolean isPrivate() {
+    return policy.budget().isPresent();
+  }
+
+  boolean releases(Release release) {
+    return policy.releases(release, isPrivate());
+  }
+
+  /** Returns the number of training rows that the site states; 0 for none. */
+  int statedRows(int rows) {
+    return releases(Release.ROWS) ? rows : 0;
+  }
+
+  /** Returns how many of its rows the site holds out for early stopping. */
+  int validationRows(int rows) {
+    return releases(Release.LOSSES) && !isPrivate()
+        ? SiteTraining.validationRows(run, rows, policy.minRows(), policy.minCount())
+        : 0;
+  }
+
+  /** Computes the statistics of the columns that both the request and the policy include. */
+  SiteStatistics statistics(SiteTables tables) {
+    String target = keys.getOrDefault(Keys.TARGET.name(), "");
+    check.requireColumns(target, List.of());
+    Set<String> without = names(Keys.WITHOUT);
+    return tables.statistics(
+        target,
+        column -> policy.allowsColumn(column) && !without.contains(column),
+        names(Keys.CATEGORICAL),
+        policy.minCount());
+  }
+
+  private Set<String> names(Key<?> key) {
+    return Stream.of(keys.getOrDefault(key.name(), "").split(","))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the request's schema, if the policy allows its columns. */
+  AgreedSchema schema() {
+    AgreedSchema schema = SchemaJson.read(request.schema());
+    check.requireColumns(schema.data().target().name(), schema.columnNames());
+    return schema;
+  }
+
+  void requireRows(int rows) {
+    check.requireRows(rows, 1);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.starling.ops.sites;
+
+import dev.starling.cluster.messages.SiteMessage;
+import dev.starling.config.SiteConfig;
+import dev.starling.data.schema.AgreedSchema;
+import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SchemaMerge;
+import dev.starling.data.schema.SiteStatistics;
+import dev.starling.federation.SiteRequest;
+import dev.starling.keys.Keys;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.RunKeys;
+import dev.starling.run.RunDescription;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.SavedModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A run to which every site has consented.
+ *
+ * @param warnings about the sites' columns, one line each
+ */
+record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> warnings) {
+
+  /**
+   * Surveys the sites, merges their statistics unless a schema is declared, and proposes the run.
+   *
+   * @param isSealed false if the user asked for unencrypted frames
+   * @throws RunFailedException if a site refuses
+   */
+  static SitesAgreement reach(SitesRequest asked, SiteGroup sites, String runId, boolean isSealed) {
+    Optional<SavedModel> start = asked.start();
+    Optional<AgreedSchema> declared = asked.declaredSchema(start);
+    Draft draft =
+        new Draft(runId, asked.config().forSites(), start, declared.isPresent(), isSealed);
+    SortedMap<String, Integer> rows = new TreeMap<>();
+    SortedMap<String, List<String>> warnings = new TreeMap<>();
+    for (String site : sites.names()) {
+      rows.put(site, 0);
+      warnings.put(site, new ArrayList<>());
+    }
+    SiteRequest survey = draft.request(declared, rows);
+    requireValidValues(survey);
+    SortedMap<String, SiteMessage.Holdings> holdings =
+        sites.askAll(new SiteMessage.Survey(survey), SiteMessage.Holdings.class);
+    holdings.forEach((site, held) -> rows.put(site, held.rows()));
+
+    AgreedSchema schema = declared.orElseGet(() -> merge(asked.config(), holdings, warnings));
+    SiteRequest request = draft.request(Optional.of(schema), rows);
+    // Fails here, with the full message, if the model does not fit the target.
+    ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
+    sites
+        .askAll(new SiteMessage.Proposal(request), SiteMessage.Consent.class)
+        .forEach((site, consent) -> warnings.get(site).addAll(consent.warnings()));
+    List<String> lines = new ArrayList<>();
+    warnings.forEach(
+        (site, texts) -> texts.forEach(text -> lines.add("site " + site + ": " + text)));
+    return new SitesAgreement(request, schema, lines);
+  }
+
+  /** Returns the description that every site derives from the request too. */
+  RunDescription run() {
+    return request.describe(RunKeys.admit(request.keys()));
+  }
+
+  /** Reports a mistyped value here, since a site sends no details of an error. */
+  private static void requireValidValues(SiteRequest request) {
+    try {
+      request.configure(RunKeys.admit(request.keys()));
+    } catch (RefusedException forbidden) {
+      // The sites refuse the request themselves, and so keep a record of it.
+    }
+  }
+
+  private static AgreedSchema merge(
+      SiteConfig given,
+      SortedMap<String, SiteMessage.Holdings> holdings,
+      Map<String, List<String>> warnings) {
+    Map<String, SiteStatistics> statistics = new TreeMap<>();
+    holdings.forEach(
+        (site, held) -> statistics.put(site, SiteStatistics.fromJson(held.statistics())));
+    String task = given.text(Keys.TASK);
+    SchemaMerge.Result merged = SchemaMerge.merge(statistics, task.isEmpty() ? "auto" : task);
+    merged.warnings().forEach((site, texts) -> warnings.get(site).addAll(texts));
+    return merged.schema();
+  }
+
+  /** The parts of a request that are known before the survey. */
+  private record Draft(
+      String runId,
+      Map<String, String> keys,
+      Optional<SavedModel> start,
+      boolean isSchemaDeclared,
+      boolean isSealed) {
+
+    SiteRequest request(Optional<AgreedSchema> schema, SortedMap<String, Integer> rows) {
+      Map<String, String> all = new TreeMap<>(keys);
+      start
+          .map(saved -> saved.description().model())
+          .or(() -> schema.map(known -> SiteConfig.modelFor(known.data().target())))
+          .ifPresent(model -> all.putIfAbsent(Keys.MODEL.name(), model));
+      return new SiteRequest(
+          runId,
+          all.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList(),
+          rows.entrySet().stream()
+              .map(site -> new SiteRequest.Participant(site.getKey(), site.getValue()))
+              .toList(),
+          schema.map(SchemaJson::write).orElse(""),
+          isSchemaDeclared,
+          start.map(SavedModel::theta).orElse(new float[0]),
+          isSealed);
+    }
+  }
+}

@@ -1,0 +1,236 @@
+package dev.starling.ops.sites;
+
+import dev.starling.cluster.admission.Credentials;
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.RunResult;
+import dev.starling.cluster.messages.SiteMessage;
+import dev.starling.cluster.site.SiteCalls;
+import dev.starling.config.RunConfig;
+import dev.starling.data.DataSchema;
+import dev.starling.federation.SiteReport;
+import dev.starling.federation.SiteReportJson;
+import dev.starling.measure.RunProgress;
+import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
+import dev.starling.ops.process.RunFailedException;
+import dev.starling.ops.process.Versions;
+import dev.starling.ops.results.ModelFiles;
+import dev.starling.ops.results.ResultFiles;
+import dev.starling.ops.runs.RunId;
+import dev.starling.ops.runs.RunStore;
+import dev.starling.ops.terminal.Console;
+import dev.starling.ops.training.RunFollower;
+import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
+import dev.starling.saved.ModelDescription;
+import dev.starling.saved.ModelJson;
+import dev.starling.summary.RunEnd;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.SystemEpochClock;
+
+/** Drives a run among sites from the survey to the submitter's run directory. Not thread-safe. */
+public final class SitesRun {
+  private static final double PROGRESS_SECONDS = 2;
+
+  /** Covers the sites' wait for a silent peer; the run's own duration is added for the baseline. */
+  private static final Duration COLLECTING = Duration.ofSeconds(90);
+
+  private final SitesRequest asked;
+  private final ClusterClient cluster;
+  private final SiteCalls calls;
+  private final Console console;
+  private final PrintStream text;
+  private final Interruption interruption;
+  private final List<String> warnings = new ArrayList<>();
+  private double shownSeconds;
+
+  public SitesRun(
+      SitesRequest asked,
+      ClusterClient cluster,
+      Credentials credentials,
+      Console console,
+      Interruption interruption) {
+    this.asked = asked;
+    this.cluster = cluster;
+    this.console = console;
+    this.interruption = interruption;
+    calls = cluster.sites(credentials);
+    text = asked.json() ? console.people() : console.result();
+  }
+
+  /**
+   * Trains, then writes and prints the results.
+   *
+   * @param isSealed false if the user asked for unencrypted frames, which sites refuse
+   * @throws RunFailedException if a site refuses the run, or the submitter gets no model
+   */
+  public ExitCode execute(boolean isSealed) throws InterruptedException {
+    RunConfig config = asked.config().own();
+    String runId =
+        RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
+    RunDirectory directory =
+        RunDirectory.create(config.outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
+    SitesAgreement agreed;
+    RunResult result;
+    try {
+      SiteGroup sites = SiteGroup.of(cluster.awaitCoordinator(), calls);
+      agreed = SitesAgreement.reach(asked, sites, runId, isSealed);
+      announce(agreed);
+      result = train(agreed.run());
+    } catch (RuntimeException fault) {
+      ResultFiles.discard(directory, fault);
+      throw fault;
+    }
+    if (result.end() == RunEnd.PATIENCE) {
+      say("stopped early: the loss on the sites' validation rows no longer falls");
+    }
+    write(agreed, collect(result), directory);
+    return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
+  }
+
+  private void announce(SitesAgreement agreed) {
+    DataSchema schema = agreed.schema().data();
+    say(
+        SitesText.plain(
+            "%d sites (%s) train %s to predict %s from %d columns; the schema is %s"
+                .formatted(
+                    agreed.request().siteNames().size(),
+                    String.join(", ", agreed.request().siteNames()),
+                    agreed.run().model(),
+                    schema.target().name(),
+                    schema.columns().size(),
+                    agreed.request().isSchemaDeclared()
+                        ? "declared"
+                        : "merged from their statistics")));
+    agreed.warnings().forEach(this::warn);
+  }
+
+  private RunResult train(RunDescription run) throws InterruptedException {
+    RunFollower follower = RunFollower.patient(run.measuring().evaluationSeconds());
+    interruption.answerWith(() -> cluster.endRun(run.id()));
+    cluster.submit(run, follower::onEvent);
+    RunResult result =
+        follower.follow(
+            progress -> {
+              show(progress, run);
+              if (interruption.isRequested()) {
+                // The first request may have arrived before the coordinator knew the run.
+                cluster.endRun(run.id());
+              }
+            },
+            change -> console.people().println("starling: " + SitesText.plain(change.text())),
+            share -> {});
+    interruption.note();
+    return result;
+  }
+
+  private void show(RunProgress progress, RunDescription run) {
+    if (progress.elapsedSeconds() < shownSeconds + PROGRESS_SECONDS) {
+      return;
+    }
+    boolean stopsEarly = run.limits().patience() > 0 || run.limits().untilAccuracy() > 0;
+    boolean hasLoss = Double.isFinite(progress.lossMedian());
+    if (shownSeconds == 0 && stopsEarly && !hasLoss) {
+      warn("no site releases a validation loss, so the run cannot stop early");
+    }
+    shownSeconds = progress.elapsedSeconds();
+    if (!asked.quiet()) {
+      String loss =
+          hasLoss
+              ? String.format(Locale.ROOT, "  median validation loss %.4f", progress.lossMedian())
+              : "";
+      console
+          .people()
+          .printf(
+              Locale.ROOT,
+              "%5.0f s  %d sites  %.0f updates each%s%n",
+              shownSeconds,
+              progress.learners(),
+              progress.updatesMean(),
+              loss);
+    }
+  }
+
+  private SortedMap<String, SiteMessage.Outcome> collect(RunResult result) {
+    Set<String> hosts =
+        IntStream.range(0, result.homes().length)
+            .mapToObj(result::homeOf)
+            .flatMap(Optional::stream)
+            .collect(Collectors.toSet());
+    SortedMap<String, String> addresses = new TreeMap<>();
+    cluster.status().nodes().stream()
+        .filter(node -> hosts.contains(node.address()))
+        .forEach(node -> addresses.put(node.name(), node.address()));
+    return new SiteGroup(calls, addresses)
+        .collect(
+            result.runId(),
+            COLLECTING.plusSeconds((long) result.seconds()),
+            (site, reason) -> warn("site " + site + " sent no results: " + reason));
+  }
+
+  private void write(
+      SitesAgreement agreed,
+      SortedMap<String, SiteMessage.Outcome> outcomes,
+      RunDirectory directory) {
+    RunDescription run = agreed.run();
+    List<SiteReport> reports = outcomes.values().stream().map(SiteMessage.Outcome::report).toList();
+    reports.stream()
+        .filter(SiteReport::isDataChanged)
+        .forEach(report -> warn("site " + report.site() + ": its table changed during the run"));
+    ModelFiles files =
+        new ModelFiles(
+            directory,
+            ModelDescription.of(Versions.starling(), run.model(), agreed.schema().data()));
+    Optional<SiteMessage.Outcome> released =
+        outcomes.values().stream()
+            .filter(outcome -> outcome.theta().length == files.model().parameters())
+            .findFirst();
+    List<String> mixed = released.map(SiteMessage.Outcome::mixed).orElse(List.of());
+    String json = SiteReportJson.ofRun(run.id(), mixed, reports, warnings);
+    directory.write(directory.root().resolve("sites.json"), json);
+    directory.write(directory.root().resolve("schema.json"), agreed.request().schema());
+
+    released.ifPresent(
+        outcome -> {
+          directory.writeModel(directory.model(), outcome.theta());
+          directory.write(directory.modelDescription(), ModelJson.write(files.model()));
+          files.writeForOthers(console.people());
+        });
+    if (asked.json()) {
+      console.result().print(json);
+    }
+    text.println();
+    text.print(SitesText.table(reports, agreed.schema().data().target()));
+    text.println("results     " + directory.root() + ", and runs/" + run.id() + " at each site");
+    if (released.isEmpty()) {
+      String reason =
+          outcomes.values().stream()
+              .map(SiteMessage.Outcome::withheld)
+              .findFirst()
+              .orElse("no site sent results");
+      throw new RunFailedException("the sites released no model: " + SitesText.plain(reason), null);
+    }
+  }
+
+  private void warn(String line) {
+    warnings.add(SitesText.plain(line));
+    console.people().println("starling: warning: " + SitesText.plain(line));
+  }
+
+  private void say(String line) {
+    if (!asked.quiet()) {
+      text.println(line);
+    }
+  }
+}
