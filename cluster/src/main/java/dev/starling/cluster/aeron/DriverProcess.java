@@ -25,6 +25,8 @@ import org.agrona.concurrent.status.CountersReader;
  * have abandoned this driver.
  */
 public final class DriverProcess {
+  static final String SAVE_CPU = "save-cpu";
+
   private static final long FIRST_CLIENT_NS = TimeUnit.SECONDS.toNanos(30);
   private static final long LAST_CLIENT_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long CHECK_MS = 250;
@@ -43,11 +45,15 @@ public final class DriverProcess {
   private final CountersReader counters;
   private final Object cncKey;
 
-  private DriverProcess(Path directory, int termBytes, int mtuBytes, NanoClock clock)
+  private DriverProcess(
+      Path directory, int termBytes, int mtuBytes, boolean savesCpu, NanoClock clock)
       throws IOException {
     this.directory = directory;
     this.clock = clock;
     MediaDriver.Context context = context(directory, termBytes, mtuBytes);
+    if (savesCpu) {
+      context.sharedIdleStrategy(DriverWait.savingCpu());
+    }
     driver = MediaDriver.launch(context);
     counters = new CountersReader(context.countersMetaDataBuffer(), context.countersValuesBuffer());
     cncKey = keyOfCnc();
@@ -56,8 +62,8 @@ public final class DriverProcess {
   /**
    * Runs a driver until no node needs it.
    *
-   * @param arguments the driver's directory, the maximum term length in bytes, and the UDP MTU in
-   *     bytes
+   * @param arguments the driver's directory, the maximum term length in bytes, the UDP MTU in
+   *     bytes, and optionally {@value #SAVE_CPU}
    */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);
@@ -66,6 +72,7 @@ public final class DriverProcess {
             directory,
             Integer.parseInt(arguments[1]),
             Integer.parseInt(arguments[2]),
+            arguments.length > 3 && arguments[3].equals(SAVE_CPU),
             SystemNanoClock.INSTANCE);
     AtomicBoolean asked = new AtomicBoolean();
     Thread main = Thread.currentThread();

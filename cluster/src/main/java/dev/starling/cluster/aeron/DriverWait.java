@@ -23,6 +23,9 @@ final class DriverWait implements IdleStrategy {
    */
   private static final int BYTES_PER_NS = 12;
 
+  /** A window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
+  private static final long SAVING_PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
+
   private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
   private final IdleStrategy local;
@@ -54,6 +57,11 @@ final class DriverWait implements IdleStrategy {
    */
   static IdleStrategy ofHelper() {
     return new BackoffIdleStrategy(0, 0, HELPER_PARK_NS / 16, HELPER_PARK_NS);
+  }
+
+  /** Creates a strategy that trades latency for fewer wake-ups. */
+  static IdleStrategy savingCpu() {
+    return new BackoffIdleStrategy(0, 0, SAVING_PARK_NS, 16 * SAVING_PARK_NS);
   }
 
   @Override

@@ -47,6 +47,7 @@ public final class SharedDriver extends NodeDriver {
   private final int lanes;
   private final int mtuBytes;
   private final NanoClock clock;
+  private final boolean savesCpu;
 
   /**
    * Creates a handle on a driver that need not be running yet.
@@ -59,6 +60,18 @@ public final class SharedDriver extends NodeDriver {
    */
   public SharedDriver(
       Path parent, String cluster, String host, int lanes, int mtuBytes, NanoClock clock) {
+    this(parent, cluster, host, lanes, mtuBytes, clock, false);
+  }
+
+  private SharedDriver(
+      Path parent,
+      String cluster,
+      String host,
+      int lanes,
+      int mtuBytes,
+      NanoClock clock,
+      boolean savesCpu) {
+    this.savesCpu = savesCpu;
     // The driver's process has another working directory.
     this.parent = parent.toAbsolutePath();
     this.cluster = cluster;
@@ -67,6 +80,32 @@ public final class SharedDriver extends NodeDriver {
     this.mtuBytes = mtuBytes;
     this.clock = clock;
     directory = DriverDirectory.ofHost(this.parent, cluster, host);
+  }
+
+  /**
+   * Returns a handle that starts a driver which polls less often, for a machine whose cores belong
+   * to another program.
+   */
+  public SharedDriver savingCpu() {
+    return new SharedDriver(parent, cluster, host, lanes, mtuBytes, clock, true);
+  }
+
+  /**
+   * Starts the driver ahead of the first connection, unless it is running. Blocks.
+   *
+   * @throws DataPlaneException if the driver cannot start
+   */
+  public void startEarly() {
+    DriverDirectory.requireUsable(parent);
+    DriverLock lock =
+        DriverLock.take(DriverDirectory.beside(directory, DriverDirectory.LOCK_SUFFIX), clock);
+    try {
+      if (!DriverLife.isAlive(directory)) {
+        start();
+      }
+    } finally {
+      lock.close();
+    }
   }
 
   @Override
@@ -245,6 +284,9 @@ public final class SharedDriver extends NodeDriver {
     command.add(directory());
     command.add(Integer.toString(termBytes));
     command.add(Integer.toString(mtuBytes));
+    if (savesCpu) {
+      command.add(DriverProcess.SAVE_CPU);
+    }
     return command;
   }
 

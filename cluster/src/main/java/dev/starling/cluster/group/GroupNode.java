@@ -23,6 +23,7 @@ import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.GroupMessage;
 import dev.starling.cluster.messages.GroupMessage.Identity;
 import dev.starling.cluster.messages.GroupMessage.Secret;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.seal.RunSecret;
@@ -99,15 +100,33 @@ public final class GroupNode implements AutoCloseable {
   }
 
   private synchronized void open(TensorLayout layout) {
+    int mtuBytes;
+    SharedDriver driver;
     try (MemberPort port = MemberPort.reserve(settings)) {
       address = port.address();
+      mtuBytes = UdpMtu.ofInterface(address.host());
+      driver =
+          new SharedDriver(
+                  settings.aeronDirectory(),
+                  "group-" + settings.group(),
+                  address.host(),
+                  1,
+                  mtuBytes,
+                  SystemNanoClock.INSTANCE)
+              .savingCpu();
+      driver.requireBudget();
+      // Both take seconds to load their classes.
+      CompletableFuture<Void> driverStart =
+          CompletableFuture.runAsync(driver::startEarly, work -> daemon(work).start());
       Config config =
           AkkaSettings.ofClient(
               address.hostInUri(), address.port(), settings.tls(), ConfigFactory.parseString(AKKA));
       system = ActorSystem.create(guardian(), NodeSettings.DEFAULT_CLUSTER, config);
+      // The data plane tries again, and reports a failure.
+      driverStart.exceptionally(fault -> null).join();
     }
     BuildGreeter.start(system, Build.current());
-    Identity self = identity(layout, openPlane());
+    Identity self = identity(layout, openPlane(driver, mtuBytes));
     MemberLane lane =
         new MemberLane(
             self,
@@ -129,7 +148,7 @@ public final class GroupNode implements AutoCloseable {
     actor = group;
     lane.onStateChanged(() -> group.tell(GroupActor.Signal.STATE_CHANGED));
     finder.start(addresses -> group.tell(new GroupActor.Found(addresses)));
-    runner = new AgentRunner(new MemberWait(lane::hasPeers), this::failLane, null, lane);
+    runner = new AgentRunner(new MemberWait(), this::failLane, null, lane);
     AgentRunner.startOnThread(runner, GroupNode::daemon);
     CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .execute(timeoutOf(joined, settings));
@@ -149,17 +168,8 @@ public final class GroupNode implements AutoCloseable {
     return () -> joined.completeExceptionally(new NodeException(problem, null));
   }
 
-  private Route openPlane() {
+  private Route openPlane(SharedDriver driver, int mtuBytes) {
     String host = address.host();
-    int mtuBytes = UdpMtu.ofInterface(host);
-    SharedDriver driver =
-        new SharedDriver(
-            settings.aeronDirectory(),
-            "group-" + settings.group(),
-            host,
-            1,
-            mtuBytes,
-            SystemNanoClock.INSTANCE);
     Route route =
         new Route(
             address.toString(),
@@ -197,17 +207,19 @@ public final class GroupNode implements AutoCloseable {
   private Behavior<Void> guardian() {
     return Behaviors.setup(
         context -> {
-          context.spawn(
-              Behaviors.<CoordinatorMessage>receiveMessage(
-                  message -> {
-                    if (message instanceof CoordinatorMessage.GetStatus asked && protocol != null) {
-                      asked.replyTo().tell(status());
-                    }
-                    return Behaviors.same();
-                  }),
-              NodeGate.NAME);
+          context.spawn(Behaviors.receiveMessage(this::onRequest), NodeGate.NAME);
           return Behaviors.empty();
         });
+  }
+
+  private Behavior<CoordinatorMessage> onRequest(CoordinatorMessage request) {
+    if (request instanceof CoordinatorMessage.GetStatus asked && protocol != null) {
+      asked.replyTo().tell(status());
+    } else if (request instanceof CoordinatorMessage.Submit submit) {
+      String cause = "this node is a member of group %s, and takes no runs: use 'starling node'";
+      submit.submitter().tell(new RunEvent.Refused(cause.formatted(settings.group())));
+    }
+    return Behaviors.same();
   }
 
   /**

@@ -110,11 +110,6 @@ final class MemberLane implements Agent {
     return totals;
   }
 
-  /** Whether frames may come or go at any moment. Lane thread only. */
-  boolean hasPeers() {
-    return peers != null && peers.occupied() != 0;
-  }
-
   @Override
   public int doWork() {
     shared.add(HeaderWord.HEARTBEAT, 1);

@@ -1,32 +1,27 @@
 package dev.starling.cluster.group;
 
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
  * The idle strategy of a member's lane, which shares its cores with the trainer and so never spins.
- * The lane parks as long as it can without starving its streams: the time halves while much work
- * accumulates between two parks, and doubles otherwise. Used by one thread.
+ * While frames flow, the lane parks as long as it can without starving its streams: the time halves
+ * if many frames accumulate between two parks, and doubles otherwise. Without frames the time grows
+ * with the silence, so that a push leaves late by at most an eighth of a long step. Used by one
+ * thread.
  */
 final class MemberWait implements IdleStrategy {
   private static final long MIN_PARK_NS = 125_000;
-
-  /** Also the longest delay between a step and its push. */
-  private static final long MAX_PARK_NS = 1_000_000;
-
-  private static final long ALONE_PARK_NS = 10_000_000;
+  private static final long BUSY_PARK_NS = 1_000_000;
+  private static final long MAX_PARK_NS = 10_000_000;
+  private static final int SILENCE_PER_PARK = 8;
 
   /** About half of the frames that the window of a stream holds. */
   private static final int MANY_FRAMES = 24;
 
-  private final BooleanSupplier hasPeers;
-  private long parkNs = MAX_PARK_NS;
+  private long parkNs = BUSY_PARK_NS;
+  private long silentNs;
   private long frames;
-
-  MemberWait(BooleanSupplier hasPeers) {
-    this.hasPeers = hasPeers;
-  }
 
   @Override
   public void idle(int workCount) {
@@ -38,12 +33,12 @@ final class MemberWait implements IdleStrategy {
 
   @Override
   public void idle() {
+    silentNs = frames > 0 ? 0 : silentNs + parkNs;
+    long longestNs = Math.min(MAX_PARK_NS, Math.max(BUSY_PARK_NS, silentNs / SILENCE_PER_PARK));
     parkNs =
-        frames >= MANY_FRAMES
-            ? Math.max(MIN_PARK_NS, parkNs / 2)
-            : Math.min(MAX_PARK_NS, parkNs * 2);
+        Math.min(longestNs, frames >= MANY_FRAMES ? Math.max(MIN_PARK_NS, parkNs / 2) : 2 * parkNs);
     frames = 0;
-    LockSupport.parkNanos(hasPeers.getAsBoolean() ? parkNs : ALONE_PARK_NS);
+    LockSupport.parkNanos(parkNs);
   }
 
   @Override

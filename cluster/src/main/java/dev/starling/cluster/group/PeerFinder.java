@@ -11,9 +11,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -36,9 +38,13 @@ final class PeerFinder implements AutoCloseable {
   private static final int CONNECT_MILLIS = 1_000;
   private static final int MAX_REMEMBERED = 1_024;
 
+  /** A node that is starting on a busy machine is silent for a while too. */
+  private static final int MAX_SILENCES = 3;
+
   private final GroupSettings settings;
   private final Set<String> remembered = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = new HashSet<>();
+  private final Map<String, Integer> silences = new HashMap<>();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(PeerFinder::daemon);
   private volatile Set<String> connected;
@@ -74,9 +80,11 @@ final class PeerFinder implements AutoCloseable {
         () -> {
           HostPort node = HostPort.parse(address, 0);
           if (!warned.contains(address) && !open(Set.of(node)).isEmpty()) {
-            warned.add(address);
             try {
               JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
+              if (silences.merge(address, 1, Integer::sum) < MAX_SILENCES) {
+                return;
+              }
               LOG.warn(
                   "{} accepts connections but does not answer: it may be another program, or be"
                       + " unable to connect back to {}",
@@ -85,6 +93,7 @@ final class PeerFinder implements AutoCloseable {
             } catch (NodeException refused) {
               LOG.warn("{} cannot join the group: {}", address, refused.getMessage());
             }
+            warned.add(address);
           }
         });
   }

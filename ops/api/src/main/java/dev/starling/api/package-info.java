@@ -6,5 +6,8 @@
  * Submit {@link dev.starling.api.TrainingData} in a {@link dev.starling.api.TrainingPlan} to get a
  * {@link dev.starling.api.Training}, which reports progress and yields a {@link
  * dev.starling.api.TrainedModel} for inference.
+ *
+ * <p>A program with a training loop of its own joins a group as a {@link
+ * dev.starling.api.GroupMember}, or with a {@link dev.starling.api.GossipListener} for DL4J.
  */
 package dev.starling.api;

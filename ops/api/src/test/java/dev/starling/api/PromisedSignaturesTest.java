@@ -27,6 +27,10 @@ class PromisedSignaturesTest {
 
   private static final List<Class<?>> PUBLIC =
       List.of(
+          GossipListener.class,
+          GroupMember.class,
+          GroupOptions.class,
+          GroupStatistics.class,
           NodeOptions.class,
           Prediction.class,
           StarlingException.class,

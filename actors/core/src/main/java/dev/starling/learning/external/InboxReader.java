@@ -14,7 +14,7 @@ public final class InboxReader {
   private final float[] received = new float[SharedModel.BLOCK_LENGTH];
 
   /**
-   * @param parameters the trainer's parameters, from index 0 to the limit
+   * @param parameters the trainer's parameters, from index 0 to the limit; at most as long as θ
    */
   public InboxReader(SharedModel shared, FloatBuffer parameters) {
     this.shared = shared;
@@ -47,7 +47,7 @@ public final class InboxReader {
     }
     try {
       ParameterVector weights = shared.weights().get(box);
-      for (int block = 0; block < weights.length(); block++) {
+      for (int block = 0; block * own.length < parameters.limit(); block++) {
         if (weights.get(block) > 0) {
           mix(shared.inboxes().get(box), block * own.length, weights.get(block));
         }

@@ -103,12 +103,21 @@ public final class StatusText {
     lines.add(
         "            %s, %s, %,d updates by the slowest"
             .formatted(NumberFormats.clock(now.elapsedSeconds()), live(status), now.updatesMin()));
-    lines.add(
-        "accuracy    worst %s %%  median %s %%  best %s %%"
-            .formatted(
-                NumberFormats.percent(now.accuracyMin()),
-                NumberFormats.percent(now.accuracyMedian()),
-                NumberFormats.percent(now.accuracyMax())));
+    if (Double.isNaN(now.accuracyMedian()) && Double.isFinite(now.lossMedian())) {
+      lines.add(
+          "loss        worst %s  median %s  best %s"
+              .formatted(
+                  NumberFormats.compact(now.lossMax()),
+                  NumberFormats.compact(now.lossMedian()),
+                  NumberFormats.compact(now.lossMin())));
+    } else {
+      lines.add(
+          "accuracy    worst %s %%  median %s %%  best %s %%"
+              .formatted(
+                  NumberFormats.percent(now.accuracyMin()),
+                  NumberFormats.percent(now.accuracyMedian()),
+                  NumberFormats.percent(now.accuracyMax())));
+    }
     lines.add(
         "gossip      λ %s pushes/s per learner (required %s), r %s"
             .formatted(

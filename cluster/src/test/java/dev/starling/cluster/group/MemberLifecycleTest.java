@@ -1,0 +1,266 @@
+package dev.starling.cluster.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.starling.cluster.messages.GroupMessage.Phase;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.random.RandomStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Groups in virtual time, in which a seeded half of all heartbeats is lost. */
+class MemberLifecycleTest {
+  private static final int WHOLE = Integer.MAX_VALUE;
+  private static final int ROUNDS_PER_TICK = 5;
+
+  private RandomStream random = RandomStream.named(1, "group", 0);
+  private long rounds;
+
+  static IntStream seeds() {
+    return IntStream.range(0, 20);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldGiveMembersThatStartTogetherTheSeniorsModelAndDistinctRanks(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = group(1, 1 + seed % 5);
+
+    assertThat(group).allSatisfy(member -> assertThat(member.parameters).containsOnly(1));
+    assertRanksAreDistinct(group);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldEndWithTheSameMeanOnAllMembersTimeAfterTime(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = group(1, 1 + seed % 5);
+    for (int time = 1; time <= 3; time++) {
+      for (int i = 0; i < group.size(); i++) {
+        group.get(i).set(time * i);
+        group.get(i).shared.add(HeaderWord.FINISH, 1);
+      }
+      run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+      float[] first = group.get(0).parameters;
+      assertThat(first[4_999]).isCloseTo(time * (group.size() - 1) / 2f, within(1e-5f));
+      for (SimulatedMember member : group) {
+        assertThat(member.parameters).isEqualTo(first);
+        assertThat(member.shared.get(HeaderWord.CONSENSUS_SIZE)).isEqualTo(group.size());
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldAgreeWhenAMemberDiesDuringTheConsensus(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = group(1, 4);
+    for (SimulatedMember member : group) {
+      member.set(member.learner.id());
+      member.shared.add(HeaderWord.FINISH, 1);
+    }
+    run(group, random.nextInt(6));
+    group.remove(random.nextInt(2));
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group).allSatisfy(m -> assertThat(m.parameters).isEqualTo(group.get(0).parameters));
+  }
+
+  @Test
+  void shouldLeaveADivergedModelOutOfTheConsensus() {
+    List<SimulatedMember> group = group(1, 3);
+    group.get(0).set(Float.NaN);
+    group.get(1).set(2);
+    group.get(2).set(4);
+    group.forEach(SimulatedMember::step);
+    group.forEach(member -> member.shared.add(HeaderWord.FINISH, 1));
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group).allSatisfy(member -> assertThat(member.parameters).containsOnly(3));
+  }
+
+  @Test
+  void shouldCancelTheConsensusWhenTheTrainerStepsAgain() {
+    List<SimulatedMember> group = group(1, 2);
+    SimulatedMember member = group.get(0);
+    member.shared.add(HeaderWord.FINISH, 1);
+    run(group, 50);
+    assertThat(member.lifecycle.phase()).isEqualTo(Phase.FINISHING);
+
+    member.step();
+    run(group, 1);
+
+    assertThat(member.lifecycle.phase()).isEqualTo(Phase.TRAINING);
+    assertThat(member.hasFinished()).isFalse();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldMixTheModelsOfPartsThatMeet(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = group(1, 1 + seed % 3);
+    List<SimulatedMember> other = group(11, 1 + seed % 4);
+    group.addAll(other);
+    run(group, 60);
+    assertRanksAreDistinct(group);
+    assertThat(other.get(0).parameters).as("no part adopts the other's model").containsOnly(11);
+
+    other.get(0).step();
+    other.get(0).push(group.get(0), WHOLE);
+    run(group, 1);
+
+    assertThat(group.get(0).parameters).containsOnly(6);
+  }
+
+  @Test
+  void shouldRaiseVersionsOnlyWhenTheInboxIsApplied() {
+    List<SimulatedMember> group = group(1, 3);
+    SimulatedMember receiver = group.get(0);
+    group.get(1).set(3);
+    group.get(1).step();
+    group.get(1).push(receiver, WHOLE);
+    group.get(2).set(10);
+    group.get(2).push(receiver, WHOLE);
+    assertThat(receiver.learner.stepsOf(1)).isZero();
+    assertThat(receiver.learner.parameters().get(0)).isEqualTo(1);
+
+    receiver.reader.apply();
+    receiver.learner.poll();
+
+    assertThat(receiver.learner.stepsOf(1)).isOne();
+    // As if mixed in turn: (1 + 3) / 2 = 2, then (2 + 10) / 2 = 6.
+    assertThat(receiver.parameters[0]).isCloseTo(6, within(1e-6f));
+    assertThat(receiver.parameters).containsOnly(receiver.parameters[0]);
+  }
+
+  @Test
+  void shouldApplyTheWholeBlocksOfAPartialPushButNotItsVersions() {
+    List<SimulatedMember> group = group(1, 2);
+    SimulatedMember receiver = group.get(0);
+    group.get(1).set(3);
+    group.get(1).step();
+    group.get(1).push(receiver, 4_500);
+    run(group, 2);
+
+    assertThat(receiver.parameters[SharedModel.BLOCK_LENGTH - 1]).isEqualTo(2);
+    assertThat(receiver.parameters[SharedModel.BLOCK_LENGTH]).isEqualTo(1);
+    assertThat(receiver.learner.stepsOf(1)).isZero();
+  }
+
+  @Test
+  void shouldKeepNaNsOutEvenIfTheSenderDoesNotCheck() {
+    List<SimulatedMember> group = group(1, 2);
+    group.get(1).parameters[4_000] = Float.NaN;
+    group.get(1).reader.publish();
+    group.get(1).push(group.get(0), WHOLE);
+    run(group, 2);
+
+    assertThat(group.get(0).parameters).containsOnly(1);
+    assertThat(group.get(0).learner.counters().get(LearnerCounter.FRAMES_INSANE)).isOne();
+  }
+
+  @Test
+  void shouldLetARestartedNodeKeepItsModelItsSlotAndItsInbox() {
+    List<SimulatedMember> group = group(1, 3);
+    SimulatedMember member = group.get(1);
+    member.set(5);
+    group.get(0).push(member, WHOLE);
+
+    member.startNode(0);
+    member.roster.onFound(List.of());
+    run(group, 30);
+
+    assertThat(member.parameters).containsOnly(3);
+    assertThat(member.learner.id()).isOne();
+    assertRanksAreDistinct(group);
+    member.push(group.get(2), WHOLE);
+    run(group, 1);
+    assertThat(group.get(2).parameters).containsOnly(2);
+  }
+
+  @Test
+  void shouldCountALateJoinerFromTheGroupsProgressAndBoundItsLeadWhileThePeerLives() {
+    List<SimulatedMember> group = group(1, 1);
+    group.get(0).shared.set(HeaderWord.STEPS, 100);
+    SimulatedMember late = new SimulatedMember(2, 9, random);
+    late.startNode(3);
+    late.roster.onFound(List.of(group.get(0).address()));
+    group.add(late);
+    run(group, () -> late.lifecycle.phase().hasModel());
+
+    assertThat(late.parameters).containsOnly(1);
+    assertThat(late.shared.getDouble(HeaderWord.PROGRESS)).isEqualTo(100);
+    assertThat(late.shared.get(HeaderWord.STEP_LIMIT)).isEqualTo(3);
+
+    // Three ticks are 0.75 s.
+    run(List.of(late), 3 * ROUNDS_PER_TICK);
+    assertThat(late.shared.get(HeaderWord.STEP_LIMIT)).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void shouldStartFromItsOwnModelWhenTheOnlyGiverDies() {
+    List<SimulatedMember> group = group(1, 1);
+    SimulatedMember late = new SimulatedMember(2, 9, random);
+    late.roster.onFound(List.of(group.get(0).address()));
+    late.roster.onHeartbeat(group.get(0).heartbeat());
+
+    run(List.of(late), () -> late.lifecycle.phase().hasModel());
+
+    assertThat(late.parameters).containsOnly(9);
+    assertThat(late.lifecycle.hasAdopted()).isFalse();
+  }
+
+  /** Starts members with the ids and parameter values from {@code first} on, and lets them join. */
+  private List<SimulatedMember> group(int first, int size) {
+    List<SimulatedMember> group = new ArrayList<>();
+    for (int id = first; id < first + size; id++) {
+      group.add(new SimulatedMember(id, id, random));
+    }
+    List<String> addresses = group.stream().map(SimulatedMember::address).toList();
+    group.forEach(member -> member.roster.onFound(addresses));
+    run(group, () -> group.stream().allMatch(member -> member.lifecycle.phase().hasModel()));
+    run(group, 30);
+    return group;
+  }
+
+  private void run(List<SimulatedMember> group, BooleanSupplier isDone) {
+    for (int left = 2_000; !isDone.getAsBoolean(); left--) {
+      assertThat(left).as("rounds left").isPositive();
+      run(group, 1);
+    }
+  }
+
+  private void run(List<SimulatedMember> group, int count) {
+    for (int round = 0; round < count; round++) {
+      long nowNs = ++rounds * GroupActor.TICK.toNanos() / ROUNDS_PER_TICK;
+      for (SimulatedMember member : group) {
+        if (rounds % ROUNDS_PER_TICK == 0) {
+          member.roster.onTick();
+        }
+        member.reader.apply();
+        member.cycle(nowNs);
+        for (SimulatedMember other : group) {
+          if (random.nextInt(2) == 0) {
+            other.roster.onHeartbeat(member.heartbeat());
+          }
+          member.answer(other);
+        }
+      }
+    }
+  }
+
+  private static void assertRanksAreDistinct(List<SimulatedMember> group) {
+    assertThat(group.stream().map(member -> member.shared.get(HeaderWord.RANK_SIZE)))
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, group.size()).mapToObj(r -> (long) r << 32 | group.size()).toList());
+  }
+}

@@ -1,0 +1,252 @@
+package dev.starling.api;
+
+import dev.starling.cluster.group.GroupNode;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.InboxReader;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.external.TensorLayout;
+import java.nio.FloatBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
+import org.nd4j.linalg.api.buffer.DataType;
+import org.nd4j.linalg.api.ndarray.INDArray;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a training loop of your own gossip with those of other processes and machines:
+ *
+ * <pre>{@code
+ * try (GroupMember member = GroupMember.join(parameters, GroupOptions.of("plants"))) {
+ *   for (Batch batch : batches) {
+ *     float[] gradient = gradientAt(parameters, batch);
+ *     member.beforeStep();
+ *     update(parameters, gradient);
+ *     member.afterStep();
+ *   }
+ *   member.finish(Duration.ofMinutes(10));
+ * }
+ * }</pre>
+ *
+ * <p>The parameters are read and written only inside this class's methods, on the calling thread.
+ * Other threads push from a copy, so a member takes three times the parameters' memory, off the
+ * heap. If those threads fail, the error is logged and training goes on alone. Not thread-safe.
+ *
+ * <p>The JVM must be started with {@code --add-opens java.base/jdk.internal.misc=ALL-UNNAMED}.
+ */
+public final class GroupMember implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+
+  private final SharedModel shared;
+  private final InboxReader reader;
+  private final GroupNode node;
+  private final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+
+  /** Keeps the memory behind the buffer allocated. */
+  @SuppressWarnings("unused")
+  private final Object owner;
+
+  private boolean isClosed;
+
+  private GroupMember(
+      FloatBuffer parameters, Object owner, TensorLayout layout, GroupOptions options) {
+    this.owner = owner;
+    shared = SharedModel.allocate(layout);
+    reader = new InboxReader(shared, parameters);
+    reader.publish();
+    shared.set(HeaderWord.LOADED, 1);
+    node = GroupNode.start(options.settings(), layout, shared);
+  }
+
+  /**
+   * Joins a group, and blocks until training may start. If the group has a model, that model
+   * replaces the parameters.
+   *
+   * @param parameters the values between position and limit; of the same length on all members
+   * @throws IllegalArgumentException if the parameters or the options do not fit the group
+   * @throws StarlingException if the node cannot start, or the join times out
+   */
+  public static GroupMember join(FloatBuffer parameters, GroupOptions options) {
+    if (parameters.isReadOnly()) {
+      throw new IllegalArgumentException("the parameters must be writable, and are read-only");
+    }
+    return join(
+        parameters.slice(), parameters, TensorLayout.ofVector(parameters.remaining()), options);
+  }
+
+  /**
+   * Joins a group like {@link #join(FloatBuffer, GroupOptions)}.
+   *
+   * @param parameters float32 values in contiguous memory outside a workspace, such as a DL4J
+   *     network's {@code params()}; must stay open until the member is closed
+   */
+  public static GroupMember join(INDArray parameters, GroupOptions options) {
+    return join(parameters, TensorLayout.ofVector(parameters.length()), options);
+  }
+
+  static GroupMember join(INDArray parameters, TensorLayout layout, GroupOptions options) {
+    return join(bufferOf(parameters), parameters, layout, options);
+  }
+
+  /** Returns a buffer over the array's memory. */
+  static FloatBuffer bufferOf(INDArray parameters) {
+    if (parameters.dataType() != DataType.FLOAT) {
+      throw new IllegalArgumentException(
+          "the parameters must be of type FLOAT, and are " + parameters.dataType());
+    }
+    if (parameters.isAttached()
+        || (parameters.length() > 1 && parameters.elementWiseStride() != 1)) {
+      throw new IllegalArgumentException(
+          "the parameters must be contiguous and outside a workspace: train on detach().dup()");
+    }
+    // The buffer of a view starts with its parent, and is positioned at the view.
+    FloatBuffer values = parameters.data().asNioFloat();
+    return values.slice(values.position(), (int) parameters.length());
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Logging cannot fail.
+  private static GroupMember join(
+      FloatBuffer parameters, Object owner, TensorLayout layout, GroupOptions options) {
+    GroupMember member = null;
+    try {
+      member = new GroupMember(parameters, owner, layout, options);
+      member.applyUntil(member.node.joined()::isDone);
+      member.node.joined().join();
+      member.node.failed().thenAccept(fault -> LOG.error("Training goes on alone", fault));
+      return member;
+    } catch (RuntimeException fault) {
+      if (member != null) {
+        member.close();
+      }
+      Throwable cause = fault instanceof CompletionException ? fault.getCause() : fault;
+      throw cause instanceof IllegalArgumentException unfit ? unfit : StarlingException.of(cause);
+    }
+  }
+
+  /**
+   * Mixes the models that have arrived into the parameters. Call between the gradient and the
+   * update: after the update, mixing would shrink a step that no peer has seen yet. Waits only
+   * under {@link GroupOptions#maxLead}.
+   *
+   * @throws StarlingException if the thread is interrupted while it waits
+   */
+  public void beforeStep() {
+    requireOpen();
+    applyUntil(() -> isAlone() || shared.get(HeaderWord.STEPS) < shared.get(HeaderWord.STEP_LIMIT));
+  }
+
+  /** Offers the updated parameters to the peers. */
+  public void afterStep() {
+    afterStep(Double.NaN);
+  }
+
+  /** Offers the updated parameters, and reports the step's loss to {@code starling status}. */
+  public void afterStep(double loss) {
+    requireOpen();
+    reader.publish();
+    shared.setDouble(HeaderWord.LOSS, loss);
+    shared.add(HeaderWord.STEPS, 1);
+  }
+
+  /**
+   * Waits until every live member has called this method, and then sets the parameters of all of
+   * them to their mean. Training may continue afterwards.
+   *
+   * @return the number of models in the mean; 0 if this member's and all others have diverged
+   * @throws StarlingException after the timeout or an interrupt, or if the node has failed; the
+   *     parameters are then a mixture of the members' models
+   */
+  public int finish(Duration timeout) {
+    requireOpen();
+    long beganNs = SystemNanoClock.INSTANCE.nanoTime();
+    reader.publish();
+    shared.add(HeaderWord.FINISH, 1);
+    applyUntil(
+        () ->
+            hasFinished()
+                || isAlone()
+                || Duration.ofNanos(SystemNanoClock.INSTANCE.nanoTime() - beganNs)
+                        .compareTo(timeout)
+                    > 0);
+    if (hasFinished()) {
+      return (int) shared.get(HeaderWord.CONSENSUS_SIZE);
+    }
+    throw isAlone()
+        ? StarlingException.of(node.failed().join())
+        : new StarlingException(
+            "no consensus within %d ms: not all of the %d members have called finish"
+                .formatted(timeout.toMillis(), size()),
+            null);
+  }
+
+  /** Returns this member's index among the live members, from 0; changes as they come and go. */
+  public int rank() {
+    return (int) (shared.get(HeaderWord.RANK_SIZE) >> Integer.SIZE);
+  }
+
+  /** Returns the number of live members, including this one. */
+  public int size() {
+    return (int) shared.get(HeaderWord.RANK_SIZE);
+  }
+
+  /**
+   * Returns the mean number of steps of the live members, for learning-rate schedules. A late
+   * joiner counts from the mean at its arrival.
+   */
+  public double progress() {
+    return shared.getDouble(HeaderWord.PROGRESS);
+  }
+
+  public GroupStatistics statistics() {
+    return new GroupStatistics(
+        shared.get(HeaderWord.PUSHES_SENT),
+        shared.get(HeaderWord.PUSHES_APPLIED),
+        shared.get(HeaderWord.PUSHES_REJECTED),
+        shared.get(HeaderWord.BYTES_SENT),
+        (int) shared.get(HeaderWord.BITS),
+        shared.getDouble(HeaderWord.STALENESS_STEPS));
+  }
+
+  /** Returns the {@code HOST:PORT} for {@code starling status --cluster}. */
+  public String address() {
+    return node.address();
+  }
+
+  /** Leaves the group; the other members go on. Idempotent. */
+  @Override
+  public void close() {
+    if (!isClosed) {
+      isClosed = true;
+      node.close();
+    }
+  }
+
+  private boolean hasFinished() {
+    return shared.get(HeaderWord.FINISHED) == shared.get(HeaderWord.FINISH);
+  }
+
+  private boolean isAlone() {
+    return node.failed().isDone();
+  }
+
+  private void applyUntil(BooleanSupplier isDone) {
+    reader.apply();
+    while (!isDone.getAsBoolean()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new StarlingException("interrupted while waiting for the group", null);
+      }
+      idle.idle();
+      reader.apply();
+    }
+  }
+
+  private void requireOpen() {
+    if (isClosed) {
+      throw new IllegalStateException("this member has left its group");
+    }
+  }
+}

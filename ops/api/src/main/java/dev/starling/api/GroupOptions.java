@@ -1,0 +1,129 @@
+package dev.starling.api;
+
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.group.GroupSettings;
+import dev.starling.cluster.tls.TlsSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The group that a {@link GroupMember} joins, and how the member gossips. Immutable: each method
+ * returns a changed copy, and throws an {@link IllegalArgumentException} for an invalid value.
+ */
+public final class GroupOptions {
+  private final String group;
+  private String bind = "127.0.0.1";
+  private List<String> nodes = List.of();
+  private int minMembers = 1;
+  private Duration joinTimeout = Duration.ofSeconds(GroupSettings.DEFAULT_JOIN_SECONDS);
+  private double pushesPerStep = GroupSettings.DEFAULT_PUSHES_PER_STEP;
+  private int bits = GroupSettings.AUTO_BITS;
+  private long maxLead;
+  private Optional<TlsSettings> tls = Optional.empty();
+
+  private GroupOptions(String group) {
+    this.group = group;
+  }
+
+  /**
+   * Returns the options for a group whose members are all on this machine.
+   *
+   * @param group name that all members share: up to 64 letters, digits, '.', - and _
+   */
+  public static GroupOptions of(String group) {
+    return new GroupOptions(group).with(defaults -> {});
+  }
+
+  /**
+   * Sets this machine's address as {@code HOST[:PORT]}. The member takes the first free one of 16
+   * ports from PORT on, for TCP and UDP. The default is 127.0.0.1:25600.
+   */
+  public GroupOptions bind(String address) {
+    return with(copy -> copy.bind = address);
+  }
+
+  /**
+   * Sets the machines on which to look for members, as {@code HOST[:PORT]}. The list may include
+   * this machine, and PORT defaults to that of {@link #bind}.
+   */
+  public GroupOptions nodes(List<String> addresses) {
+    return with(copy -> copy.nodes = List.copyOf(addresses));
+  }
+
+  /** Makes the join wait until the group has this many members; 1 by default. */
+  public GroupOptions minMembers(int members) {
+    return with(copy -> copy.minMembers = members);
+  }
+
+  /** Sets the longest wait for members and for their model; 5 minutes by default. */
+  public GroupOptions joinTimeout(Duration timeout) {
+    return with(copy -> copy.joinTimeout = timeout);
+  }
+
+  /** Sets the highest gossip rate; 2 by default. A peer gets at most one push per step. */
+  public GroupOptions pushesPerStep(double rate) {
+    return with(copy -> copy.pushesPerStep = rate);
+  }
+
+  /**
+   * Fixes the bits per parameter of a push to another machine at 8, 16 or 32. The default, 0,
+   * follows the link.
+   */
+  public GroupOptions bits(int bitsPerParameter) {
+    return with(copy -> copy.bits = bitsPerParameter);
+  }
+
+  /**
+   * Sets a staleness bound: {@link GroupMember#beforeStep} waits while this member is that many
+   * steps ahead of the slowest. With the default, 0, it never waits.
+   */
+  public GroupOptions maxLead(long steps) {
+    return with(copy -> copy.maxLead = steps);
+  }
+
+  /**
+   * Admits only members with a certificate, and encrypts the models between machines.
+   *
+   * @param key this member's private key, in PEM
+   * @param certificate the certificate of that key, then any intermediates
+   * @param authority the certificates of the trusted authorities
+   */
+  public GroupOptions tls(Path key, Path certificate, Path authority) {
+    return with(copy -> copy.tls = Optional.of(new TlsSettings(key, certificate, authority)));
+  }
+
+  GroupSettings settings() {
+    HostPort own = HostPort.parse(bind, GroupSettings.DEFAULT_PORT);
+    return new GroupSettings(
+        group,
+        own,
+        nodes.stream().map(node -> HostPort.parse(node, own.port())).toList(),
+        minMembers,
+        joinTimeout,
+        pushesPerStep,
+        bits,
+        maxLead,
+        tls,
+        EmbeddedDriver.defaultParent());
+  }
+
+  private GroupOptions with(Consumer<GroupOptions> change) {
+    GroupOptions copy = new GroupOptions(group);
+    copy.bind = bind;
+    copy.nodes = nodes;
+    copy.minMembers = minMembers;
+    copy.joinTimeout = joinTimeout;
+    copy.pushesPerStep = pushesPerStep;
+    copy.bits = bits;
+    copy.maxLead = maxLead;
+    copy.tls = tls;
+    change.accept(copy);
+    // The settings validate themselves.
+    copy.settings();
+    return copy;
+  }
+}
