@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.DataPlane;
@@ -134,25 +135,29 @@ final class Federation implements AutoCloseable {
     start(site);
   }
 
+  /** Returns the settings of a node with that name's certificate, which joins the sites. */
+  NodeSettings settings(String site, Config overrides) {
+    return new NodeSettings(
+        cluster,
+        site,
+        "127.0.0.1",
+        0,
+        0,
+        1,
+        Optional.empty(),
+        folder,
+        DataPlane.DEFAULT_UDP_MTU_BYTES,
+        true,
+        nodes.isEmpty() ? List.of() : List.of(contact()),
+        OnSplit.STOP,
+        TlsSettings.in(of(site)),
+        overrides);
+  }
+
   void start(String site) {
-    Optional<TlsSettings> tls = TlsSettings.in(of(site));
     NodeSettings settings =
-        new NodeSettings(
-                cluster,
-                site,
-                "127.0.0.1",
-                0,
-                0,
-                1,
-                Optional.empty(),
-                folder,
-                DataPlane.DEFAULT_UDP_MTU_BYTES,
-                true,
-                nodes.isEmpty() ? List.of() : List.of(contact()),
-                OnSplit.STOP,
-                tls,
-                ConfigFactory.empty())
-            .asSite(Site.open(of(site), tls, "test"));
+        settings(site, ConfigFactory.empty())
+            .asSite(Site.open(of(site), TlsSettings.in(of(site)), "test"));
     nodes.put(
         site,
         ClusterNode.start(
@@ -170,8 +175,31 @@ final class Federation implements AutoCloseable {
     }
   }
 
+  /** Releases a site that has left by itself. */
+  void forget(String site) {
+    nodes.remove(site).close();
+  }
+
   private HostPort contact() {
     return HostPort.parse(nodes.values().iterator().next().address(), 0);
+  }
+
+  ClusterNode node(String site) {
+    return nodes.get(site);
+  }
+
+  /** Runs {@code starling stop} with the certificate of {@code name}. */
+  Capture stopAs(String name, String... options) {
+    Stream<String> words =
+        Stream.of(
+            "stop",
+            "--cluster",
+            contact().toString(),
+            "--cluster-name",
+            cluster,
+            "--tls",
+            of(name).toString());
+    return Capture.of(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
   }
 
   String address(String site) {

@@ -7,6 +7,8 @@ import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.keys.Keys;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
+import dev.starling.policy.Rule;
+import dev.starling.policy.SitePolicy;
 import dev.starling.summary.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,6 +63,8 @@ class ManualWordsTest {
     Set<String> known = new HashSet<>(Keys.names());
     Set<String> blocks = known.stream().map(ManualWordsTest::block).collect(Collectors.toSet());
     known.addAll(summaryKeys());
+    known.addAll(SitePolicy.keys());
+    Stream.of(Rule.values()).map(Rule::key).forEach(known::add);
     AlgorithmRegistry.all().stream()
         .flatMap(spec -> spec.settings().stream())
         .forEach(setting -> known.add("algorithm." + setting.name()));

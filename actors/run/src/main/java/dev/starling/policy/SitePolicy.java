@@ -73,6 +73,11 @@ public record SitePolicy(
     return PolicyReader.parse(hocon);
   }
 
+  /** Returns the keys of a {@value #FILE} outside its section {@code mapping}. */
+  public static List<String> keys() {
+    return PolicyReader.KEYS;
+  }
+
   public boolean allowsSubmitter(String name) {
     return allows(submitters, name);
   }

@@ -11,6 +11,7 @@ import dev.starling.policy.Rule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
@@ -18,15 +19,16 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Signs, verifies, encrypts and decrypts messages with the TLS files of a site or a submitter, and
- * follows their renewal. A signed message holds the signer's certificate chain, the payload, and a
- * SHA256withRSA signature over the payload and a purpose, so that a message of one kind is not
- * valid as another.
+ * follows their renewal. A signed message holds the signer's certificate chain, a random id, the
+ * time, the payload, and a SHA256withRSA signature over these and a purpose, so that a message of
+ * one kind is not valid as another.
  *
  * <p>Without TLS files, which sites allow only on loopback, messages are neither signed nor
  * encrypted. A process with TLS files refuses such messages. Thread-safe.
@@ -68,8 +70,10 @@ public final class Credentials {
 
   /** Returns the payload together with its signature. */
   public byte[] sign(String purpose, byte[] payload) {
+    byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(now().toEpochMilli()).array();
+    byte[] body = Fields.join(utf8(UUID.randomUUID().toString()), time, payload);
     if (files == null) {
-      return Fields.join(EMPTY, payload, EMPTY);
+      return Fields.join(EMPTY, body, EMPTY);
     }
     TlsIdentity identity = identity();
     try {
@@ -79,8 +83,8 @@ public final class Credentials {
       }
       Signature signature = Signature.getInstance(ALGORITHM);
       signature.initSign(identity.key());
-      signature.update(Fields.join(CONTEXT, utf8(purpose), chain.toByteArray(), payload));
-      return Fields.join(chain.toByteArray(), payload, signature.sign());
+      signature.update(Fields.join(CONTEXT, utf8(purpose), chain.toByteArray(), body));
+      return Fields.join(chain.toByteArray(), body, signature.sign());
     } catch (GeneralSecurityException unusable) {
       throw new NodeException("this Java cannot sign with the TLS key: " + unusable, unusable);
     }
@@ -88,14 +92,21 @@ public final class Credentials {
 
   /**
    * Verifies that a valid certificate of the own authorities signed the message for this purpose,
-   * and that the certificate carries a name and a role. Does not detect a replay.
+   * and that the certificate carries a name and a role. {@link SiteGate#admitOnce} detects a
+   * replay.
    *
    * @throws RefusedException otherwise
    */
   public Signed verify(String purpose, byte[] signed) {
     byte[][] fields = Fields.split(signed, 3);
+    byte[][] body = Fields.split(fields[1], 3);
+    if (body[1].length != Long.BYTES) {
+      throw Fields.malformed();
+    }
+    String id = new String(body[0], StandardCharsets.UTF_8);
+    long signedMs = ByteBuffer.wrap(body[1]).getLong();
     if (files == null) {
-      return new Signed(LOCAL, null, fields[1], Optional.empty());
+      return new Signed(LOCAL, null, body[2], id, signedMs, Optional.empty());
     }
     X509Certificate signer = trusted(fields[0]);
     if (!isValid(signer, Fields.join(CONTEXT, utf8(purpose), fields[0], fields[1]), fields[2])) {
@@ -108,7 +119,7 @@ public final class Credentials {
                     refused(
                         "the certificate carries no name and role: make one with 'starling"
                             + " certificate request'"));
-    return new Signed(subject.name(), subject.role(), fields[1], Optional.of(signer));
+    return new Signed(subject.name(), subject.role(), body[2], id, signedMs, Optional.of(signer));
   }
 
   /** Verifies a message as {@link #verify} does, and requires that a site signed it. */

@@ -10,9 +10,9 @@ import dev.starling.policy.Rule;
 import dev.starling.policy.SitePolicy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.concurrent.EpochClock;
 
@@ -22,6 +22,9 @@ import org.agrona.concurrent.EpochClock;
  * Thread-safe.
  */
 public final class SiteGate {
+  /** Largest difference between the time at which a request is signed and the site's clock. */
+  private static final Duration VALIDITY = Duration.ofMinutes(10);
+
   private final SitePolicy policy;
   private final Credentials credentials;
   private final AuditLog audit;
@@ -111,43 +114,28 @@ public final class SiteGate {
     return credentials.name().orElse(Credentials.LOCAL).equals(name);
   }
 
-  /** Admits a {@link StopRequest#ofSite} that the site's own certificate signed, and audits it. */
-  public void admitSiteStop(byte[] signed) {
-    admitStop(
-        "",
-        signed,
-        message -> message.hasRole(Role.SITE) && isOwn(message.name()),
-        "a site is stopped only with its own certificate");
-  }
-
-  /** Admits a {@link StopRequest#ofRun} that the run's submitter signed, and audits it. */
-  public void admitRunStop(String runId, String submitter, byte[] signed) {
-    admitStop(
-        runId,
-        signed,
-        message -> message.hasRole(Role.SUBMITTER) && message.name().equals(submitter),
-        "a run is stopped only with the certificate of its submitter, " + submitter);
-  }
-
-  private void admitStop(String runId, byte[] signed, Predicate<Signed> mayStop, String otherwise) {
-    String who = "";
-    try {
-      Signed message = credentials.verify(StopRequest.PURPOSE, signed);
-      who = message.name();
-      StopRequest request = StopRequest.decode(message.payload());
-      if (!mayStop.test(message) || !request.runId().equals(runId)) {
-        throw new RefusedException(Rule.STOP, otherwise);
-      }
-      if (!request.isFreshAt(clock.time())) {
-        throw new RefusedException(
-            Rule.REPLAY,
-            "the request's time is over %d minutes from this site's: check both clocks"
-                .formatted(StopRequest.VALIDITY.toMinutes()));
-      }
-      audit.recordOnce("stopped", runId, request.id(), who);
-    } catch (RefusedException refusal) {
-      audit.refused(runId, who, refusal);
-      throw refusal;
+  /** Requires that the site's own certificate signed a request to stop the site. */
+  public void requireOwn(Signed message) {
+    if (!message.hasRole(Role.SITE) || !isOwn(message.name())) {
+      throw new RefusedException(Rule.STOP, "a site is stopped only with its own certificate");
     }
+  }
+
+  /**
+   * Records a verified request in the audit log, unless it is a replay: the log holds it already,
+   * or it was signed more than {@link #VALIDITY} from now.
+   *
+   * @param event the name of the audit log's entry
+   */
+  public void admitOnce(String event, String runId, Signed request) {
+    long nowMs = clock.time();
+    long signedMs = request.signedMs();
+    if (signedMs < nowMs - VALIDITY.toMillis() || signedMs > nowMs + VALIDITY.toMillis()) {
+      throw new RefusedException(
+          Rule.REPLAY,
+          "the request's time is over %d minutes from this site's: check both clocks"
+              .formatted(VALIDITY.toMinutes()));
+    }
+    audit.recordOnce(event, runId, request.id(), request.name());
   }
 }

@@ -62,17 +62,19 @@ public final class ClusterClient implements AutoCloseable {
   private final ActorSystem<Void> system;
   private final ActorRef<CoordinatorMessage> gate;
   private final String where;
+  private final HostPort contact;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
 
   private ClusterClient(
       ActorSystem<Void> system,
       ActorRef<CoordinatorMessage> gate,
-      String where,
+      HostPort contact,
       boolean isSealing) {
     this.system = system;
     this.gate = gate;
-    this.where = where;
+    this.contact = contact;
+    where = system.name() + " at " + contact;
     this.isSealing = isSealing;
   }
 
@@ -125,8 +127,7 @@ public final class ClusterClient implements AutoCloseable {
       HostPort known = BuildGreeter.find(system, reached, Build.current(), BuildGreeter.TIMEOUT);
       ActorRef<CoordinatorMessage> gate =
           ActorRefResolver.get(system).resolveActorRef(NodeGate.path(cluster, known));
-      ClusterClient client =
-          new ClusterClient(system, gate, cluster + " at " + known, tls.isPresent());
+      ClusterClient client = new ClusterClient(system, gate, known, tls.isPresent());
       client.status();
       return client;
     } catch (RuntimeException fault) {
@@ -168,6 +169,11 @@ public final class ClusterClient implements AutoCloseable {
   /** Returns the means to call the cluster's sites as the holder of {@code credentials}. */
   public SiteCalls sites(Credentials credentials) {
     return new SiteCalls(system, credentials);
+  }
+
+  /** Returns whether the contact node runs as a site. */
+  public boolean isAtSite() {
+    return awaited(sites(Credentials.of(Optional.empty())).isSite(contact.toString(), TIMEOUT));
   }
 
   /** Informs the contact node of another node of its cluster. */

@@ -324,10 +324,18 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       coordinator.timers().startSingleTimer(request, ASK_AGAIN);
       return this;
     }
+    if (site.isPresent() && (request.runId().isEmpty() || !site.get().mayEnd(request.runId()))) {
+      return this;
+    }
     return during(request.runId(), RunLifecycle::stop);
   }
 
   private Behavior<CoordinatorMessage> onStopNodes(CoordinatorMessage.StopNodes request) {
+    if (request.node().isEmpty() && site.isPresent()) {
+      // No site would leave, and the coordinator would refuse every later run.
+      site.get().refuseToLeave();
+      return this;
+    }
     if (request.node().isEmpty()) {
       stopping = true;
       during("", RunLifecycle::stopForGood);

@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -57,9 +58,27 @@ public final class JoinProbe {
       InetAddress found = socket.getInetAddress();
       return found.equals(addresses[0]) ? node : new HostPort(HostNames.number(found), node.port());
     } catch (IOException fault) {
-      throw new NodeException(
-          "cannot connect to a node at " + node + ": " + fault.getMessage(), fault);
+      throw cannotConnect(node, fault);
     }
+  }
+
+  /**
+   * Returns the certificate with which the node at this address completes a TLS handshake.
+   *
+   * @throws NodeException if the node does not answer, or either side rejects the other
+   */
+  public static X509Certificate certificateAt(HostPort node, TlsSettings tls, int timeoutMs) {
+    try (Socket socket = connect(node, addresses(node.host()), timeoutMs)) {
+      socket.setSoTimeout(timeoutMs);
+      return shakeHands(socket, node, TlsIdentity.read(tls));
+    } catch (IOException fault) {
+      throw cannotConnect(node, fault);
+    }
+  }
+
+  private static NodeException cannotConnect(HostPort node, IOException fault) {
+    return new NodeException(
+        "cannot connect to a node at " + node + ": " + fault.getMessage(), fault);
   }
 
   private static InetAddress[] addresses(String host) {
@@ -116,7 +135,7 @@ public final class JoinProbe {
     }
   }
 
-  private static void shakeHands(Socket plain, HostPort at, TlsIdentity identity)
+  private static X509Certificate shakeHands(Socket plain, HostPort at, TlsIdentity identity)
       throws IOException {
     String node = at.toString();
     try {
@@ -125,6 +144,7 @@ public final class JoinProbe {
       try (SSLSocket socket = (SSLSocket) sockets.createSocket(plain, at.host(), at.port(), true)) {
         socket.startHandshake();
         identity.requireNameInCommon(shown.certificate().orElseThrow(), node);
+        return shown.certificate().orElseThrow();
       } catch (IOException fault) {
         throw new NodeException(tlsProblem(node, identity, shown, fault), fault);
       }

@@ -92,6 +92,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
 
   private static void registerSites(Registry registry) {
     registry
+        .record(380, SiteMessage.Stop.class)
         .record(500, SiteMessage.Call.class)
         .record(501, SiteMessage.Reply.class)
         .record(502, SiteMessage.Survey.class)

@@ -30,6 +30,14 @@ public interface SiteMessage extends ControlMessage {
    */
   record Reply(String refusal, boolean isOfData, byte[] signed) implements SiteMessage {}
 
+  /**
+   * Asks a site to stop; the {@link Reply} carries a refusal or nothing.
+   *
+   * @param isOfSite whether the site is to leave; otherwise its run is to end
+   * @param signed the name of the site or the id of the run, signed by the caller
+   */
+  record Stop(boolean isOfSite, byte[] signed, ActorRef<Reply> replyTo) implements SiteMessage {}
+
   /** The content of a call. */
   interface Question extends SiteMessage {
     String runId();

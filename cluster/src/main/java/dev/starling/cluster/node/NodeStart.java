@@ -17,6 +17,7 @@ import com.typesafe.config.Config;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodeName;
+import dev.starling.cluster.admission.MemberScreen;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.coordinator.RunCoordinator;
@@ -25,6 +26,7 @@ import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
 import dev.starling.cluster.joining.DownedWhileJoining;
+import dev.starling.cluster.joining.RoleCheck;
 import dev.starling.cluster.lane.LaneDispatcher;
 import dev.starling.cluster.lane.LaneGroup;
 import dev.starling.cluster.membership.FrozenNodeCheck;
@@ -97,6 +99,7 @@ final class NodeStart {
   private Config akkaSettings(String lanesKey) {
     Map<String, Object> own = new HashMap<>();
     own.put(LaneDispatcher.LANES_KEY, lanesKey);
+    own.putAll(RoleCheck.settings(settings.tls(), settings.site().isPresent()));
     own.put("akka.cluster.roles", List.of(NodeName.role(settings.name())));
     own.put("akka.cluster.downing-provider-class", settings.onSplit().provider());
     if (mayBeListed) {
@@ -197,7 +200,17 @@ final class NodeStart {
   }
 
   private SiteControl startSite(Site site, ActorContext<Void> context) {
-    SiteService service = new SiteService(site, settings.name(), context.getSystem());
+    Cluster cluster = Cluster.get(context.getSystem());
+    Runnable leave = () -> cluster.manager().tell(Leave.create(cluster.selfMember().address()));
+    SiteService service = new SiteService(site, settings.name(), context.getSystem(), leave);
+    settings
+        .tls()
+        .ifPresent(
+            tls ->
+                context.spawn(
+                    MemberScreen.create(tls, site.audit()),
+                    "member-screen",
+                    MemberScreen.DISPATCHER));
     context.spawn(service.actor(), SiteCalls.ACTOR);
     return service;
   }

@@ -460,6 +460,10 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   }
 
   private Behavior<ReporterMessage> onLeave(ReporterMessage.Leave leave) {
+    if (node.site().isPresent()) {
+      blocking.execute(node.site().get()::refuseToLeave);
+      return this;
+    }
     log.info(leave.withAll() ? "told to end with the cluster" : "told to leave the cluster");
     (leave.withAll() ? node.end() : node.leave()).run();
     return this;

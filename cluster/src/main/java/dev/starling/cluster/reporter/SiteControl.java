@@ -31,6 +31,12 @@ public interface SiteControl {
    */
   Admitted admit(RunDescription run);
 
+  /** Returns whether a coordinator on this site may obey a request to end the run early. */
+  boolean mayEnd(String runId);
+
+  /** Records that the site has ignored the coordinator's order to leave. */
+  void refuseToLeave();
+
   /**
    * Mixes the final models and writes the site's results. Blocks. Only the first call for a run has
    * an effect.

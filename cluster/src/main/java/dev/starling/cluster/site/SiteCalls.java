@@ -16,6 +16,7 @@ import dev.starling.data.ShareableText;
 import dev.starling.kryo.StarlingKryoSerializer;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ public final class SiteCalls {
   static final String QUESTION = "site-question";
 
   private static final String ANSWER = "site-answer";
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
   /** Leaves room for the signature in Akka's largest frame, 4 MiB. */
   private static final int MAX_BYTES = 4_000_000;
@@ -81,6 +83,31 @@ public final class SiteCalls {
   public CompletableFuture<Boolean> isSite(String address, Duration timeout) {
     return Patterns.ask(actorAt(address), new Identify(0), timeout)
         .thenApply(identity -> ((ActorIdentity) identity).getActorRef().isPresent())
+        .toCompletableFuture();
+  }
+
+  /** Asks a site to leave. Completes with its refusal, or empty if it agrees; never fails. */
+  public CompletableFuture<Optional<String>> stopSite(String address, String name) {
+    return stop(address, true, name);
+  }
+
+  /** Asks a site to agree to the end of a run; completes as {@link #stopSite} does. */
+  public CompletableFuture<Optional<String>> stopRun(String address, String runId) {
+    return stop(address, false, runId);
+  }
+
+  private CompletableFuture<Optional<String>> stop(
+      String address, boolean isOfSite, String target) {
+    byte[] signed =
+        credentials.sign(SiteStops.purpose(isOfSite), target.getBytes(StandardCharsets.UTF_8));
+    return Patterns.askWithReplyTo(
+            actorAt(address),
+            replyTo -> new SiteMessage.Stop(isOfSite, signed, Adapter.toTyped(replyTo)),
+            STOP_TIMEOUT)
+        .handle(
+            (reply, silence) ->
+                reply instanceof SiteMessage.Reply got ? got.refusal() : "no answer")
+        .thenApply(refusal -> Optional.of(refusal).filter(text -> !text.isEmpty()))
         .toCompletableFuture();
   }
 

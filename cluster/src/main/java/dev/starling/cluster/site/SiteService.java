@@ -16,6 +16,7 @@ import dev.starling.data.schema.SiteStatistics;
 import dev.starling.federation.SiteRequest;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
+import dev.starling.policy.RunCheck;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ public final class SiteService implements SiteControl {
   private final String name;
   private final SiteCalls calls;
   private final SitePeers peers;
+  private final SiteStops stops;
   private final ErrorReports errors;
   private final Executor blocking;
 
@@ -51,12 +53,14 @@ public final class SiteService implements SiteControl {
 
   /**
    * @param name the node's name
+   * @param leave makes the node leave its cluster
    */
-  public SiteService(Site site, String name, ActorSystem<?> system) {
+  public SiteService(Site site, String name, ActorSystem<?> system, Runnable leave) {
     this.site = site;
     this.name = name;
     calls = new SiteCalls(system, site.credentials());
     peers = new SitePeers(system, calls, site.gate());
+    stops = new SiteStops(site, name, this::submitterOf, leave);
     errors = new ErrorReports(name, true, LOG);
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
@@ -64,6 +68,12 @@ public final class SiteService implements SiteControl {
   /** Returns the actor that receives the calls; spawn it as {@link SiteCalls#ACTOR}. */
   public Behavior<SiteMessage> actor() {
     return Behaviors.receive(SiteMessage.class)
+        .onMessage(
+            SiteMessage.Stop.class,
+            stop -> {
+              blocking.execute(() -> stops.answer(stop));
+              return Behaviors.same();
+            })
         .onMessage(
             SiteMessage.Call.class,
             call -> {
@@ -87,7 +97,7 @@ public final class SiteService implements SiteControl {
       SiteMessage content =
           call.isFromPeer()
               ? answerPeer(who, question)
-              : answerSubmitter(who, question, call.signed());
+              : answerSubmitter(caller, question, call.signed());
       return calls.reply(caller, new SiteMessage.Answer(question.runId(), name, content));
     } catch (RefusedException refusal) {
       return new SiteMessage.Reply(refuse(runId, who, refusal), false, new byte[0]);
@@ -105,17 +115,25 @@ public final class SiteService implements SiteControl {
     return refusal.getMessage();
   }
 
-  private SiteMessage answerSubmitter(String who, SiteMessage.Question question, byte[] signed) {
+  private SiteMessage answerSubmitter(Signed caller, SiteMessage.Question question, byte[] signed) {
+    String who = caller.name();
     if (question instanceof SiteMessage.Survey survey) {
+      admitOnce("surveyed", survey, caller);
       return survey(who, survey.request());
     }
     if (question instanceof SiteMessage.Proposal proposal) {
+      admitOnce("proposed", proposal, caller);
       return propose(who, proposal.request(), signed);
     }
     if (question instanceof SiteMessage.GetOutcome) {
       return orUnavailable(known(started, question.runId()).flatMap(run -> outcome(who, run)));
     }
     throw new RefusedException(Rule.PEERS, "only a peer may ask for a site's model or ticket");
+  }
+
+  private void admitOnce(String event, SiteMessage.Question question, Signed caller) {
+    RunCheck.requireRunId(question.runId());
+    site.gate().admitOnce(event, question.runId(), caller);
   }
 
   private SiteMessage answerPeer(String who, SiteMessage.Question question) {
@@ -212,6 +230,20 @@ public final class SiteService implements SiteControl {
     } catch (RefusedException refusal) {
       return Optional.of(NodeName.before(name, refuse(run.id(), UNKNOWN, refusal)));
     }
+  }
+
+  private Optional<String> submitterOf(String runId) {
+    return known(started, runId).or(() -> known(proposed, runId)).map(SiteRun::submitter);
+  }
+
+  @Override
+  public boolean mayEnd(String runId) {
+    return stops.mayEnd(runId);
+  }
+
+  @Override
+  public void refuseToLeave() {
+    refuse("", UNKNOWN, new RefusedException(Rule.STOP, "the request to leave is not signed"));
   }
 
   @Override

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteGateTest {
   private static final String RUN = "run";
   private static final byte[] PAYLOAD = "the payload".getBytes(StandardCharsets.UTF_8);
-  private static final long NOW_MS = 1_000_000_000;
   private static final Credentials NONE = Credentials.of(Optional.empty());
 
   @TempDir static Path folder;
@@ -34,6 +33,7 @@ class SiteGateTest {
   private static Credentials aliceOfOtherAuthority;
 
   @TempDir Path site;
+  private long nowMs;
 
   @BeforeAll
   static void issue() throws Exception {
@@ -105,33 +105,29 @@ class SiteGateTest {
   }
 
   @Test
-  void shouldStopASiteOnlyForItsOwnCertificateAndOnlyOnce() {
-    byte[] own = StopRequest.ofSite(north, NOW_MS);
+  void shouldTellItsOwnCertificateFromOthers() {
+    gate("").requireOwn(north.verify(RUN, north.sign(RUN, PAYLOAD)));
 
-    assertRefused(Rule.STOP, () -> gate("").admitSiteStop(StopRequest.ofSite(south, NOW_MS)));
-    assertRefused(Rule.STOP, () -> gate("").admitSiteStop(StopRequest.ofSite(alice, NOW_MS)));
-    assertRefused(Rule.STOP, () -> gate("").admitSiteStop(StopRequest.ofRun("r", north, NOW_MS)));
-    assertRefused(Rule.REPLAY, () -> gate("").admitSiteStop(StopRequest.ofSite(north, 0)));
-    gate("").admitSiteStop(own);
-    // Each gate reads the audit log anew, as a restarted site does.
-    assertRefused(Rule.REPLAY, () -> gate("").admitSiteStop(own));
-
-    assertThat(site.resolve(AuditLog.FILE))
-        .content()
-        .contains("\"event\":\"refused\",\"run\":\"\",\"from\":\"alice\"")
-        .containsOnlyOnce("\"event\":\"stopped\"");
+    for (Credentials other : List.of(south, alice)) {
+      Signed request = north.verify(RUN, other.sign(RUN, PAYLOAD));
+      assertRefused(Rule.STOP, () -> gate("").requireOwn(request));
+    }
   }
 
   @Test
-  void shouldStopARunOnlyForItsSubmitter() {
-    SiteGate gate = gate("");
+  void shouldAdmitARequestOnceAndOnlyWithinTenMinutes() {
+    Signed request = north.verify(RUN, alice.sign(RUN, PAYLOAD));
+    long tenMinutesMs = 600_000;
 
-    gate.admitRunStop("r1", "alice", StopRequest.ofRun("r1", alice, NOW_MS));
-
-    assertRefused(
-        Rule.STOP, () -> gate.admitRunStop("r1", "alice", StopRequest.ofRun("r1", bob, NOW_MS)));
-    assertRefused(
-        Rule.STOP, () -> gate.admitRunStop("r2", "alice", StopRequest.ofRun("r1", alice, NOW_MS)));
+    for (long lateMs : new long[] {tenMinutesMs + 1, -tenMinutesMs - 1}) {
+      nowMs = request.signedMs() + lateMs;
+      assertRefused(Rule.REPLAY, () -> gate("").admitOnce("surveyed", "r1", request));
+    }
+    nowMs = request.signedMs() + tenMinutesMs;
+    gate("").admitOnce("surveyed", "r1", request);
+    // Each gate reads the audit log anew, as a restarted site does.
+    assertRefused(Rule.REPLAY, () -> gate("").admitOnce("surveyed", "r1", request));
+    gate("").admitOnce("surveyed", "r1", north.verify(RUN, alice.sign(RUN, PAYLOAD)));
   }
 
   @Test
@@ -152,7 +148,7 @@ class SiteGateTest {
     byte[] request = NONE.sign(RUN, PAYLOAD);
 
     assertThat(gate("", NONE).admitSubmitter(RUN, request).payload()).isEqualTo(PAYLOAD);
-    gate("", NONE).admitSiteStop(StopRequest.ofSite(NONE, NOW_MS));
+    gate("", NONE).requireOwn(NONE.verify(RUN, request));
     assertRefused(
         Rule.SUBMITTERS, () -> gate("submitters = [alice]", NONE).admitSubmitter(RUN, request));
   }
@@ -163,7 +159,7 @@ class SiteGateTest {
 
   private SiteGate gate(String policy, Credentials own) {
     return new SiteGate(
-        SitePolicy.parse(policy), own, new AuditLog(site, () -> NOW_MS), () -> NOW_MS);
+        SitePolicy.parse(policy), own, new AuditLog(site, () -> nowMs), () -> nowMs);
   }
 
   private static void assertRefused(Rule rule, Runnable check) {

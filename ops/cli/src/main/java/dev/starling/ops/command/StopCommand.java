@@ -7,7 +7,10 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.nodes.LeavingNode;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.sites.SiteStop;
 import dev.starling.ops.terminal.Console;
+import dev.starling.policy.RefusedException;
+import dev.starling.policy.Rule;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.agrona.concurrent.SystemNanoClock;
@@ -24,7 +27,8 @@ import picocli.CommandLine.Option;
       "",
       "Without options, stops the current run as if it had reached its time limit; the"
           + " run still produces results. With --node or --all-nodes, nodes leave the cluster"
-          + " and their processes exit.",
+          + " and their processes exit. Among sites, only its submitter can stop a run, and"
+          + " only its own certificate a site.",
       ""
     },
     abbreviateSynopsis = true,
@@ -59,6 +63,14 @@ public final class StopCommand implements Callable<Integer> {
     try (ClusterClient client = cluster.connect()) {
       client.onWait(() -> console.people().println(ClusterOption.WAITING));
       ClusterStatus status = client.awaitCoordinator();
+      Optional<SiteStop> sites =
+          client.isAtSite()
+              ? Optional.of(new SiteStop(client, client.sites(cluster.credentials())))
+              : Optional.empty();
+      if (what.allNodes && sites.isPresent()) {
+        throw new RefusedException(
+            Rule.STOP, "each site is stopped with its own certificate: use --node NAME");
+      }
       if (what.allNodes) {
         client.endRun("");
         client.stopNodes("");
@@ -68,23 +80,26 @@ public final class StopCommand implements Callable<Integer> {
                 + " to shut down"
                 + (status.runId().isEmpty() ? "" : ", with the results of run " + status.runId()));
       } else if (!what.node.isEmpty()) {
-        letLeave(nodeCalled(what.node, status), status, client);
+        letLeave(nodeCalled(what.node, status), status, client, sites);
       } else if (status.runId().isEmpty()) {
         say("no run is in progress");
       } else {
-        client.endRun(status.runId());
+        sites.ifPresentOrElse(
+            signed -> signed.stopRun(status), () -> client.endRun(status.runId()));
         say("asked run " + status.runId() + " to stop");
       }
       return ExitCode.OK.number();
     }
   }
 
-  private void letLeave(NodeStatus leaving, ClusterStatus status, ClusterClient client) {
+  private void letLeave(
+      NodeStatus leaving, ClusterStatus status, ClusterClient client, Optional<SiteStop> sites) {
     Optional<NodeStatus> other =
         status.nodes().stream()
             .filter(node -> node.isReachable() && !node.address().equals(leaving.address()))
             .findFirst();
-    client.stopNodes(leaving.address());
+    sites.ifPresentOrElse(
+        signed -> signed.stopSite(leaving), () -> client.stopNodes(leaving.address()));
     if (other.isEmpty()) {
       say("asked node " + leaving.name() + " to shut down; it is the last node of its cluster");
       return;

@@ -3,6 +3,7 @@ package dev.starling.ops.options;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.node.NodeSettings;
 import picocli.CommandLine.Mixin;
@@ -35,6 +36,11 @@ public final class ClusterOption {
   private String name;
 
   @Mixin private TlsOptions tls;
+
+  /** Returns the credentials with which the command signs its requests to sites. */
+  public Credentials credentials() {
+    return Credentials.of(tls.settings());
+  }
 
   /** Connects to the cluster through the node given by {@code --cluster}. */
   public ClusterClient connect() {

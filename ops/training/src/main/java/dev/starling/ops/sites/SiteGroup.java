@@ -84,6 +84,16 @@ final class SiteGroup {
     return new RunFailedException("the run cannot start: " + reason, null);
   }
 
+  /**
+   * Asks each site to agree to the end of a run, without waiting.
+   *
+   * @param onAnswer runs after each site's answer, on any thread
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The futures never fail.
+  void stopRun(String runId, Runnable onAnswer) {
+    addresses.values().forEach(address -> calls.stopRun(address, runId).thenRun(onAnswer));
+  }
+
   Set<String> names() {
     return addresses.keySet();
   }

@@ -87,7 +87,7 @@ public final class SitesRun {
       SiteGroup sites = SiteGroup.of(cluster.awaitCoordinator(), calls);
       agreed = SitesAgreement.reach(asked, sites, runId, isSealed);
       announce(agreed);
-      result = train(agreed.run());
+      result = train(agreed.run(), sites);
     } catch (RuntimeException fault) {
       ResultFiles.discard(directory, fault);
       throw fault;
@@ -116,9 +116,9 @@ public final class SitesRun {
     agreed.warnings().forEach(this::warn);
   }
 
-  private RunResult train(RunDescription run) throws InterruptedException {
+  private RunResult train(RunDescription run, SiteGroup sites) throws InterruptedException {
     RunFollower follower = RunFollower.patient(run.measuring().evaluationSeconds());
-    interruption.answerWith(() -> cluster.endRun(run.id()));
+    interruption.answerWith(() -> sites.stopRun(run.id(), () -> cluster.endRun(run.id())));
     cluster.submit(run, follower::onEvent);
     RunResult result =
         follower.follow(
