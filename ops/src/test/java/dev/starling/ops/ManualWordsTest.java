@@ -39,7 +39,8 @@ class ManualWordsTest {
       Pattern.compile("(([a-z]+\\.)*[A-Z]\\w*[a-z]\\w*)(\\.\\w+)?");
   private static final Pattern PACKAGES =
       Pattern.compile("\\|(?: `[a-z/]+`)? \\|([^|]*)\\|[^|]*\\|");
-  private static final Pattern FILE = Pattern.compile(".*\\.(csv|txt|json|conf|npy|html|lock)");
+  private static final Pattern FILE =
+      Pattern.compile(".*\\.(csv|txt|json|conf|npy|html|lock|sha256)");
 
   private static final List<String> SOURCES = sources();
 

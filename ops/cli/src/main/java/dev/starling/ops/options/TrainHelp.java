@@ -26,6 +26,7 @@ public final class TrainHelp {
           "--tls-certificate",
           "--tls-authority",
           "--seal",
+          "--sites",
           "--jvms");
 
   private TrainHelp() {}
