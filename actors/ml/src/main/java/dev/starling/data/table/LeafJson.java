@@ -1,5 +1,8 @@
 package dev.starling.data.table;
 
+import dev.starling.data.HeapFullException;
+import java.util.StringJoiner;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -29,8 +32,8 @@ import java.util.regex.Pattern;
 public final class LeafJson {
 
   /** Python's json module writes NaN, although JSON has no such number. */
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
@@ -71,7 +74,7 @@ public final class LeafJson {
           while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String user = parser.currentName();
             parser.nextToken();
-            readUser(file, user, JSON.readTree(parser), sink);
+            new User(file, user, parser).passTo(sink);
             hasUsers = true;
           }
         } else {
@@ -92,37 +95,99 @@ public final class LeafJson {
     }
   }
 
-  private static void readUser(
-      Path file, String user, JsonNode data, BiConsumer<String, List<String>> sink) {
-    JsonNode x = data.path("x");
-    JsonNode y = data.path("y");
-    if (!x.isArray() || !y.isArray() || x.size() != y.size()) {
-      throw new DataException(
-          "%s: user '%s' needs the lists x and y, of the same length".formatted(file, user));
-    }
-    for (int sample = 0; sample < x.size(); sample++) {
-      List<String> cells = new ArrayList<>();
-      if (!addNumbers(x.get(sample), cells) || !y.get(sample).isValueNode()) {
-        throw new DataException(
-            "%s: sample %d of user '%s' must have numbers in x and one label in y; convert texts and images to numbers first"
-                .formatted(file, sample + 1, user));
-      }
-      cells.add(y.get(sample).asText(""));
-      sink.accept(user, cells);
-    }
-  }
+  /** The samples of one user, who may have y before or after x. */
+  private static final class User {
+    /** Heap for a string in a list, without its characters. */
+    private static final int BYTES_PER_TEXT = 48;
 
-  /** Flattens nested lists; returns false if they hold anything but numbers and nulls. */
-  private static boolean addNumbers(JsonNode value, List<String> cells) {
-    if (!value.isArray()) {
-      cells.add(value.asText(""));
-      return value.isNumber() || value.isNull();
-    }
-    for (JsonNode element : value) {
-      if (!addNumbers(element, cells)) {
-        return false;
+    private final Path file;
+    private final String name;
+    private final JsonParser parser;
+
+    /** Each sample's features, separated by commas. */
+    private final List<String> features = new ArrayList<>();
+
+    private final List<String> labels = new ArrayList<>();
+    private long bytes;
+
+    /** Reads the value at which {@code parser} stands. */
+    User(Path file, String name, JsonParser parser) throws IOException {
+      this.file = file;
+      this.name = name;
+      this.parser = parser;
+      int lists = 0;
+      boolean isObject = parser.currentToken() == JsonToken.START_OBJECT;
+      while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+        String key = parser.currentName();
+        if (parser.nextToken() == JsonToken.START_ARRAY && (key.equals("x") || key.equals("y"))) {
+          lists++;
+          while (parser.nextToken() != JsonToken.END_ARRAY) {
+            keep(key.equals("x") ? features : labels, key.equals("x") ? numbers() : label());
+          }
+        } else {
+          parser.skipChildren();
+        }
+      }
+      if (lists < 2 || features.size() != labels.size()) {
+        throw new DataException(
+            "%s: user '%s' needs the lists x and y, of the same length".formatted(file, name));
       }
     }
-    return true;
+
+    private void keep(List<String> list, String text) {
+      bytes += BYTES_PER_TEXT + text.length();
+      // The joined table takes as much again.
+      HeapFullException.require(
+          2 * bytes, () -> "%s: the start of user '%s' already".formatted(file, name));
+      list.add(text);
+    }
+
+    /** Flattens nested lists of numbers and nulls. */
+    private String numbers() throws IOException {
+      StringJoiner cells = new StringJoiner(",");
+      int count = 0;
+      int depth = 0;
+      for (JsonToken token = parser.currentToken(); ; token = parser.nextToken()) {
+        if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) {
+          depth += token == JsonToken.START_ARRAY ? 1 : -1;
+        } else if (token.isNumeric() || token == JsonToken.VALUE_NULL) {
+          cells.add(text());
+          TableLimits.requireColumns(file.toString(), features.size() + 1L, ++count);
+        } else {
+          throw misfit(features.size());
+        }
+        if (depth == 0 && count == 0) {
+          throw misfit(features.size());
+        }
+        if (depth == 0) {
+          return cells.toString();
+        }
+      }
+    }
+
+    private String label() throws IOException {
+      if (!parser.currentToken().isScalarValue()) {
+        throw misfit(labels.size());
+      }
+      return text();
+    }
+
+    private String text() throws IOException {
+      return parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getText();
+    }
+
+    private DataException misfit(int sample) {
+      return new DataException(
+          "%s: sample %d of user '%s' must have numbers in x and one label in y; convert texts and images to numbers first"
+              .formatted(file, sample + 1, name));
+    }
+
+    void passTo(BiConsumer<String, List<String>> sink) {
+      for (int sample = 0; sample < labels.size(); sample++) {
+        List<String> cells = new ArrayList<>(List.of(features.get(sample).split(",", -1)));
+        cells.add(labels.get(sample));
+        sink.accept(name, cells);
+      }
+    }
   }
 }

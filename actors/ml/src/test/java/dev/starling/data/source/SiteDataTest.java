@@ -1,5 +1,6 @@
 package dev.starling.data.source;
 
+import dev.starling.data.DataException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -216,6 +217,29 @@ class SiteDataTest {
     Files.writeString(file, "{\"user_data\": {" + user.replace("\"y\"", "\"y\": [], \"y\"") + "}}");
     assertThatThrownBy(() -> DataSources.open(file.toString(), SEED))
         .hasMessageContaining("Duplicate field 'y'");
+  }
+
+  @Test
+  void shouldReadOrRefuseDamagedLeafFiles() throws IOException {
+    String valid =
+        "{\"users\":[\"u\"],\"user_data\":{\"u\":{\"y\":[0,1,0,1,0,1],\"z\":{},\"x\":["
+            + "[[1.5],[null]],[[2e1],[3]],".repeat(2)
+            + "[4,5],[6,7]]}}}";
+    Path file = Files.writeString(folder.resolve("leaf.json"), valid);
+    assertThat(DataSources.open(file.toString(), SEED).train().features()).isEqualTo(2);
+
+    int refused = 0;
+    for (int at = 10; at < valid.length(); at++) {
+      for (String rest : List.of("", valid.substring(at + 1), "[]" + valid.substring(at + 1))) {
+        Files.writeString(file, valid.substring(0, at) + rest);
+        try {
+          DataSources.open(file.toString(), SEED);
+        } catch (DataException expected) {
+          refused++;
+        }
+      }
+    }
+    assertThat(refused).isGreaterThan(2 * (valid.length() - 10));
   }
 
   @Test
