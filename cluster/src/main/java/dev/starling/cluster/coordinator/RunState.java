@@ -55,6 +55,7 @@ final class RunState {
   private final ReportAggregator statistics;
   private final SteadyWindow window = new SteadyWindow();
 
+  private List<String> sites = List.of();
   private long records;
   private RunPhase phase = RunPhase.PREPARING;
   private RunEnd reason;
@@ -491,5 +492,14 @@ final class RunState {
 
   void tell(RunEvent event) {
     listener.tell(event);
+  }
+
+  void nameSites(List<String> byLearner) {
+    sites = byLearner;
+  }
+
+  /** Returns each learner's site; empty if the data have none. */
+  List<String> sites() {
+    return sites;
   }
 }

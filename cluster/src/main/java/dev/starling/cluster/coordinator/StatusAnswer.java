@@ -118,7 +118,8 @@ public final class StatusAnswer {
         run.statistics().latestProgress().map(List::of).orElse(List.of()),
         departures,
         outages,
-        "");
+        "",
+        run.sites());
   }
 
   /** Returns the lost nodes, except those that have rejoined under the same name or address. */

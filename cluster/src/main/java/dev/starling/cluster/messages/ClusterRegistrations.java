@@ -186,6 +186,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(140, CoordinatorMessage.Submit.class)
         .record(141, CoordinatorMessage.EndRun.class)
         .record(142, CoordinatorMessage.NodePrepared.class)
+        .record(396, CoordinatorMessage.SitesNamed.class)
         .record(143, CoordinatorMessage.NodeFailed.class)
         .record(144, CoordinatorMessage.NodeConnected.class)
         .record(145, CoordinatorMessage.NodeFinished.class)

@@ -6,6 +6,7 @@ import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.summary.NodeDeparture;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The status of a cluster and of its run.
@@ -19,6 +20,7 @@ import java.util.List;
  * @param outages media driver outages during the run
  * @param seenBy empty if the coordinator answered; otherwise the name of the node that answered
  *     with its own view of the membership, and without a run
+ * @param sites each learner's site; empty if the run's data have none, or thousands
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -30,7 +32,8 @@ public record ClusterStatus(
     List<RunProgress> progress,
     List<NodeDeparture> departures,
     List<NodeOutages> outages,
-    String seenBy)
+    String seenBy,
+    List<String> sites)
     implements ControlMessage {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -38,6 +41,38 @@ public record ClusterStatus(
     progress = List.copyOf(progress);
     departures = List.copyOf(departures);
     outages = List.copyOf(outages);
+    sites = List.copyOf(sites);
+  }
+
+  /** Creates a status without sites. */
+  public ClusterStatus(
+      List<NodeStatus> nodes,
+      List<NodeStatus> lost,
+      String runId,
+      String phase,
+      int learners,
+      double stalenessTarget,
+      List<RunProgress> progress,
+      List<NodeDeparture> departures,
+      List<NodeOutages> outages,
+      String seenBy) {
+    this(
+        nodes,
+        lost,
+        runId,
+        phase,
+        learners,
+        stalenessTarget,
+        progress,
+        departures,
+        outages,
+        seenBy,
+        List.of());
+  }
+
+  /** Returns the site of a learner, if it has one. */
+  public Optional<String> siteOf(int learner) {
+    return learner < sites.size() ? Optional.of(sites.get(learner)) : Optional.empty();
   }
 
   /**

@@ -137,4 +137,20 @@ public interface CoordinatorMessage extends ControlMessage {
       test = List.copyOf(test);
     }
   }
+
+  /** Each learner's site, for the status; only the nodes read the data that name the sites. */
+  record SitesNamed(String runId, List<String> sites) implements CoordinatorMessage {
+    /** Longer lists are not sent, so that the message stays far below Akka's frame size. */
+    private static final int MAX_CHARS = 10_000;
+
+    public SitesNamed {
+      sites = List.copyOf(sites);
+    }
+
+    /** Returns whether there are sites, and their names fit in a message. */
+    public boolean isWorthSending() {
+      return !sites.isEmpty()
+          && sites.stream().mapToLong(site -> site.length() + 1).sum() <= MAX_CHARS;
+    }
+  }
 }

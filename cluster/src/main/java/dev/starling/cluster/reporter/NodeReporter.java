@@ -256,6 +256,13 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
             readiness.strength(),
             readiness.loads()));
     resumed.tell(coordinator);
+    if (run != null) {
+      CoordinatorMessage.SitesNamed named =
+          new CoordinatorMessage.SitesNamed(tasks.runId(), run.assembly().partitions().siteNames());
+      if (named.isWorthSending()) {
+        coordinator.tell(named);
+      }
+    }
   }
 
   private void connect(ReporterMessage.Connect connect) {

@@ -19,6 +19,7 @@ import dev.starling.cluster.churn.MembershipLog;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.membership.Membership;
 import dev.starling.cluster.membership.TestMember;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.CoordinatorMessage;
 import dev.starling.cluster.messages.MessageParts;
 import dev.starling.cluster.messages.ReporterMessage;
@@ -113,6 +114,29 @@ class RunCoordinatorTest {
         published = next(running, ReporterMessage.Connect.class).routes();
         assertThat(published).isSubsetOf(large, enough);
       } while (!published.contains(enough));
+    }
+  }
+
+  @Test
+  void shouldPassOnTheSitesThatANodeNames() {
+    try (TestMember member = new TestMember(ConfigFactory.empty()).form()) {
+      TestProbe<ReporterMessage> node = TestProbe.create(member.system);
+      TestProbe<RunEvent> submitter = TestProbe.create(member.system);
+      TestProbe<ClusterStatus> status = TestProbe.create(member.system);
+      ActorRef<CoordinatorMessage> coordinator = coordinatorOn(member);
+      member.system.receptionist().tell(Receptionist.register(NodeReporter.KEY, node.getRef()));
+      next(node, ReporterMessage.Recall.class)
+          .coordinator()
+          .tell(
+              new CoordinatorMessage.Recalled(
+                  node.getRef(),
+                  new ReporterMessage.Remember(List.of(onALostNode(submitter.getRef())), false)));
+      next(node, ReporterMessage.Prepare.class);
+
+      coordinator.tell(new CoordinatorMessage.SitesNamed("kept", List.of("a", "b", "c")));
+      coordinator.tell(new CoordinatorMessage.GetStatus(status.getRef()));
+
+      assertThat(status.receiveMessage(TIMEOUT).siteOf(1)).contains("b");
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.starling.data.source;
 
-import dev.starling.data.DataException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;

@@ -61,8 +61,8 @@ public final class StatusJson {
       put(json, "staleness", now.stalenessRecent());
       put(json, "stalenessLaw", now.stalenessLaw());
       put(json, "gossipRate", now.gossipRate());
-      putLast(json, "slowest", now.slowest());
-      putLast(json, "stalest", now.stalest());
+      putLast(json, "slowest", now.slowest(), status);
+      putLast(json, "stalest", now.stalest(), status);
     }
   }
 
@@ -76,11 +76,14 @@ public final class StatusJson {
     }
   }
 
-  private static void putLast(ObjectNode json, String key, LearnerDiagnosis found) {
+  private static void putLast(
+      ObjectNode json, String key, LearnerDiagnosis found, ClusterStatus status) {
     if (found.isKnown()) {
-      json.putObject(key)
-          .put("learner", found.learner())
-          .put("why", Symptoms.why(LaggingLearner.of(found)));
+      ObjectNode learner =
+          json.putObject(key)
+              .put("learner", found.learner())
+              .put("why", Symptoms.why(LaggingLearner.of(found)));
+      status.siteOf(found.learner()).ifPresent(site -> learner.put("site", site));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.starling.ops.nodes;
 
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
+import dev.starling.data.text.TextCell;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.NodeReport;
@@ -131,10 +132,10 @@ public final class StatusText {
                 NumberFormats.compact(now.stalenessLaw()),
                 NumberFormats.compact(status.stalenessTarget())));
     if (now.slowest().isKnown()) {
-      lines.add("slowest     " + last(now.slowest()));
+      lines.add("slowest     " + last(now.slowest(), status));
     }
     if (now.stalest().isKnown()) {
-      lines.add("stalest     " + last(now.stalest()));
+      lines.add("stalest     " + last(now.stalest(), status));
     }
     now.totals()
         .droppedByReason()
@@ -144,8 +145,10 @@ public final class StatusText {
     return lines;
   }
 
-  private static String last(LearnerDiagnosis of) {
-    return "learner %d: %s".formatted(of.learner(), Symptoms.why(LaggingLearner.of(of)));
+  private static String last(LearnerDiagnosis of, ClusterStatus status) {
+    String site =
+        status.siteOf(of.learner()).map(name -> " (" + TextCell.plain(name) + ")").orElse("");
+    return "learner %d%s: %s".formatted(of.learner(), site, Symptoms.why(LaggingLearner.of(of)));
   }
 
   private static String line(NodeDeparture gone) {

@@ -13,6 +13,7 @@ import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
 import dev.starling.ops.training.LiveLineTest;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A run of 16 learners, four on each node that has reported. */
@@ -56,6 +57,29 @@ class StatusTextTest {
         .contains(
             "\"run\":{\"id\":\"a-run\",\"phase\":\"running\",\"learners\":16,\"learnersLive\":4")
         .doesNotContain("NaN");
+  }
+
+  @Test
+  void shouldNameTheSitesOfTheSlowestAndStalestLearner() {
+    ClusterStatus plain = status(node("n1", true, 0));
+    List<String> sites = IntStream.range(0, 16).mapToObj(learner -> "clinic " + learner).toList();
+    ClusterStatus named =
+        new ClusterStatus(
+            plain.nodes(),
+            List.of(),
+            "a-run",
+            "RUNNING",
+            16,
+            1,
+            plain.progress(),
+            List.of(),
+            List.of(),
+            "",
+            sites);
+
+    assertThat(StatusText.of(named)).contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
+    assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
+    assertThat(StatusText.of(plain)).contains("learner 3: ");
   }
 
   private static ClusterStatus status(NodeStatus... nodes) {
