@@ -129,10 +129,33 @@ final class Federation implements AutoCloseable {
 
   /** Creates and starts a site with that {@code site.conf}. */
   void add(String site, String policy) throws IOException {
+    create(site, policy);
+    start(site);
+  }
+
+  /** Writes a site's directory. */
+  void create(String site, String policy) throws IOException {
     certify(site, "site");
     writeTables(site);
     Files.writeString(of(site).resolve("site.conf"), policy);
-    start(site);
+  }
+
+  /** Starts a site in a process of its own, which the caller must end. */
+  Process spawn(String site) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(JvmFlags.inherited());
+    String classPath =
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    command.addAll(
+        List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, Starling.class.getName()));
+    command.addAll(List.of("node", "--site", of(site).toString(), "--port", "0", "--lanes", "1"));
+    command.addAll(List.of("--join", contact().toString(), "--cluster-name", cluster));
+    command.addAll(List.of("--bind", "127.0.0.1", "--aeron-directory", folder.toString()));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve(site + ".log").toFile()))
+        .start();
   }
 
   /** Returns the settings of a node with that name's certificate, which joins the sites. */

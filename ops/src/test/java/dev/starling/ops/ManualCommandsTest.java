@@ -48,7 +48,8 @@ class ManualCommandsTest {
       ParseResult parsed = commandLine(words).parseArgs(words.toArray(new String[0]));
       if (parsed.hasSubcommand()
           && MAKING_RUNS.contains(words.get(0))
-          && !words.contains("--sites")) {
+          && !words.contains("--sites")
+          && !words.contains("--schema")) {
         requireRun(parsed.subcommand());
       }
     }

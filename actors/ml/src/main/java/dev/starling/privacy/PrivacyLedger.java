@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -77,8 +78,17 @@ public final class PrivacyLedger {
 
   /** Returns the noisy row count that was released in a run, with its cost; empty if none was. */
   public Optional<NoisyCount> rowCountOf(String run) {
+    return rowCount(run::equals);
+  }
+
+  /** Returns the first noisy row count of any run; empty if none was released. */
+  public Optional<NoisyCount> firstRowCount() {
+    return rowCount(run -> true);
+  }
+
+  private Optional<NoisyCount> rowCount(Predicate<String> isRun) {
     return entries().stream()
-        .filter(entry -> entry.run().equals(run) && entry.rows() != null)
+        .filter(entry -> isRun.test(entry.run()) && entry.rows() != null)
         .map(entry -> new NoisyCount(entry.rows(), entry.noiseMultiplier()))
         .findFirst();
   }

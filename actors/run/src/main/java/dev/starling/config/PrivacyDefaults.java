@@ -3,7 +3,6 @@ package dev.starling.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.starling.data.DataException;
-import dev.starling.data.DataSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -19,7 +18,7 @@ import java.util.List;
  * budget, where the user has not. No choice depends on the rows. The constants were chosen on
  * scikit-learn's small tables and on a survey of schools, with features scaled to [−1, 1].
  */
-public final class PrivacyDefaults {
+final class PrivacyDefaults {
   /** Steps at σ₁ = 1. A larger budget bears more steps; ε = 1 at δ = 1e-4 gets 200. */
   private static final double STEPS_AT_UNIT_NOISE = 700;
 
@@ -56,19 +55,14 @@ public final class PrivacyDefaults {
     return defaults.config;
   }
 
-  /** Returns the default model of DP-SGD, which is linear because every parameter takes noise. */
-  public static String modelFor(DataSchema schema) {
-    int classes = schema.target().classes().size();
-    return classes == 0 ? "linear" : classes == 2 ? "logistic" : "softmax";
-  }
-
+  /** Chooses a linear model, because every parameter takes noise. */
   private void decideModel() {
     String schema = settings.get(Keys.SCHEMA);
     if (schema.isEmpty() || isGiven(Keys.MODEL)) {
       return;
     }
     try {
-      set(Keys.MODEL, modelFor(SchemaJson.read(Path.of(schema)).data()));
+      set(Keys.MODEL, SiteConfig.modelFor(SchemaJson.read(Path.of(schema)).data().target()));
     } catch (DataException fault) {
       String key = Keys.SCHEMA.name();
       throw new RunConfigException(settings.place(key) + key + ": " + fault.getMessage(), fault);
@@ -102,11 +96,11 @@ public final class PrivacyDefaults {
         isAuto(Keys.MOMENTUM)
             && (isAuto(Keys.OPTIMIZER) || settings.get(Keys.OPTIMIZER).equals("sgd"));
     if (isPlainSgd && isAuto(Keys.STEP_SIZE)) {
-      boolean isLinearClassifier =
-          List.of("logistic", "softmax").contains(config.getString(Keys.MODEL.name()));
+      String model = config.getString(Keys.MODEL.name());
+      boolean isLinearClassifier = model.equals("logistic") || model.equals("softmax");
       decide(Keys.OPTIMIZER, "sgd");
       decide(Keys.STEP_SIZE, isLinearClassifier ? "0.5" : "0.2");
-      decide(Keys.DP_PARAMETER_NOISE, isLinearClassifier ? "0.2" : "0.07");
+      decide(Keys.DP_PARAMETER_NOISE, model.equals("linear") ? "0.07" : "0.2");
     }
     // The default for small tables follows from their number of rows.
     decide(Keys.WEIGHT_DECAY, "0");

@@ -33,6 +33,10 @@ public final class SiteConfig {
 
   private static final int UPDATES = 1000;
   private static final int UPDATE_RATE = 100;
+
+  /** DP-SGD makes few steps, which should outlast the delays between sites. */
+  private static final int PRIVATE_UPDATE_RATE = 25;
+
   private static final int EPOCHS = 10;
   private static final int MIN_BATCH = 32;
   private static final int MAX_BATCH = 1024;
@@ -107,23 +111,29 @@ public final class SiteConfig {
     List<String> overrides =
         keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue()).toList();
     List<Config> layers = new ArrayList<>(SettingLayers.read(Optional.empty(), overrides));
-    layers.set(0, defaults(keys, sites, rows));
+    boolean isPrivate = new Settings(SettingLayers.merge(layers)).get(Keys.DP_EPSILON) > 0;
+    layers.set(0, defaults(keys, sites, rows, isPrivate));
     return RunConfig.of(layers);
   }
 
-  private static Config defaults(Map<String, String> keys, int sites, long rows) {
+  private static Config defaults(
+      Map<String, String> keys, int sites, long rows, boolean isPrivate) {
     Map<String, Object> values = new HashMap<>();
     values.put("data.source", "csv:train.csv");
     values.put("data.placement", "local");
     values.put("data.split", "iid");
     values.put("run.learners", sites);
-    values.put("run.updates", UPDATES);
     values.put("algorithm.name", "gossip");
     values.put("clock.kind", "paced");
     values.put("measuring.grid", "100ms");
     if (!"natural".equals(keys.get("clock.kind"))) {
-      values.put("clock.update-rate", UPDATE_RATE);
+      values.put("clock.update-rate", isPrivate ? PRIVATE_UPDATE_RATE : UPDATE_RATE);
     }
+    if (isPrivate) {
+      // PrivacyDefaults chooses the steps from the budget.
+      return ConfigFactory.parseMap(values, AutoValues.ORIGIN);
+    }
+    values.put("run.updates", UPDATES);
     long batch = EPOCHS * rows / sites / UPDATES;
     values.put("steps.batch", Math.max(MIN_BATCH, Math.min(MAX_BATCH, batch)));
     if (rows > 0 && !keys.containsKey("steps.optimizer")) {

@@ -17,7 +17,42 @@ public record SiteReport(
     TestScore together,
     TestScore alone,
     boolean isDataChanged,
-    String note) {
+    String note,
+    PrivacySpent privacy) {
+
+  /** Creates the report of a run without differential privacy. */
+  public SiteReport(
+      String site,
+      int trainRows,
+      long steps,
+      TestScore together,
+      TestScore alone,
+      boolean isDataChanged,
+      String note) {
+    this(site, trainRows, steps, together, alone, isDataChanged, note, PrivacySpent.NONE);
+  }
+
+  public SiteReport withPrivacy(PrivacySpent spent) {
+    return new SiteReport(site, trainRows, steps, together, alone, isDataChanged, note, spent);
+  }
+
+  /**
+   * Removes what depends on the training rows without noise. The local-only baseline is trained
+   * without noise, so its scores stay at the site even if scores are declared public.
+   *
+   * @param releasesWarnings whether the notice of a changed table may leave
+   */
+  public SiteReport underPrivacy(boolean releasesWarnings) {
+    return new SiteReport(
+        site,
+        trainRows,
+        steps,
+        together,
+        TestScore.NONE,
+        isDataChanged && releasesWarnings,
+        note,
+        privacy);
+  }
 
   /**
    * Returns the part of the report that may leave the site.
@@ -34,7 +69,8 @@ public record SiteReport(
           TestScore.NONE,
           TestScore.NONE,
           isDataChanged,
-          "scores withheld");
+          "scores withheld",
+          privacy);
     }
     TestScore shown = together.ofAtLeast(minCount);
     String reason = note;
@@ -44,6 +80,6 @@ public record SiteReport(
       reason = "AUC withheld: a class has fewer than " + minCount + " test rows";
     }
     return new SiteReport(
-        site, statedRows, steps, shown, alone.ofAtLeast(minCount), isDataChanged, reason);
+        site, statedRows, steps, shown, alone.ofAtLeast(minCount), isDataChanged, reason, privacy);
   }
 }

@@ -52,6 +52,17 @@ public final class SiteReportJson {
     json.put("steps", report.steps()).put("dataChanged", report.isDataChanged());
     put(json, "together", report.together());
     put(json, "alone", report.alone());
+    PrivacySpent spent = report.privacy();
+    if (spent.isPrivate()) {
+      ObjectNode privacy = json.putObject("privacy");
+      privacy.put("epsilonSpent", spent.epsilon()).put("delta", spent.delta());
+      if (spent.budget() > 0) {
+        privacy.put("epsilonBudget", spent.budget());
+      }
+      privacy.put("steps", spent.steps()).put("samplingRate", spent.samplingRate());
+      privacy.put("noiseMultiplier", spent.noiseMultiplier());
+      privacy.put("noisyRowCount", spent.isRowCountNoisy());
+    }
     if (!report.note().isEmpty()) {
       json.put("note", report.note());
     }

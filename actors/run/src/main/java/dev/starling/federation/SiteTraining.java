@@ -8,6 +8,7 @@ import dev.starling.data.DataSplit;
 import dev.starling.data.ShareableText;
 import dev.starling.data.schema.SiteData;
 import dev.starling.random.RandomStream;
+import dev.starling.run.PrivacyPlans;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
@@ -35,6 +36,7 @@ public final class SiteTraining {
   private final Optional<DataSet> test;
   private final boolean isValidated;
   private final LongSupplier seeds;
+  private final Optional<PrivacyPlans> privacyPlans;
   private final AtomicLong steps = new AtomicLong();
 
   /**
@@ -42,6 +44,7 @@ public final class SiteTraining {
    * @param start the initial θ; empty for none
    * @param validationRows rows to hold out of the training set; 0 for none
    * @param seeds the site's own source of seeds, which nobody else can predict
+   * @param privacyPlans from {@link SitePrivacy#plan}
    */
   public SiteTraining(
       RunDescription run,
@@ -49,7 +52,8 @@ public final class SiteTraining {
       float[] start,
       SiteData data,
       int validationRows,
-      LongSupplier seeds) {
+      LongSupplier seeds,
+      Optional<PrivacyPlans> privacyPlans) {
     if (start.length > 0 && start.length != model.parameters()) {
       throw ShareableText.attach(
           new DataException("the start model does not fit the run's model and schema"),
@@ -64,6 +68,7 @@ public final class SiteTraining {
             ? Optional.empty()
             : Optional.of(new SavedModel(Path.of(""), model, start));
     this.seeds = seeds;
+    this.privacyPlans = privacyPlans;
     test = data.test();
     isValidated = validationRows > 0;
     split = split(data.train(), validationRows, model.data(), seeds.getAsLong());
@@ -105,8 +110,8 @@ public final class SiteTraining {
         run,
         split,
         start,
-        task ->
-            new SiteTask(task, RandomStream.named(seeds.getAsLong(), "data-order", 0), counted));
+        task -> new SiteTask(task, RandomStream.named(seeds.getAsLong(), "data-order", 0), counted),
+        privacyPlans);
   }
 
   public ModelDescription model() {

@@ -357,7 +357,7 @@ public final class Keys {
               "The limit assumes sgd. Few rows and a small budget give a low learning rate.")
           .auto(
               "0",
-              "0.2 for logistic and softmax, else 0.07; 0 if a learning rate, a momentum or another optimizer is set");
+              "0.2, or 0.07 for linear; 0 if a learning rate, a momentum or another optimizer is set");
 
   // clock
 

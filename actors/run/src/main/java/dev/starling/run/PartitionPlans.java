@@ -1,6 +1,5 @@
 package dev.starling.run;
 
-import dev.starling.data.DataSet;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.partition.Partitions;
 import dev.starling.privacy.DpSgdPlan;
@@ -23,16 +22,25 @@ final class PartitionPlans implements PrivacyPlans {
   private final Partitions partitions;
   private final Map<Double, SampledGaussian> bySamplingRate = new ConcurrentHashMap<>();
 
+  private PartitionPlans(RunDescription run, Partitions partitions) {
+    this.run = run;
+    this.partitions = partitions;
+  }
+
   /**
+   * Returns the plans of a run; empty if the run has no privacy.
+   *
    * @throws IllegalArgumentException if the samples have weights
    */
-  PartitionPlans(RunDescription run, DataSet train, Partitions partitions) {
-    if (train.weights() != null) {
+  static Optional<PrivacyPlans> of(RunDescription run, NodeShare share) {
+    if (!run.privacy().isEnabled()) {
+      return Optional.empty();
+    }
+    if (share.data().train().weights() != null) {
       throw PrivacySettings.refused(
           "does not go with sample weights, which are normalized by their mean without noise");
     }
-    this.run = run;
-    this.partitions = partitions;
+    return Optional.of(new PartitionPlans(run, share.partitions()));
   }
 
   /** Rejects a run whose data are preprocessed or shared in a way that DP-SGD does not protect. */

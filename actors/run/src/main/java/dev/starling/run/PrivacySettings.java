@@ -69,11 +69,13 @@ public record PrivacySettings(
    * <p>for n learners with m̄ rows on average, T steps each, and the clip norm C. Small tables thus
    * get short steps, which regularizes them as early stopping would.
    */
-  OptimizerSettings limit(RunDescription run, double meanRows, int learners) {
+  OptimizerSettings limit(RunDescription run, double meanRows) {
     OptimizerSettings optimizer = run.steps().optimizer();
     if (!isEnabled() || parameterNoise == 0 || meanRows == 0) {
       return optimizer;
     }
+    // A run among sites also has slots for sites that may never join.
+    int learners = run.data().isAtSites() ? run.data().placement().shares().size() : run.learners();
     StepSchedule schedule = optimizer.schedule();
     double rms = schedule.shape() == StepSchedule.Shape.COSINE ? COSINE_RMS : 1;
     double noisePerRate =

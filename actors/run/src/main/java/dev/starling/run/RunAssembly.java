@@ -67,14 +67,20 @@ public final class RunAssembly {
   private final UnaryOperator<LocalTask> tasks;
 
   private RunAssembly(RunDescription description, NodeShare share, Optional<SavedModel> from) {
-    this(description, share, from, UnaryOperator.identity());
+    this(description, share, from, UnaryOperator.identity(), PartitionPlans.of(description, share));
   }
 
   private RunAssembly(
       RunDescription description,
       NodeShare share,
       Optional<SavedModel> from,
-      UnaryOperator<LocalTask> tasks) {
+      UnaryOperator<LocalTask> tasks,
+      Optional<PrivacyPlans> privacyPlans) {
+    if (privacyPlans.isPresent() != description.privacy().isEnabled()) {
+      throw new IllegalArgumentException(
+          "a run has plans of DP-SGD if and only if it has a budget");
+    }
+    this.privacyPlans = privacyPlans;
     this.tasks = tasks;
     this.description = description;
     this.share = share;
@@ -100,12 +106,7 @@ public final class RunAssembly {
       throw new IllegalArgumentException(
           "sample weights cannot be used with run.stages, because stages exchange only targets");
     }
-    PrivacySettings privacy = description.privacy();
-    privacyPlans =
-        privacy.isEnabled()
-            ? Optional.of(new PartitionPlans(description, data.train(), partitions))
-            : Optional.empty();
-    optimizer = privacy.limit(description, meanSamples, description.learners());
+    optimizer = description.privacy().limit(description, meanSamples);
   }
 
   /**
@@ -142,15 +143,18 @@ public final class RunAssembly {
    * Opens a run on a site's own data, on all of which any learner trains.
    *
    * @param tasks wraps the task of each learner
+   * @param privacyPlans the site's DP-SGD; empty if the run has no privacy
    */
   public static RunAssembly ofSite(
       RunDescription description,
       DataSplit data,
       Optional<SavedModel> from,
-      UnaryOperator<LocalTask> tasks) {
+      UnaryOperator<LocalTask> tasks,
+      Optional<PrivacyPlans> privacyPlans) {
     Partitions whole = Partitions.whole(data.train(), description.learners());
     double meanSamples = description.data().placement().meanSamples();
-    return new RunAssembly(description, new NodeShare(data, whole, meanSamples), from, tasks);
+    return new RunAssembly(
+        description, new NodeShare(data, whole, meanSamples), from, tasks, privacyPlans);
   }
 
   /** Like {@link #open(RunDescription)}, and checks that all learners fit this machine's memory. */

@@ -43,7 +43,8 @@ class SiteTrainingTest {
         new float[0],
         new SiteData(rows, Optional.of(rows), List.of(), List.of()),
         0,
-        () -> seed);
+        () -> seed,
+        Optional.empty());
   }
 
   private static float[] trained(SiteTraining site) {

@@ -15,6 +15,7 @@ import dev.starling.cluster.lane.ResumedLearner;
 import dev.starling.cluster.measure.NodeStrength;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.federation.PrivacySpent;
 import dev.starling.federation.ScoreHistogram;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
@@ -111,6 +112,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(515, SiteRequest.class)
         .record(516, SiteRequest.Participant.class)
         .record(517, SiteReport.class)
+        .record(391, PrivacySpent.class)
         .record(518, TestScore.class)
         .record(519, ScoreHistogram.class);
   }

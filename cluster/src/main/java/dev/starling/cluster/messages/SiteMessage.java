@@ -84,10 +84,13 @@ public interface SiteMessage extends ControlMessage {
   record Unavailable() implements SiteMessage {}
 
   /**
-   * @param rows training rows; 0 if withheld
+   * @param rows training rows, with noise under differential privacy
    * @param statistics as JSON; empty if the schema is declared
+   * @param epsilonLeft the most that a run can ask for at {@code delta}; 0 if the site has no
+   *     budget
    */
-  record Holdings(int rows, String statistics) implements SiteMessage {}
+  record Holdings(int rows, String statistics, double epsilonLeft, double delta)
+      implements SiteMessage {}
 
   /**
    * @param warnings about the site's columns, without values

@@ -6,8 +6,10 @@ import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.data.DataException;
 import dev.starling.data.schema.SiteMapping;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.federation.SitePrivacy;
 import dev.starling.policy.AuditLog;
 import dev.starling.policy.SitePolicy;
+import dev.starling.privacy.PrivacyLedger;
 import dev.starling.rundir.RunDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,10 @@ public record Site(
     AuditLog audit = new AuditLog(directory, SystemEpochClock.INSTANCE);
     SiteGate gate = new SiteGate(policy, credentials, audit, SystemEpochClock.INSTANCE);
     return new Site(directory, policy, tables, credentials, audit, gate, version);
+  }
+
+  PrivacyLedger ledger() {
+    return new PrivacyLedger(directory.resolve(SitePrivacy.LEDGER_FILE), SystemEpochClock.INSTANCE);
   }
 
   /** Returns the directory of a run's results; the id must have been checked. */

@@ -4,6 +4,9 @@ import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.data.schema.SiteTables;
+import dev.starling.federation.PinnedSchema;
+import dev.starling.federation.SitePrivacy;
+import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
 import dev.starling.federation.SiteTraining;
 import dev.starling.keys.Key;
@@ -14,6 +17,7 @@ import dev.starling.policy.Rule;
 import dev.starling.policy.RunCheck;
 import dev.starling.policy.SitePolicy;
 import dev.starling.run.RunDescription;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,13 +30,16 @@ import java.util.stream.Stream;
  * checks the keys before any of them is interpreted. Every check throws {@link RefusedException}.
  */
 final class SiteRules {
+  private final Path directory;
   private final SitePolicy policy;
   private final RunCheck check;
   private final SiteRequest request;
   private final Map<String, String> keys;
   private final RunDescription run;
+  private final SitePrivacy privacy;
 
   SiteRules(Site site, SiteRequest request) {
+    directory = site.directory();
     policy = site.policy();
     check = new RunCheck(policy);
     this.request = request;
@@ -48,9 +55,8 @@ final class SiteRules {
     }
     run = request.describe(keys);
     check.requireTraining(run);
-    if (isPrivate() || run.privacy().isEnabled()) {
-      throw new RefusedException(Rule.PRIVACY_BUDGET, "this site cannot train with DP-SGD");
-    }
+    check.requirePrivacy(run.privacy().epsilon(), run.privacy().delta());
+    privacy = new SitePrivacy(policy, site.ledger(), run);
     if (run.data().areClassesBalanced()) {
       throw new RefusedException(
           Rule.RUN_KEYS, "data.class-weights needs class counts that all sites share");
@@ -76,16 +82,22 @@ final class SiteRules {
 
   /** Returns whether the site trains with differential privacy. */
   boolean isPrivate() {
-    return policy.budget().isPresent();
+    return privacy.isPrivate();
+  }
+
+  SitePrivacy privacy() {
+    return privacy;
   }
 
   boolean releases(Release release) {
     return policy.releases(release, isPrivate());
   }
 
-  /** Returns the number of training rows that the site states; 0 for none. */
-  int statedRows(int rows) {
-    return releases(Release.ROWS) ? rows : 0;
+  /** Returns the part of a report that may leave the site. */
+  SiteReport released(SiteReport report) {
+    SiteReport safe = isPrivate() ? report.underPrivacy(releases(Release.WARNINGS)) : report;
+    return safe.released(
+        privacy.statedRows(report.trainRows()), releases(Release.SCORES), policy.minCount());
   }
 
   /** Returns how many of its rows the site holds out for early stopping. */
@@ -118,6 +130,9 @@ final class SiteRules {
   AgreedSchema schema() {
     AgreedSchema schema = SchemaJson.read(request.schema());
     check.requireColumns(schema.data().target().name(), schema.columnNames());
+    if (policy.budget().isPresent()) {
+      PinnedSchema.require(directory, schema);
+    }
     return schema;
   }
 

@@ -13,6 +13,7 @@ import dev.starling.federation.SiteTraining;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
 import dev.starling.policy.Rule;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -86,7 +87,8 @@ final class SiteRun {
             request.start(),
             data,
             rules.validationRows(rows),
-            SEEDS::nextLong);
+            SEEDS::nextLong,
+            rules.privacy().plan(rows));
   }
 
   private ModelDescription model() {
@@ -160,7 +162,12 @@ final class SiteRun {
       results.write(hashFile, dataHash);
     }
     List<String> peers = request.siteNames().stream().filter(peer -> !peer.equals(name)).toList();
-    site.audit().released(id(), "updates", peers, Map.of());
+    PrivacySettings privacy = rules.run().privacy();
+    Map<String, Double> budget =
+        privacy.isEnabled()
+            ? Map.of("epsilon", privacy.epsilon(), "delta", privacy.delta())
+            : Map.of();
+    site.audit().released(id(), "updates", peers, budget);
     if (training.isValidated()) {
       site.audit().released(id(), "losses", List.of(submitter), Map.of());
     }
@@ -225,7 +232,10 @@ final class SiteRun {
       SortedMap<String, SiteMessage.FinalModel> models, boolean isComplete, double seconds) {
     FinalMix mix = FinalMix.of(models, training.model().parameters(), isComplete);
     noteData(site.dataHash());
-    SiteReport report = training.report(name, mix.theta(), seconds, isDataChanged.get());
+    SiteReport report =
+        training
+            .report(name, mix.theta(), seconds, isDataChanged.get())
+            .withPrivacy(rules.privacy().spent());
     RunDirectory results = site.results(id());
     results.writeModel(results.model(), mix.theta());
     results.write(results.modelDescription(), ModelJson.write(training.model()));
@@ -237,10 +247,7 @@ final class SiteRun {
     boolean isReleased = mix.withheld().isEmpty();
     outcome.complete(
         new SiteMessage.Outcome(
-            report.released(
-                rules.statedRows(report.trainRows()),
-                rules.releases(Release.SCORES),
-                site.policy().minCount()),
+            rules.released(report),
             isReleased ? mix.theta() : new float[0],
             isReleased ? mix.sites() : List.of(),
             mix.withheld()));

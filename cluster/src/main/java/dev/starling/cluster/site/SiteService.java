@@ -17,6 +17,7 @@ import dev.starling.federation.SiteRequest;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import dev.starling.policy.RunCheck;
+import dev.starling.privacy.PrivacyBudget;
 import dev.starling.run.RunDescription;
 import java.util.List;
 import java.util.Map;
@@ -175,7 +176,13 @@ public final class SiteService implements SiteControl {
       statistics = counted.toJson();
     }
     rules.requireRows(rows);
-    SiteMessage.Holdings holdings = new SiteMessage.Holdings(rules.statedRows(rows), statistics);
+    Optional<PrivacyBudget> offer = rules.privacy().offer();
+    SiteMessage.Holdings holdings =
+        new SiteMessage.Holdings(
+            rules.privacy().statedRows(rows),
+            statistics,
+            offer.map(PrivacyBudget::epsilon).orElse(0.0),
+            offer.map(PrivacyBudget::delta).orElse(0.0));
     if (holdings.rows() > 0) {
       site.audit().released(runId, "rows", List.of(submitter), Map.of("rows", holdings.rows()));
     }

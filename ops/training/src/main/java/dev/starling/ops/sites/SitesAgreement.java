@@ -1,5 +1,6 @@
 package dev.starling.ops.sites;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.cluster.messages.SiteMessage;
 import dev.starling.config.SiteConfig;
 import dev.starling.data.schema.AgreedSchema;
@@ -14,6 +15,7 @@ import dev.starling.run.RunDescription;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.SavedModel;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +53,7 @@ record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> war
     holdings.forEach((site, held) -> rows.put(site, held.rows()));
 
     AgreedSchema schema = declared.orElseGet(() -> merge(asked.config(), holdings, warnings));
-    SiteRequest request = draft.request(Optional.of(schema), rows);
+    SiteRequest request = draft.within(holdings.values()).request(Optional.of(schema), rows);
     // Fails here, with the full message, if the model does not fit the target.
     ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
     sites
@@ -97,6 +99,23 @@ record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> war
       Optional<SavedModel> start,
       boolean isSchemaDeclared,
       boolean isSealed) {
+
+    /** Gives a run without a budget of its own the most that every site's budget allows. */
+    Draft within(Collection<SiteMessage.Holdings> holdings) {
+      List<SiteMessage.Holdings> budgets =
+          holdings.stream().filter(held -> held.epsilonLeft() > 0).toList();
+      if (budgets.isEmpty() || keys.containsKey(Keys.DP_EPSILON.name())) {
+        return this;
+      }
+      double epsilon =
+          budgets.stream().mapToDouble(SiteMessage.Holdings::epsilonLeft).min().orElseThrow();
+      double delta = budgets.stream().mapToDouble(SiteMessage.Holdings::delta).min().orElseThrow();
+      Map<String, String> all = new TreeMap<>(keys);
+      all.put(Keys.DP_EPSILON.name(), Setting.format(epsilon));
+      all.putIfAbsent(
+          Keys.DP_DELTA.name(), Setting.format(Math.min(delta, Keys.DP_DELTA.range().max())));
+      return new Draft(runId, all, start, isSchemaDeclared, isSealed);
+    }
 
     SiteRequest request(Optional<AgreedSchema> schema, SortedMap<String, Integer> rows) {
       Map<String, String> all = new TreeMap<>(keys);

@@ -113,6 +113,9 @@ public final class SitesRun {
                     agreed.request().isSchemaDeclared()
                         ? "declared"
                         : "merged from their statistics")));
+    if (agreed.run().privacy().isEnabled()) {
+      say(SitesText.privacy(agreed.run()));
+    }
     agreed.warnings().forEach(this::warn);
   }
 

@@ -1,9 +1,12 @@
 package dev.starling.ops.sites;
 
+import dev.starling.algorithm.Setting;
 import dev.starling.data.Target;
+import dev.starling.federation.PrivacySpent;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.TestScore;
 import dev.starling.ops.terminal.AlignedTable;
+import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,12 +45,36 @@ final class SitesText {
         text.append(plain(each.site() + ": " + each.note())).append('\n');
       }
     }
+    reports.stream()
+        .filter(each -> each.privacy().isPrivate())
+        .forEach(each -> text.append(spent(each)));
     int aucRows = together.histogram().rows();
     if (aucRows > 0 && aucRows < together.rows()) {
       text.append(
           "all: the AUC covers %d of the %d test rows\n".formatted(aucRows, together.rows()));
     }
     return text.toString();
+  }
+
+  /** Returns the line that announces a run with DP-SGD. */
+  static String privacy(RunDescription run) {
+    return "DP-SGD: each site spends ε = %s, δ = %s on %d steps"
+        .formatted(
+            Setting.format(run.privacy().epsilon()),
+            Setting.format(run.privacy().delta()),
+            run.stepsPerLearner());
+  }
+
+  private static String spent(SiteReport report) {
+    PrivacySpent spent = report.privacy();
+    return String.format(
+        Locale.ROOT,
+        "%s: all runs have spent ε = %.3f%s at δ = %s%s\n",
+        plain(report.site()),
+        spent.epsilon(),
+        spent.budget() > 0 ? " of " + Setting.format(spent.budget()) : "",
+        Setting.format(spent.delta()),
+        spent.isRowCountNoisy() ? "; its number of train rows has noise" : "");
   }
 
   private static List<String> row(
