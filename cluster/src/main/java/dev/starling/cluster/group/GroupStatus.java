@@ -21,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ final class GroupStatus {
   private final CounterTotals totals = CounterTotals.none();
 
   /** By the route's stream id, which is new for each node: the counts already in the totals. */
-  private Map<Integer, CounterTotals> counted = Map.of();
+  private final Map<Integer, CounterTotals> counted = new LinkedHashMap<>();
 
   private List<NodeStatus> nodes = List.of();
 
@@ -83,14 +82,17 @@ final class GroupStatus {
   }
 
   private void count(List<Peer> all) {
-    Map<Integer, CounterTotals> next = new HashMap<>();
     for (Peer peer : all) {
       int node = peer.identity().route().streamBase();
       CounterTotals now = peer.heartbeat().statistics().totals();
-      totals.addAll(now.since(counted.getOrDefault(node, CounterTotals.none())));
-      next.put(node, now);
+      CounterTotals before = counted.remove(node);
+      totals.addAll(before == null ? now : now.since(before));
+      counted.put(node, now);
     }
-    counted = next;
+    // A lost node is remembered, because it may return with its counts.
+    while (counted.size() > all.size() + MAX_LOST) {
+      counted.remove(counted.keySet().iterator().next());
+    }
   }
 
   private RunProgress progress(double seconds, List<Peer> members) {

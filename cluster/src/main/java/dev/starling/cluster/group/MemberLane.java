@@ -88,6 +88,8 @@ final class MemberLane implements Agent {
             this::newSender,
             lifecycle::checkModel);
     state = lifecycle.state();
+    // The limit of a node that was killed would hold the trainer during this node's search.
+    shared.set(HeaderWord.STEP_LIMIT, Long.MAX_VALUE);
     cycleNs = clock.nanoTime();
     reportedNs = cycleNs;
   }

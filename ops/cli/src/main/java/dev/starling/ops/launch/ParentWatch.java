@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Ends this process when its parent exits for any reason. A pipe from the parent reaches EOF even
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ParentWatch {
   private static final long MAX_LEAVING_SECONDS = 20;
+  private static final long CHECK_MILLIS = 250;
 
   private ParentWatch() {}
 
@@ -23,7 +26,7 @@ public final class ParentWatch {
 
   /** Watches a process by its id, for a parent whose forked children keep its pipe open. */
   public static void start(long pid, Interruption interruption) {
-    watch(() -> ProcessHandle.of(pid).ifPresent(parent -> parent.onExit().join()), interruption);
+    watch(() -> awaitEnd(pid), interruption);
   }
 
   private static void watch(Runnable awaitEnd, Interruption interruption) {
@@ -47,6 +50,20 @@ public final class ParentWatch {
     } catch (IOException broken) {
       // A broken pipe counts as EOF.
     }
+  }
+
+  /** A dead process stays visible until it is reaped, but its children get a new parent at once. */
+  private static void awaitEnd(long pid) {
+    ProcessHandle watched = ProcessHandle.of(pid).orElse(null);
+    boolean isParent = parentPid() == pid;
+    IdleStrategy idle = new SleepingMillisIdleStrategy(CHECK_MILLIS);
+    while (watched != null && watched.isAlive() && (!isParent || parentPid() == pid)) {
+      idle.idle();
+    }
+  }
+
+  private static long parentPid() {
+    return ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
   }
 
   private static void endAnyway() {
