@@ -16,6 +16,11 @@ public record AdvertisedAddress(HostPort control, int dataPort) {
       throw new IllegalArgumentException(
           "--advertise must be an address that other nodes can connect to, not " + control.host());
     }
+    // The other nodes put the host into the URIs of their Aeron channels.
+    if (!control.host().matches("[\\w.:%-]+")) {
+      throw new IllegalArgumentException(
+          "--advertise must be a host name or an IP address, not '" + control.host() + "'");
+    }
     if (dataPort < 1 || dataPort > MAX_PORT) {
       throw new IllegalArgumentException(
           "--advertise-data-port must lie in [1, 65535], was " + dataPort);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdvertisedAddressTest {
   @ParameterizedTest
@@ -21,6 +22,14 @@ class AdvertisedAddressTest {
         AdvertisedAddress.parse(text, Optional.ofNullable(dataPort), 25_520, 7000);
     assertThat(address.control()).hasToString(control);
     assertThat(address.data()).hasToString(data);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"203.0.113.7/24", "a,b", "user@gateway:30000", "my gateway", "a|mtu=64"})
+  void shouldRefuseTextThatIsNoHost(String text) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> AdvertisedAddress.parse(text, Optional.empty(), 1, 2))
+        .withMessageContaining("--advertise must be a host name or an IP address");
   }
 
   @Test

@@ -108,8 +108,10 @@ public final class InputRecorder implements InputLog {
   public void onPlan(GossipPlan plan, long nowNs) {
     input(InputLogFormat.PLAN, nowNs);
     putInt(plan.updateLength());
+    putInt(plan.leadFactor());
     putLong(Double.doubleToRawLongBits(plan.localPushes()));
     putLong(Double.doubleToRawLongBits(plan.remotePushes()));
+    putInt(plan.fanOut());
     putLong(Double.doubleToRawLongBits(plan.maxRate()));
     putInt(plan.neighbours().length);
     for (int neighbour : plan.neighbours()) {

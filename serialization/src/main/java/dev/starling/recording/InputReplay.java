@@ -162,8 +162,10 @@ public final class InputReplay {
 
   private GossipPlan readPlan() throws IOException {
     int updateLength = in.readInt();
+    int leadFactor = in.readInt();
     double localPushes = in.readDouble();
     double remotePushes = in.readDouble();
+    int fanOut = in.readInt();
     double maxRate = in.readDouble();
     int count = in.readInt();
     int learners = learner.versions().origins().learners();
@@ -177,7 +179,8 @@ public final class InputReplay {
         throw new IOException("a plan with the unknown learner " + neighbours[i]);
       }
     }
-    return new GossipPlan(updateLength, localPushes, remotePushes, maxRate, neighbours);
+    return new GossipPlan(
+        updateLength, leadFactor, localPushes, remotePushes, fanOut, maxRate, neighbours);
   }
 
   private Offer readOffer() throws IOException {

@@ -3,6 +3,7 @@ package dev.starling.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MachinesTest {
   /** A tiny model, whose pushes cost as much as those of the default one. */
   private static final String TINY =
-      "run.model=linear data.source=synthetic:linear data.split=iid steps.size=0.01 steps.batch=1"
+      "run.model=linear data.source=synthetic:linear data.split=ranges steps.size=0.01 steps.batch=1"
           + " algorithm.name=gossip machines.parameters=13000 measuring.grid=50ms ";
 
   private static final String THREE = TINY + "run.learners=15 machines.count=3 ";
@@ -36,7 +37,7 @@ class MachinesTest {
     String cluster =
         ("run.seed=%d run.learners=%d machines.count=%d machines.cores=%d machines.bandwidth=[%d]"
                 + " machines.latency=%dms machines.parameters=%d network.loss=0.%02d"
-                + " algorithm.name=%s")
+                + " algorithm.name=%s data.split=%s")
             .formatted(
                 seed,
                 learners,
@@ -46,7 +47,8 @@ class MachinesTest {
                 random.nextInt(3) * random.nextInt(20),
                 1000 << random.nextInt(9),
                 random.nextInt(2) * random.nextInt(20),
-                seed % 2 == 0 ? "gossip" : "anchored-gossip");
+                seed % 2 == 0 ? "gossip" : "anchored-gossip",
+                seed % 3 == 0 ? "iid" : "ranges");
 
     VirtualOutcome outcome =
         Configured.run(TINY + "run.updates=3000 virtual.step-time=2ms " + cluster);
@@ -73,6 +75,17 @@ class MachinesTest {
     assertThat(weak.slowedShare()).isLessThan(0.2);
     assertThat(poor.stepsPerUpdate()).isGreaterThan(3.8);
     assertThat(poor.slowedShare()).isGreaterThan(0.9);
+  }
+
+  @Test
+  void shouldLengthenTheUpdatesFurtherInsteadOfSlowingDownWithIidData() {
+    String run = THREE + "machines.bandwidth=[3e5] ";
+
+    VirtualOutcome iid = Configured.run(run + "data.split=iid run.updates=12000");
+
+    assertThat(iid.measured().totals().updateLength()).isGreaterThan(16);
+    assertThat(iid.measured().staleness().mean()).isLessThan(1.3);
+    assertThat(iid.seconds()).isLessThan(Configured.run(run + "run.updates=1500").seconds());
   }
 
   @Test
@@ -105,6 +118,8 @@ class MachinesTest {
             outcome.measured().staleness().meanVersions() / outcome.measured().staleness().mean())
         .isCloseTo(outcome.measured().totals().updateLength(), within(0.3));
     assertThat(outcome.measured().totals().updateLength()).isGreaterThan(3);
+    assertThat(outcome.measured().last().stalenessSteps())
+        .isCloseTo(outcome.measured().last().stalenessRecent() * 4, withinPercentage(10));
   }
 
   @Test

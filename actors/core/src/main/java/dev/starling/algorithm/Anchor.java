@@ -29,6 +29,9 @@ import java.util.function.Consumer;
  * learner's own y. A learner that hears from nobody therefore runs SGD with an exponential moving
  * average. L starts low and grows with the updates, so that the anchor of a short run keeps up.
  *
+ * <p>Between machines most models come from the learner's own machine. a is then multiplied by an
+ * importance weight, so that every peer has the same share of z.
+ *
  * <p>Owns z and p. Used by one thread.
  */
 public final class Anchor implements AutoCloseable {
@@ -183,6 +186,16 @@ public final class Anchor implements AutoCloseable {
    * @param weight w
    */
   public void mix(ParameterVector y, int offset, ParameterView received, double weight) {
+    mix(y, offset, received, weight, 1);
+  }
+
+  /**
+   * Mixes a slice of a model whose source is heard more or less often than the others.
+   *
+   * @param importance factor on a, with a mean of 1 over the received models
+   */
+  public void mix(
+      ParameterVector y, int offset, ParameterView received, double weight, double importance) {
     boolean replaces = receiptsSinceReturn >= 0 && receiptsSinceReturn < 1;
     if (replaces && pendingSteps > 0) {
       discardPending();
@@ -191,8 +204,10 @@ public final class Anchor implements AutoCloseable {
       discardPending();
     }
     double share = pendingSteps > 0 ? releasedShare() : 0;
-    double rate =
-        receiptsSinceReturn < 0 ? rate() : Math.max(rate(), 1 / (receiptsSinceReturn + 1));
+    double rate = Math.min(MAX_ANCHOR_RATE, importance * rate());
+    if (receiptsSinceReturn >= 0) {
+      rate = Math.max(rate, 1 / (receiptsSinceReturn + 1));
+    }
     AnchorKernels.mix(
         y,
         anchor,

@@ -5,14 +5,37 @@ package dev.starling.gossiprate;
  *
  * @param isOn whether nodes on different machines run a controller at all
  * @param choosesBits whether it may quantize pushes
- * @param choosesLength whether it may lengthen updates
+ * @param maxUpdateLength the most configured updates that it may count as one, from 1 to {@value
+ *     #MAX_IID_LENGTH}
  * @param choosesPace whether it may slow learners down
+ * @param choosesLead whether it may widen the learners' lead (the staleness bound)
+ * @param isIid whether the partitions are IID, so that long updates do little harm
  */
 public record ControlSettings(
-    boolean isOn, boolean choosesBits, boolean choosesLength, boolean choosesPace) {
+    boolean isOn,
+    boolean choosesBits,
+    int maxUpdateLength,
+    boolean choosesPace,
+    boolean choosesLead,
+    boolean isIid) {
 
-  public static final ControlSettings OFF = new ControlSettings(false, false, false, false);
+  /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
+  public static final int MAX_NON_IID_LENGTH = 4;
 
-  /** Leaves every choice to the controller. */
-  public static final ControlSettings AUTO = new ControlSettings(true, true, true, true);
+  public static final int MAX_IID_LENGTH = 64;
+
+  public static final ControlSettings OFF =
+      new ControlSettings(false, false, 1, false, false, false);
+
+  /** Leaves every choice to the controller, for non-IID data. */
+  public static final ControlSettings AUTO =
+      new ControlSettings(true, true, MAX_NON_IID_LENGTH, true, true, false);
+
+  public ControlSettings {
+    if (maxUpdateLength < 1 || maxUpdateLength > MAX_IID_LENGTH) {
+      throw new IllegalArgumentException(
+          "the longest update must lie in [1, %d], was %d"
+              .formatted(MAX_IID_LENGTH, maxUpdateLength));
+    }
+  }
 }

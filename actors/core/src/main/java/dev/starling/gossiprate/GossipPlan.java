@@ -1,33 +1,45 @@
 package dev.starling.gossiprate;
 
+import java.util.Arrays;
+
 /**
  * The choices of a {@link NodeController} that the node's learners follow.
  *
  * <p>A learner counts versions, its learning-rate schedule and its limit in configured updates,
- * whatever the plan. {@code updateLength} only sets how many of those the staleness target and the
- * lead count as one. Pushes interleave with the steps of an update, so this equals a larger τ,
- * without changing the amount of work or a learner's weight in the objective.
+ * whatever the plan. {@code updateLength} only sets how many of those the staleness target counts
+ * as one. Pushes interleave with the steps of an update, so this equals a larger τ, without
+ * changing the amount of work or a learner's weight in the objective.
  *
  * @param updateLength configured updates per update, 1 or more
+ * @param leadFactor factor on the configured lead, 1 or more
  * @param localPushes pushes to the learner's own machine, per configured update
  * @param remotePushes pushes to other machines, per configured update
+ * @param fanOut learners that mix each push to another machine
  * @param maxRate configured updates per second that a learner may make; infinite for no limit
  * @param neighbours the learners of the machine in ascending order; must not be modified
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record GossipPlan(
-    int updateLength, double localPushes, double remotePushes, double maxRate, int[] neighbours) {
+    int updateLength,
+    int leadFactor,
+    double localPushes,
+    double remotePushes,
+    int fanOut,
+    double maxRate,
+    int[] neighbours) {
 
   /** Leaves the gossip rate, the peers and the pace to each learner. */
   public static final GossipPlan NONE =
-      new GossipPlan(1, 0, 0, Double.POSITIVE_INFINITY, new int[0]);
+      new GossipPlan(1, 1, 0, 0, 1, Double.POSITIVE_INFINITY, new int[0]);
 
   public GossipPlan {
-    if (updateLength < 1 || !(localPushes >= 0 && remotePushes >= 0 && maxRate > 0)) {
+    if (updateLength < 1
+        || leadFactor < 1
+        || !(localPushes >= 0 && remotePushes >= 0 && maxRate > 0)) {
       throw new IllegalArgumentException(
-          "a gossip plan needs a positive update length and rate, and push rates of 0 or more;"
-              + " got %d, %s, %s and %s"
-                  .formatted(updateLength, maxRate, localPushes, remotePushes));
+          "a gossip plan needs a positive update length, lead factor and rate, and push rates of 0 or more;"
+              + " got %d, %d, %s, %s and %s"
+                  .formatted(updateLength, leadFactor, maxRate, localPushes, remotePushes));
     }
   }
 
@@ -39,5 +51,26 @@ public record GossipPlan(
   /** Returns all pushes per configured update. */
   public double pushes() {
     return localPushes + remotePushes;
+  }
+
+  /**
+   * Returns the importance weight of a received model: its source's share of the peers, divided by
+   * the source's share of the received models. Most models come from the learner's own machine, so
+   * their unweighted average would be biased toward that machine's data. The mean weight is 1.
+   *
+   * @param learners the number of live learners
+   */
+  public double importance(int source, int learners) {
+    double remoteReceipts = remotePushes * fanOut;
+    if (neighbours.length < 2
+        || neighbours.length >= learners
+        || localPushes * remoteReceipts == 0) {
+      return 1;
+    }
+    double localPeers = (neighbours.length - 1.0) / (learners - 1);
+    double localReceipts = localPushes / (localPushes + remoteReceipts);
+    return Arrays.binarySearch(neighbours, source) >= 0
+        ? localPeers / localReceipts
+        : (1 - localPeers) / (1 - localReceipts);
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.IntToDoubleFunction;
  * ({@link BandwidthEstimator}) over the bytes per update. Latency allows the rate at which δ takes
  * half of the target. The CPU allows gossip twice the time of training. When the learners could go
  * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates up to
- * {@value #MAX_UPDATE_LENGTH}, and last slows the learners down.
+ * {@link ControlSettings#maxUpdateLength()}, and last slows the learners down.
  *
  * <p><b>Agreement.</b> A machine that pushed less often than the others would lose weight in the
  * objective. Nodes therefore exchange a {@link NodeDemand}, and all use the largest k, the lowest
@@ -25,8 +25,11 @@ import java.util.function.IntToDoubleFunction;
  * <p>Used by one thread at a time.
  */
 public final class NodeController {
-  /** With non-IID data, longer updates cost more than a point of accuracy. */
-  static final int MAX_UPDATE_LENGTH = 4;
+  /**
+   * Factor on the lead per unit of the update length, because versions from other machines are
+   * older than the mean.
+   */
+  private static final int LEAD_PER_LENGTH = 2;
 
   private static final double NS_PER_SECOND = 1e9;
 
@@ -82,6 +85,12 @@ public final class NodeController {
 
   /** Share by which a need must pass a threshold before the update length follows. */
   private static final double HYSTERESIS = 0.15;
+
+  /**
+   * With IID data, long updates cost next to no accuracy. They then grow this many times faster
+   * than the need, which leaves the CPU to training and the link's queue empty.
+   */
+  private static final double IID_GAIN = 4;
 
   private static final int MIN_BITS = 8;
 
@@ -233,11 +242,8 @@ public final class NodeController {
     double linkRate = Math.min(linkRate(), heardLinkRate);
     double linkNeed = speed / linkRate;
     double need = Math.max(linkNeed, Math.max(latencyNeed, cpuNeed));
-    int length = 1;
-    if (settings.choosesLength()) {
-      adaptLength(need);
-      length = Math.min(MAX_UPDATE_LENGTH, Math.max(ownLength, heardLength));
-    }
+    adaptLength(settings.isIid() && need > 1 ? 1 + IID_GAIN * (need - 1) : need);
+    int length = Math.min(settings.maxUpdateLength(), Math.max(ownLength, heardLength));
     double maxRate =
         settings.choosesPace()
             ? Math.max(MIN_RATE, length * Math.min(linkRate, latencyRate()))
@@ -274,9 +280,12 @@ public final class NodeController {
     boolean mayGrow = !choosesBits || choice.bits() == MIN_BITS;
     if (mayGrow && need > ownLength * (1 + HYSTERESIS)) {
       double wanted = Math.ceil(need / (1 + HYSTERESIS));
-      ownLength = (int) Math.min(MAX_UPDATE_LENGTH, Math.min(2 * ownLength, wanted));
+      // With IID data an overshoot is harmless, and doubling would take too many periods.
+      double next = settings.isIid() ? wanted : Math.min(2 * ownLength, wanted);
+      ownLength = (int) Math.min(settings.maxUpdateLength(), next);
     } else if (ownLength > 1 && need < (ownLength - 1) * (1 - HYSTERESIS / 3)) {
-      ownLength--;
+      int wanted = (int) Math.ceil(need / (1 - HYSTERESIS / 3));
+      ownLength = Math.max(1, Math.max(wanted, ownLength * 3 / 4));
     }
   }
 
@@ -302,8 +311,10 @@ public final class NodeController {
     GossipPlan plan =
         new GossipPlan(
             length,
+            settings.choosesLead() ? LEAD_PER_LENGTH * length : 1,
             scale * layout.localPushes(),
             scale * layout.remotePushes(),
+            layout.fanOut(),
             maxRate,
             layout.neighbours());
     NodeDemand demand = new NodeDemand(ownLength, linkRate(), ownExcess);
@@ -337,6 +348,7 @@ public final class NodeController {
       double hops,
       double localPushes,
       double remotePushes,
+      int fanOut,
       double predicted) {
 
     static Layout of(Placement placement, int machine, int hosted, int threads, double target) {
@@ -362,6 +374,7 @@ public final class NodeController {
           StalenessLaw.harmonic(machines - 1),
           localRate(neighbours.length, target),
           perPair * (learners - neighbours.length),
+          placement.fanOut(),
           law.mean(localRate, machineRate));
     }
 

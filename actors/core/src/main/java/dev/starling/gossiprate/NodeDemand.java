@@ -5,7 +5,7 @@ package dev.starling.gossiprate;
  * another machine, as one 64-bit value.
  *
  * @param updateLength the update length that the node needs, from 1 to {@value
- *     NodeController#MAX_UPDATE_LENGTH}
+ *     ControlSettings#MAX_IID_LENGTH}
  * @param linkRate updates per second that the node's link sustains; infinite if no limit is known
  * @param excess measured staleness beyond the prediction, in configured updates; sent with a
  *     resolution of 1/4096, and clipped to ±2048
@@ -29,7 +29,7 @@ public record NodeDemand(int updateLength, double linkRate, double excess) {
   public static boolean isValid(long encoded) {
     int length = updateLengthOf(encoded);
     return length >= 1
-        && length <= NodeController.MAX_UPDATE_LENGTH
+        && length <= ControlSettings.MAX_IID_LENGTH
         && Float.intBitsToFloat((int) encoded) > 0;
   }
 

@@ -48,12 +48,6 @@ final class UpdateProcess implements AutoCloseable {
   /** Updates that may follow each other at once under a plan's pace, after a late start. */
   private static final int BURST_UPDATES = 2;
 
-  /**
-   * Under a plan, the lead is this many times longer, because versions from other machines are
-   * older than the mean.
-   */
-  private static final int PLANNED_LEAD = 2;
-
   private static final double NS_PER_SECOND = 1e9;
 
   private final UpdateSettings settings;
@@ -147,11 +141,10 @@ final class UpdateProcess implements AutoCloseable {
     lead = Math.max(lead, updates - updatesMade() - Math.round(rates.ahead()));
   }
 
-  /** Applies the plan's pace and update length, from the next update on. */
+  /** Applies the plan's pace and lead, from the next update on. */
   void follow(GossipPlan plan) {
     gapNs = (long) (NS_PER_SECOND / plan.maxRate());
-    allowedLead =
-        (long) settings.lead() * (plan.isActive() ? PLANNED_LEAD * plan.updateLength() : 1);
+    allowedLead = (long) settings.lead() * plan.leadFactor();
   }
 
   /** Starts the update clock at {@code nowNs}. */

@@ -35,6 +35,21 @@ class NodeControllerTest {
   }
 
   @Test
+  void shouldWeighReceivedModelsSoThatEveryPeerCountsTheSame() {
+    GossipPlan plan =
+        controller(ControlSettings.AUTO)
+            .place(placement(0, 0, 0, 0, 0, 1, 1, 1, 1, 1), 0, 5, 1)
+            .plan();
+
+    double fromEachNeighbour = plan.localPushes() / 4;
+    double fromEachOther = plan.remotePushes() * plan.fanOut() / 5;
+    double even = (4 * fromEachNeighbour + 5 * fromEachOther) / 9;
+    assertThat(fromEachNeighbour * plan.importance(1, 10)).isCloseTo(even, within(1e-12));
+    assertThat(fromEachOther * plan.importance(7, 10)).isCloseTo(even, within(1e-12));
+    assertThat(GossipPlan.NONE.importance(1, 10)).isEqualTo(1);
+  }
+
+  @Test
   void shouldFanOutToAQuarterOfTheSmallestThread() {
     assertThat(UNEVEN.fanOut()).isEqualTo(1);
     assertThat(placement(0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1).fanOut()).isEqualTo(2);
@@ -115,7 +130,8 @@ class NodeControllerTest {
     for (int seed = 0; seed < 200; seed++) {
       RandomStream random = RandomStream.named(seed, "measurements", 0);
       ControlSettings settings =
-          new ControlSettings(true, seed % 2 == 0, seed % 3 > 0, seed % 5 > 0);
+          new ControlSettings(
+              true, seed % 2 == 0, 1 << seed % 7, seed % 5 > 0, seed % 3 > 0, seed % 4 == 1);
       NodeController controller = controller(settings);
       controller.place(UNEVEN, 0, 6, 1);
       for (int period = 0; period < 50; period++) {
@@ -127,9 +143,10 @@ class NodeControllerTest {
         assertThat(choice.bits())
             .as(where)
             .isIn(settings.choosesBits() ? new Object[] {8, 16, 32} : new Object[] {32});
-        assertThat(choice.plan().updateLength())
+        assertThat(choice.plan().updateLength()).as(where).isBetween(1, settings.maxUpdateLength());
+        assertThat(choice.plan().leadFactor())
             .as(where)
-            .isBetween(1, settings.choosesLength() ? NodeController.MAX_UPDATE_LENGTH : 1);
+            .isEqualTo(settings.choosesLead() ? 2 * choice.plan().updateLength() : 1);
         assertThat(choice.plan().maxRate())
             .as(where)
             .isGreaterThanOrEqualTo(settings.choosesPace() ? 0.1 : Double.POSITIVE_INFINITY);

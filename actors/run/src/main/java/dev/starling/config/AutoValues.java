@@ -91,13 +91,20 @@ final class AutoValues {
   }
 
   private void decideLead() {
-    int learners = isAuto(LEARNERS) ? config.getInt(LEARNERS) : settings.get(Keys.LEARNERS);
+    if (!ControlKeys.mayChooseLead(settings)) {
+      int learners = isAuto(LEARNERS) ? config.getInt(LEARNERS) : settings.get(Keys.LEARNERS);
+      decide(LEAD, Integer.toString(lead(settings, algorithm, learners)));
+    }
+  }
+
+  /** Returns the lead that {@code auto} stands for, before a controller widens it. */
+  static int lead(Settings settings, AlgorithmSpec algorithm, int learners) {
     boolean areFew =
         learners <= FEW_LEARNERS
-            && stages() == 1
+            && settings.get(Keys.STAGES) == 1
             && settings.text("clock.kind").equals("natural")
             && algorithm.timing() == Timing.GOSSIP;
-    decide(LEAD, areFew ? Integer.toString(LEADS_OF_FEW / learners) : Keys.LEAD.example());
+    return areFew ? LEADS_OF_FEW / learners : Integer.parseInt(Keys.LEAD.example());
   }
 
   private void decideSteps() {
@@ -173,10 +180,15 @@ final class AutoValues {
     return settings.text("run.model").startsWith("dl4j:");
   }
 
-  /** Returns whether the partitions are IID, though possibly of different sizes. */
   private boolean isSharedByChance() {
+    return isIid(config);
+  }
+
+  /** Returns whether the partitions are IID, though possibly of different sizes. */
+  static boolean isIid(Config config) {
     String split = config.getString(SPLIT);
-    return !isLocal && (split.equals("iid") || split.startsWith("quantity"));
+    return !config.getString("data.placement").equals("local")
+        && (split.equals("iid") || split.startsWith("quantity"));
   }
 
   private boolean isAuto(String key) {

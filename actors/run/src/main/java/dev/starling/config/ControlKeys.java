@@ -2,8 +2,10 @@ package dev.starling.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -16,6 +18,15 @@ import dev.starling.run.RunDescription;
 final class ControlKeys {
   private static final String ON = "on";
   private static final String OFF = "off";
+
+  /**
+   * Known versions are about one update old, so a learner whose lead spans fewer of the longer
+   * updates than this would wait all the time.
+   */
+  private static final int MIN_LEAD_PER_LENGTH = 4;
+
+  /** A run keeps at least this many of the longest updates, so that its models still agree. */
+  private static final int MIN_LONG_UPDATES = 50;
 
   private ControlKeys() {}
 
@@ -33,7 +44,7 @@ final class ControlKeys {
         settings.text(Keys.COMPRESSION.name()).equals(Compressors.ADAPTIVE)
             && isWanted(settings)
             && obstacle(settings).isEmpty()
-            && settings.text(AlgorithmKeys.NAME).endsWith("gossip")
+            && isPushGossip(settings)
             // These two limits apply where there are no links between machines.
             && settings.get(Keys.NETWORK_BANDWIDTH) == 0
             && settings.get(Keys.FAULTS_EGRESS) == 0;
@@ -61,8 +72,40 @@ final class ControlKeys {
     return new ControlSettings(
         true,
         settings.unlessAuto(Keys.COMPRESSION).isEmpty(),
-        isNatural && settings.unlessAuto(Keys.TAU).isEmpty() && !settings.get(Keys.ATOMIC),
-        isNatural);
+        maxUpdateLength(settings),
+        isNatural,
+        settings.unlessAuto(Keys.LEAD).isEmpty(),
+        AutoValues.isIid(settings.config()));
+  }
+
+  private static int maxUpdateLength(Settings settings) {
+    if (!isNatural(settings)
+        || settings.unlessAuto(Keys.TAU).isPresent()
+        || settings.get(Keys.ATOMIC)) {
+      return 1;
+    }
+    int byData = ControlSettings.MAX_NON_IID_LENGTH;
+    if (AutoValues.isIid(settings.config())) {
+      long updates = settings.get(Keys.UPDATES);
+      long byRun = updates == 0 ? Long.MAX_VALUE : updates / MIN_LONG_UPDATES;
+      byData = (int) Math.max(byData, Math.min(ControlSettings.MAX_IID_LENGTH, byRun));
+    }
+    int lead = settings.unlessAuto(Keys.LEAD).orElse(0);
+    return lead == 0 ? byData : Math.max(1, Math.min(byData, lead / MIN_LEAD_PER_LENGTH));
+  }
+
+  /** Returns whether the lead must stay {@code auto}, because a controller may widen it. */
+  static boolean mayChooseLead(Settings settings) {
+    return isWanted(settings) && obstacle(settings).isEmpty() && isPushGossip(settings);
+  }
+
+  private static boolean isPushGossip(Settings settings) {
+    AlgorithmSpec spec =
+        settings.checked(
+            AlgorithmKeys.NAME, () -> AlgorithmKeys.lookUp(settings.text(AlgorithmKeys.NAME)));
+    return spec.timing() == Timing.GOSSIP
+        && !spec.has(Capability.PAIRWISE_EXCHANGE)
+        && settings.get(Keys.PROTOCOL).equals("push");
   }
 
   private static boolean isWanted(Settings settings) {

@@ -233,7 +233,10 @@ final class DescriptionReader {
             settings.get(Keys.UPDATE_RATE),
             (long) (settings.get(Keys.COMPUTE_DELAY) * NANOS_PER_SECOND)),
         settings.get(Keys.SPEEDS),
-        settings.get(Keys.LEAD),
+        settings
+            .unlessAuto(Keys.LEAD)
+            .orElseGet(
+                () -> AutoValues.lead(settings, algorithm.spec(), settings.get(Keys.LEARNERS))),
         settings.get(Keys.SPARE_SLOW_NODES));
   }
 

@@ -254,7 +254,7 @@ public final class Keys {
                   + " data drift further apart.")
           .auto(
               "1",
-              "1; between machines, gossip.control may count up to 4 steps as one update, which does not change the number of steps");
+              "1; between machines, gossip.control may count up to 4 steps as one update, or up to 64 with IID data, which does not change the number of steps");
 
   public static final Key<Integer> BATCH =
       integer("steps.batch", "32", "[1, inf)")
@@ -397,7 +397,9 @@ public final class Keys {
                   + " may be ahead of a third of the others before it waits, 10 to 320 ms at a time.",
               "0, or divergence.recovery = stay-out, removes the bound, which favours the"
                   + " fastest learners' data.")
-          .auto("2", "2, or 32/n for gossip among n learners up to 4");
+          .auto(
+              "2",
+              "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control multiplies that by twice the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
       flag("clock.spare-slow-nodes", true)

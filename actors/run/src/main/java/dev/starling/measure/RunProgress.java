@@ -17,6 +17,7 @@ package dev.starling.measure;
  * @param stalenessLaw the analytical prediction for the two rates; NaN off the complete graph
  * @param stalenessLocal mean of the learners' own samples in the interval
  * @param stalenessRecent mean exact staleness in the interval
+ * @param stalenessSteps {@code stalenessRecent} in SGD steps
  * @param updateLateness lateness of paced updates
  * @param tickLateness lateness of gossip ticks
  * @param memory memory taken by the run; measured only at its end
@@ -46,6 +47,7 @@ public record RunProgress(
     double stalenessLaw,
     double stalenessLocal,
     double stalenessRecent,
+    double stalenessSteps,
     Lateness updateLateness,
     Lateness tickLateness,
     NodeMemory memory,

@@ -109,6 +109,11 @@ final class StalenessAccumulator {
     return (double) rowSum / rowAllPairs;
   }
 
+  /** Returns {@link #latestUpdates} in updates as configured. */
+  double latestVersions() {
+    return (double) rowVersionSum / rowAllPairs;
+  }
+
   /** Adds {@code row}, which must be the latest, to the window's totals, unless it had no pairs. */
   void count(GridRow row) {
     if (!hasPairs()) {
@@ -117,7 +122,7 @@ final class StalenessAccumulator {
     pairs.add(row, live, holders);
     ages.count(latestShare());
     batches.add(row.index(), latestUpdates(), latestShare());
-    versionSum += (double) rowVersionSum / rowAllPairs;
+    versionSum += latestVersions();
     histogram.add(rowHistogram);
     countHolders();
     countOrigins();

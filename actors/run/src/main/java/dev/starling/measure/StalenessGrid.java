@@ -39,6 +39,7 @@ public final class StalenessGrid {
   private int updateLength = 1;
   private double sumRows;
   private double sumUpdates;
+  private double sumVersions;
   private long measuredFrom;
   private double dropped;
   private long nextIndex;
@@ -246,7 +247,7 @@ public final class StalenessGrid {
 
   /** Returns the running total over all rows joined since the start. */
   public synchronized StalenessSum sum() {
-    return new StalenessSum(sumRows, sumUpdates);
+    return new StalenessSum(sumRows, sumUpdates, sumVersions);
   }
 
   /**
@@ -291,6 +292,7 @@ public final class StalenessGrid {
     if (accumulator.hasPairs()) {
       sumRows += accumulator.latestShare();
       sumUpdates += accumulator.latestUpdates();
+      sumVersions += accumulator.latestVersions();
     }
     if (row.index() >= measuredFrom) {
       accumulator.count(row);

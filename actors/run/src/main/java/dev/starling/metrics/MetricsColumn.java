@@ -268,7 +268,13 @@ public enum MetricsColumn {
       "1e6 bytes",
       "resident memory of that process, parameters and mapped logs included",
       Kind.REAL,
-      sample -> sample.memory().residentMegabytes());
+      sample -> sample.memory().residentMegabytes()),
+  STALENESS_STEPS(
+      "stalenessSteps",
+      "steps",
+      "stalenessRecent in SGD steps, which longer updates do not lower",
+      Kind.INTERVAL,
+      staleness(RunProgress::stalenessSteps));
 
   /** The type of a column's cells. */
   enum Kind {

@@ -248,6 +248,10 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     public Double recent() {
       return row.number(MetricsColumn.STALENESS_RECENT);
     }
+
+    public Double steps() {
+      return row.number(MetricsColumn.STALENESS_STEPS);
+    }
   }
 
   /** The columns about gossip; a boxed value is null if its cell is empty. */

@@ -209,6 +209,8 @@ public final class ReportAggregator {
     RunLaw amongLive = law.among(gauges.learners());
     StalenessPart staleness = sum(NodeReport::staleness, goneStaleness, StalenessPart::plus);
     double stalenessRecent = staleness.sum().meanSince(previousSum);
+    double stalenessSteps =
+        staleness.sum().meanVersionsSince(previousSum) * run.steps().perUpdate();
     previousSum = staleness.sum();
     List<LearnerActivity> activities =
         whileRunning.values().stream().flatMap(report -> report.activities().stream()).toList();
@@ -245,6 +247,7 @@ public final class ReportAggregator {
             isControlled ? controlled : amongLive.staleness(updateRate, gossipRate),
             now.localStalenessSince(before),
             stalenessRecent,
+            stalenessSteps,
             sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus),
             sum(NodeReport::tickLateness, goneTickLateness, Lateness::plus),
             sum(NodeReport::memory, NodeMemory.NONE, NodeMemory::plus),

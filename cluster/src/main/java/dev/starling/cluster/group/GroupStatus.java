@@ -126,6 +126,7 @@ final class GroupStatus {
         Double.NaN,
         Double.NaN,
         staleness,
+        Double.NaN,
         Lateness.NONE,
         Lateness.NONE,
         NodeMemory.NONE,

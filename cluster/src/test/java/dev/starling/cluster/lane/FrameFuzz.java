@@ -55,6 +55,10 @@ final class FrameFuzz implements AutoCloseable {
   private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
   private final String origin;
   private final long wanted;
+
+  /** Whether pushes take the form that a controlled node sends to another machine. */
+  private final boolean isBetweenMachines;
+
   private long inputs;
   private final CounterTotals sum = CounterTotals.none();
   private long allMixed;
@@ -68,6 +72,7 @@ final class FrameFuzz implements AutoCloseable {
     mutator = new FrameMutator(random);
     lane = new FuzzedLane(description);
     this.wanted = wanted;
+    isBetweenMachines = description.gossip().control().isOn();
     origin =
         "-Dtest=FrameFuzzTest -Dstarling.fuzz.seed=%d -Dstarling.fuzz.frames=%d, %s"
             .formatted(seed, wanted, description.gossip());
@@ -136,13 +141,19 @@ final class FrameFuzz implements AutoCloseable {
     for (int i = 0; i < pieces; i++) {
       byte[] piece =
           FrameMutator.piece(genuine, elements * i / pieces, elements * (i + 1) / pieces);
-      int mutants = random.nextInt(BURST_OF) == 0 ? random.nextInt(MAX_MUTANTS) : 0;
-      for (; mutants > 0; mutants--) {
-        inject(mutator.of(piece), header);
+      for (byte[] frame : isBetweenMachines ? NodeFrames.of(piece, random) : List.of(piece)) {
+        injectAmongMutants(frame, header);
       }
-      if (random.nextInt(KEPT_OF) > 0) {
-        inject(piece, header);
-      }
+    }
+  }
+
+  private void injectAmongMutants(byte[] frame, Header header) {
+    int mutants = random.nextInt(BURST_OF) == 0 ? random.nextInt(MAX_MUTANTS) : 0;
+    for (; mutants > 0; mutants--) {
+      inject(mutator.of(frame), header);
+    }
+    if (random.nextInt(KEPT_OF) > 0) {
+      inject(frame, header);
     }
   }
 
@@ -193,7 +204,7 @@ final class FrameFuzz implements AutoCloseable {
 
   private void requireMixed(byte[] frame) {
     int from = RawFrame.offset(frame);
-    int to = from + RawFrame.length(frame);
+    int to = from + RawFrame.values(frame);
     for (int learner = 0; learner < lane.models.size(); learner++) {
       GuardedParameters model = lane.models.get(learner);
       boolean isTarget = learner == RawFrame.target(frame);

@@ -3,6 +3,7 @@ package dev.starling.cluster.lane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
+import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.measure.LaneCounter;
 import dev.starling.run.RunDescription;
@@ -42,7 +43,11 @@ class FrameFuzzTest {
 
   static List<String> ways() {
     return List.of(
-        "push fixed uniform", "push law age", "push law staleness", "exchange law uniform");
+        "push fixed uniform",
+        "push law age",
+        "push law staleness",
+        "exchange law uniform",
+        "push law uniform controlled");
   }
 
   @ParameterizedTest
@@ -81,7 +86,7 @@ class FrameFuzzTest {
   }
 
   private static RunDescription describe(String way) {
-    String[] words = way.split(" ", 3);
+    String[] words = way.split(" ", 4);
     String protocol = words[0];
     String capacity = words[1];
     String mixing = words[2];
@@ -98,7 +103,8 @@ class FrameFuzzTest {
         plain.steps(),
         plain.clock(),
         new RunDescription.Gossip(
-            protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing)),
+                protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing))
+            .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF),
         plain.versions(),
         plain.divergence(),
         plain.measuring(),

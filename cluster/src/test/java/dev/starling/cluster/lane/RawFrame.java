@@ -20,6 +20,9 @@ final class RawFrame {
   private static final int PUSH_PARAMETERS = 2;
   private static final int MODEL_PARAMETERS = 7;
   private static final int DIFFERENCE_PARAMETERS = 10;
+  static final int NODE_DEMAND = 18;
+  static final int NODE_VERSIONS = 19;
+  static final int NODE_PARAMETERS = 20;
 
   private RawFrame() {}
 
@@ -39,9 +42,19 @@ final class RawFrame {
     return numbers(frame).getInt(LENGTH);
   }
 
+  /** Returns how many parameters a valid frame holds; a quantized one says so in its first word. */
+  static int values(byte[] frame) {
+    return frame[KIND] == NODE_PARAMETERS
+        ? numbers(frame).getInt(HEADER_BYTES) >> Byte.SIZE
+        : length(frame);
+  }
+
   static boolean carriesParameters(byte[] frame) {
     byte kind = frame[KIND];
-    return kind == PUSH_PARAMETERS || kind == MODEL_PARAMETERS || kind == DIFFERENCE_PARAMETERS;
+    return kind == PUSH_PARAMETERS
+        || kind == MODEL_PARAMETERS
+        || kind == DIFFERENCE_PARAMETERS
+        || kind == NODE_PARAMETERS;
   }
 
   static int elementBytes(byte[] frame) {

@@ -107,6 +107,11 @@ public final class GossipProcess {
     return plan.updateLength();
   }
 
+  /** Returns the weight of a model from {@code source}; see {@link GossipPlan#importance}. */
+  double importance(int source) {
+    return plan.importance(source, peers.count());
+  }
+
   /** Records a tick; {@code busy} means that its push is skipped. */
   public void onTick(boolean busy, long nowNs) {
     counters.increment(LearnerCounter.GOSSIP_TICKS);

@@ -88,11 +88,11 @@ public final class MixedModel {
   }
 
   /** Mixes a slice of a received model into θ with the weight w, and into the anchor, if any. */
-  public void mix(int offset, ParameterView received, double weight) {
+  public void mix(int source, int offset, ParameterView received, double weight) {
     if (anchor == null) {
       Kernels.mix(theta, offset, received, (float) weight);
     } else {
-      anchor.mix(theta, offset, received, weight);
+      anchor.mix(theta, offset, received, weight, gossip.importance(source));
     }
   }
 

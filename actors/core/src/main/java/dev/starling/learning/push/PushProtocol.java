@@ -84,11 +84,11 @@ public final class PushProtocol implements GossipProtocol {
         ParameterView lent = frame.lentParameters();
         // Invalid parameters are rejected and counted when their own frame arrives.
         if (lent != null && lent.length() == model.parameters() && model.guard().isSane(lent)) {
-          mix(push, 0, lent, replacing);
+          mix(push, frame.source(), 0, lent, replacing);
         }
       }
     } else if (model.guard().isSane(frame.parameters())) {
-      mix(push, frame.offset(), frame.parameters(), replacing);
+      mix(push, frame.source(), frame.offset(), frame.parameters(), replacing);
     } else {
       counters.increment(LearnerCounter.FRAMES_INSANE);
       incoming.abandon();
@@ -158,12 +158,13 @@ public final class PushProtocol implements GossipProtocol {
     incoming.abandonAll();
   }
 
-  private void mix(IncomingPush push, int offset, ParameterView received, boolean replacing) {
+  private void mix(
+      IncomingPush push, int source, int offset, ParameterView received, boolean replacing) {
     if (replacing) {
       Kernels.clear(model.theta(), offset, received.length());
       Kernels.mix(model.theta(), offset, received, (float) push.weight());
     } else {
-      model.mix(offset, received, push.weight());
+      model.mix(source, offset, received, push.weight());
     }
     push.advanceParameters(received.length());
     counters.increment(LearnerCounter.FRAMES_MIXED);

@@ -77,6 +77,10 @@ final class PrometheusText {
           "Mean staleness: updates of a peer that a learner has not yet mixed.",
           row.staleness().recent());
       gauge(
+          "starling_staleness_steps",
+          "Mean staleness in SGD steps, which longer updates do not lower.",
+          row.staleness().steps());
+      gauge(
           "starling_staleness_law_updates",
           "Predicted mean staleness for the achieved update and gossip rates.",
           row.staleness().law());

@@ -13,9 +13,10 @@ import java.util.Locale;
 
 /**
  * The verbose progress line: time, the slowest learner's updates, worst/median/best accuracy (or
- * loss), measured and predicted staleness, achieved and required gossip rate λ, predicted staleness
- * under back-pressure, throughput and dropped frames. Labels are abbreviated one by one until the
- * line fits; 80 columns suffice. Keeps the previous sample to compute rates. Not thread-safe.
+ * loss), measured and predicted staleness (also in SGD steps if an update has several), achieved
+ * and required gossip rate λ, predicted staleness under back-pressure, throughput and dropped
+ * frames. Labels are abbreviated one by one until the line fits; 80 columns suffice. Keeps the
+ * previous sample to compute rates. Not thread-safe.
  */
 final class LiveLine implements ProgressLine {
   private static final String GAP = "  ";
@@ -27,6 +28,7 @@ final class LiveLine implements ProgressLine {
     {" updates", ""},
     {" left", ""},
     {" dropped", " dr"},
+    {" steps", " st"},
     {" of ", "/"},
     {" p99 ", "/"},
     {" MB/s", "MB/s"},
@@ -120,11 +122,16 @@ final class LiveLine implements ProgressLine {
         Double.isNaN(now.stalenessLaw())
             ? ""
             : " pred " + NumberFormats.fixed(now.stalenessLaw(), 2);
+    String steps =
+        now.stalenessSteps() > now.stalenessRecent()
+            ? " (" + NumberFormats.fixed(now.stalenessSteps(), 1) + " steps)"
+            : "";
     return "S "
         + NumberFormats.fixed(now.staleness().latestMean(), 2)
         + " p99 "
         + NumberFormats.fixed(now.staleness().latestP99(), 0)
-        + law;
+        + law
+        + steps;
   }
 
   /** Adds the stalest learner, and the slowest one only if it has a diagnosed cause. */

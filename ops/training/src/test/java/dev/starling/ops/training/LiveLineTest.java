@@ -37,6 +37,12 @@ public class LiveLineTest {
   }
 
   @Test
+  void shouldAddTheStalenessInStepsWhenAnUpdateHasSeveral() {
+    assertThat(new LiveLine(run()).render(progress(12, 1000, 0, AchievedGossip.NONE, 4), WIDE))
+        .contains("S 1.01 p99 5 pred 1.00 (4.0 steps)  ");
+  }
+
+  @Test
   void shouldLeaveOutWhoIsLastWhereThereIsNoRoom() {
     LiveLine line = new LiveLine(run());
     line.render(progress(10, 800, 0), WIDE);
@@ -109,6 +115,11 @@ public class LiveLineTest {
 
   private static RunProgress progress(
       double seconds, long updates, double offset, AchievedGossip carried) {
+    return progress(seconds, updates, offset, carried, 1);
+  }
+
+  private static RunProgress progress(
+      double seconds, long updates, double offset, AchievedGossip carried, int stepsPerUpdate) {
     CounterTotals totals = CounterTotals.none();
     totals.add(LaneCounter.BYTES_SENT, (long) (412e6 * seconds));
     totals.add(LaneCounter.DROPPED_ABSENT, 2);
@@ -133,6 +144,7 @@ public class LiveLineTest {
         1.002,
         0.997,
         1.004,
+        1.004 * stepsPerUpdate,
         Lateness.NONE,
         Lateness.NONE,
         NodeMemory.NONE,
