@@ -7,6 +7,7 @@ import logging
 import os
 import select
 import subprocess
+import sys
 import threading
 import weakref
 from typing import IO, Any, Callable, Mapping
@@ -19,6 +20,9 @@ POLL_SECONDS = 0.25
 HUNG_SECONDS = 30.0
 STOP_SECONDS = 5.0
 MAX_BACKOFF_SECONDS = 30.0
+# In its own process group the node does not get Ctrl-C, which the trainer may want to handle. A session is the second
+# choice, because Linux gives each session its own share of the CPU, whatever the trainer's priority.
+OWN_GROUP: dict[str, Any] = {"process_group": 0} if sys.version_info >= (3, 11) else {"start_new_session": True}
 
 
 def command_line(file: IO[bytes], options: Mapping[str, Any]) -> list[str]:
@@ -37,10 +41,8 @@ class NodeProcess:
 
     def __init__(self, command: list[str], file: IO[bytes], layout: Mapping[str, Any]) -> None:
         try:
-            # In a session of its own the node does not get Ctrl-C, which the trainer may want to handle.
             self.process = subprocess.Popen(
-                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, pass_fds=[file.fileno()],
-                start_new_session=True)
+                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, pass_fds=[file.fileno()], **OWN_GROUP)
         except OSError as error:
             raise StarlingError(f"cannot start {command[0]}: {error.strerror}") from error
         assert self.process.stdin and self.process.stdout

@@ -18,9 +18,14 @@ def saved(model):
     return file.getvalue()
 
 
+def is_shared_file(path):
+    """Some builds of Python lack memfd_create, and use an unnamed file in /dev/shm."""
+    return "memfd:starling" in path or "/dev/shm/#" in path
+
+
 def shared_files():
     with open("/proc/self/maps") as maps:
-        return [line for line in maps if "memfd:starling" in line]
+        return list(filter(is_shared_file, maps))
 
 
 def test_training_is_bit_equal_to_the_bare_loop_from_join_to_after_leave(group):
@@ -54,7 +59,7 @@ def test_training_is_bit_equal_to_the_bare_loop_from_join_to_after_leave(group):
         train(5)
 
         node = gossip.stats()["node_pid"]
-        files = [entry.path for entry in os.scandir(f"/proc/{node}/fd") if "memfd:starling" in os.readlink(entry.path)]
+        files = [entry.path for entry in os.scandir(f"/proc/{node}/fd") if is_shared_file(os.path.realpath(entry))]
         assert {stat.S_IMODE(os.stat(file).st_mode) for file in files} == {0o600}
 
     assert has_ended(node)
