@@ -158,31 +158,50 @@ public final class SchemaMerge {
   }
 
   /**
-   * Returns the most frequent categories, sorted. Spellings that differ only in case are one
-   * category, spelled as at most sites, unless some site distinguishes them.
+   * Returns the most frequent categories, sorted. A site that spells a category in another case
+   * than most sites contributes none, not even those that only it has released, so that the warning
+   * about case goes to that site alone.
    */
   private static List<String> categories(Collection<ColumnStatistics> columns) {
+    List<Spellings> all = columns.stream().map(Spellings::of).toList();
+    Map<Spellings, Long> conflicts = new HashMap<>();
+    all.forEach(own -> conflicts.put(own, all.stream().filter(own::conflictsWith).count()));
+    List<Spellings> accepted = new ArrayList<>();
     Map<String, Long> rows = new HashMap<>();
-    Map<String, Integer> users = new HashMap<>();
-    boolean isCaseSensitive = false;
-    for (ColumnStatistics column : columns) {
-      Set<String> own = column.categories().keySet();
-      own.forEach(category -> users.merge(category, 1, Integer::sum));
-      column.categories().forEach((category, count) -> rows.merge(category, count, Long::sum));
-      isCaseSensitive |= own.stream().map(SchemaCheck::folded).distinct().count() < own.size();
+    for (Spellings own : all.stream().sorted(Comparator.comparing(conflicts::get)).toList()) {
+      if (accepted.stream().noneMatch(own::conflictsWith)) {
+        accepted.add(own);
+        own.rows().forEach((category, count) -> rows.merge(category, count, Long::sum));
+      }
     }
-    Map<String, String> spellings = new LinkedHashMap<>();
-    for (String category :
-        rows.entrySet().stream()
-            .sorted(ColumnValues.byFrequency())
-            .map(Map.Entry::getKey)
-            .toList()) {
-      spellings.merge(
-          isCaseSensitive ? category : SchemaCheck.folded(category),
-          category,
-          (first, other) -> users.get(other) > users.get(first) ? other : first);
+    return rows.entrySet().stream()
+        .sorted(ColumnValues.byFrequency())
+        .limit(ColumnStatistics.MAX_CATEGORIES)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /** One site's categories with their counts, and the same in lower case. */
+  private record Spellings(Map<String, Long> rows, Set<String> folded) {
+    static Spellings of(ColumnStatistics column) {
+      return new Spellings(
+          column.categories(),
+          column.categories().keySet().stream()
+              .map(SchemaCheck::folded)
+              .collect(Collectors.toSet()));
     }
-    return spellings.values().stream().limit(ColumnStatistics.MAX_CATEGORIES).sorted().toList();
+
+    /** A site that itself distinguishes categories by case conflicts with none. */
+    boolean conflictsWith(Spellings other) {
+      return folded.size() == rows.size()
+          && other.folded.size() == other.rows.size()
+          && rows.keySet().stream()
+              .anyMatch(
+                  own ->
+                      !other.rows.containsKey(own)
+                          && other.folded.contains(SchemaCheck.folded(own)));
+    }
   }
 
   private static TimeFeatures time(Collection<ColumnStatistics> columns) {

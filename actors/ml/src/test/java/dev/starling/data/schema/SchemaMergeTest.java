@@ -126,6 +126,18 @@ class SchemaMergeTest {
   }
 
   @Test
+  void shouldNotBlameOtherSitesForACategoryThatOnlyTheCapitalisingSiteReleases()
+      throws IOException {
+    for (int row = 1; row <= Clinics.MIN_ROWS; row++) {
+      tables.get(0).get(row).set(2, "burning");
+    }
+    tables.get(1).get(1).set(2, "burning");
+    change(tables.get(0), "pain", Clinics::capitalised);
+
+    assertThat(warnings(false)).singleElement().asString().startsWith("s0 column 'pain'");
+  }
+
+  @Test
   void shouldReportBothOfTwoSitesThatAreFarApart() throws IOException {
     tables.subList(2, 4).clear();
     change(tables.get(1), "age", Clinics::months);
