@@ -10,8 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The start script, with a Java that only says what it is given. */
@@ -52,6 +55,37 @@ class StartScriptTest {
     assertThat(start(Map.of("CLICOLOR_FORCE", "1", "NO_COLOR", ""), "train", "-h"))
         .isEqualTo("starling trains\n");
     assertThat(start(Map.of(), "status", "--help")).contains(OURS);
+  }
+
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void shouldStartAMemberWithoutWaitingForTheClassDataArchive() throws Exception {
+    // This Java writes the archive only once the test has created the file 'go'.
+    Files.writeString(
+        folder.resolve("java/bin/java"),
+        """
+        #!/bin/sh
+        for each; do
+          case $each in -XX:ArchiveClassesAtExit=*)
+            while [ -e "$0" ] && [ ! -e "$JAVA_HOME/go" ]; do sleep 0.1; done
+            echo classes >"${each#*=}"
+          esac
+        done
+        echo "$@"
+        """);
+    assertThat(start(Map.of(), "member").lines())
+        .singleElement()
+        .asString()
+        .endsWith("Starling member")
+        .doesNotContain("SharedArchiveFile");
+
+    Files.createFile(folder.resolve("java/go"));
+    IdleStrategy idle = new SleepingMillisIdleStrategy(10);
+    while (!Files.exists(folder.resolve("lib/starling-17.jsa"))) {
+      idle.idle();
+    }
+
+    assertThat(start(Map.of(), "member")).contains("SharedArchiveFile");
   }
 
   private String start(Map<String, String> environment) throws Exception {

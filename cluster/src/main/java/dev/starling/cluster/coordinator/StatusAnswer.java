@@ -119,7 +119,8 @@ public final class StatusAnswer {
         departures,
         outages,
         "",
-        run.sites());
+        run.sites(),
+        false);
   }
 
   /** Returns the lost nodes, except those that have rejoined under the same name or address. */

@@ -78,7 +78,9 @@ final class GroupStatus {
         members.isEmpty() ? List.of() : List.of(progress(own.statistics().seconds(), members)),
         List.of(),
         List.of(),
-        "");
+        "",
+        List.of(),
+        true);
   }
 
   private void count(List<Peer> all) {

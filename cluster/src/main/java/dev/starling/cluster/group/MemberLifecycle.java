@@ -146,6 +146,7 @@ final class MemberLifecycle {
     if (shared.get(HeaderWord.FINISH) != finishSeen) {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
+      learner.forgetCheck();
       consensus = new Consensus(learner, fetch, random, !checkModel(), meanTaken);
       phase = Phase.FINISHING;
     }
@@ -159,6 +160,8 @@ final class MemberLifecycle {
     Optional<Mean> mean = consensus.poll(view, nowNs);
     if (mean.isPresent()) {
       meanTaken = mean.get().id();
+      // The mean may have replaced a diverged model.
+      isDiverged = isDiverged && !learner.isSane();
       // A trainer that timed out and asked again is served by the same consensus.
       finishSeen = shared.get(HeaderWord.FINISH);
       beginTraining();

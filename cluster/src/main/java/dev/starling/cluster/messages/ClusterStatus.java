@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param seenBy empty if the coordinator answered; otherwise the name of the node that answered
  *     with its own view of the membership, and without a run
  * @param sites each learner's site; empty if the run's data have none, or thousands
+ * @param isGroup whether the nodes are the members of a group, whose name is {@code runId}
  */
 public record ClusterStatus(
     List<NodeStatus> nodes,
@@ -33,7 +34,8 @@ public record ClusterStatus(
     List<NodeDeparture> departures,
     List<NodeOutages> outages,
     String seenBy,
-    List<String> sites)
+    List<String> sites,
+    boolean isGroup)
     implements ControlMessage {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -44,7 +46,7 @@ public record ClusterStatus(
     sites = List.copyOf(sites);
   }
 
-  /** Creates a status without sites. */
+  /** Creates the status of a cluster without sites. */
   public ClusterStatus(
       List<NodeStatus> nodes,
       List<NodeStatus> lost,
@@ -67,7 +69,8 @@ public record ClusterStatus(
         departures,
         outages,
         seenBy,
-        List.of());
+        List.of(),
+        false);
   }
 
   /** Returns the site of a learner, if it has one. */

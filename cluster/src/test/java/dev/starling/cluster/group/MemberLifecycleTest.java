@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups in virtual time, in which a seeded half of all heartbeats is lost. */
 class MemberLifecycleTest {
@@ -86,6 +87,19 @@ class MemberLifecycleTest {
     run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
 
     assertThat(group).allSatisfy(member -> assertThat(member.parameters).containsOnly(3));
+    assertThat(group.get(0).lifecycle.state().isDiverged()).isFalse();
+  }
+
+  @ParameterizedTest(name = "member {0}")
+  @ValueSource(ints = {0, 1})
+  void shouldFinishWhenAModelHasDivergedWithoutAStep(int diverged) {
+    List<SimulatedMember> group = group(1, 2);
+    group.forEach(member -> member.lifecycle.checkModel());
+    group.get(diverged).set(Float.NaN);
+    group.forEach(member -> member.shared.add(HeaderWord.FINISH, 1));
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group).allSatisfy(member -> assertThat(member.parameters).containsOnly(1));
   }
 
   @Test

@@ -2,18 +2,21 @@ package dev.starling.ops.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.api.GroupMember;
+import dev.starling.api.GroupOptions;
 import dev.starling.cluster.membership.NodeEnd;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.ops.Capture;
 import dev.starling.ops.nodes.NodesHere;
 import dev.starling.ops.process.ExitCode;
+import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the output while a node leaves its cluster. */
+/** Tests the output while a node leaves its cluster, and the refusal of a group. */
 class StopCommandTest {
   private final NodesHere nodes;
 
@@ -43,6 +46,18 @@ class StopCommandTest {
           .contains("asked node ward-1 to shut down; it is the last node of its cluster");
       assertThat(first.whenEnded().toCompletableFuture().get(60, TimeUnit.SECONDS))
           .isEqualTo(NodeEnd.LEFT);
+    }
+  }
+
+  @Test
+  void shouldRefuseToStopAGroup() {
+    GroupOptions options = GroupOptions.of("gpt").bind("127.39.0.1");
+    try (GroupMember member = GroupMember.join(FloatBuffer.allocate(1), options)) {
+      Capture refused = Capture.of("stop", "--cluster", member.address());
+
+      assertThat(refused.exit()).as(refused.err()).isEqualTo(ExitCode.USAGE);
+      assertThat(refused.err()).contains("cannot stop group gpt", "end the training scripts");
+      assertThat(refused.out()).isEmpty();
     }
   }
 

@@ -280,6 +280,11 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     return check.isSane();
   }
 
+  /** Makes {@link #isSane} scan again, for a θ that the trainer may have written without a step. */
+  public void forgetCheck() {
+    check.forget();
+  }
+
   /** Numbers the push that the host is about to begin. */
   public void beginPush() {
     sequence = ++pushes;

@@ -63,6 +63,11 @@ public final class StopCommand implements Callable<Integer> {
     try (ClusterClient client = cluster.connect()) {
       client.onWait(() -> console.people().println(ClusterOption.WAITING));
       ClusterStatus status = client.awaitCoordinator();
+      if (status.isGroup()) {
+        throw new IllegalArgumentException(
+            "cannot stop group %s: a member ends with its trainer, so end the training scripts"
+                .formatted(status.runId()));
+      }
       Optional<SiteStop> sites =
           client.isAtSite()
               ? Optional.of(new SiteStop(client, client.sites(cluster.credentials())))

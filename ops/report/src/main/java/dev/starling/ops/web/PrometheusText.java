@@ -70,7 +70,10 @@ final class PrometheusText {
     gauge("starling_run_seconds", "Run time so far.", row.seconds());
     counter("starling_updates", "Total updates of all learners.", row.updates().mean() * learners);
     spread("starling_accuracy_ratio", "Validation accuracy, from 0 to 1.", row.accuracy());
-    spread("starling_loss", "Mean validation loss.", row.loss());
+    spread(
+        "starling_loss",
+        "Mean validation loss; in a group, the training loss that the trainers report.",
+        row.loss());
     if (row.staleness() != null) {
       gauge(
           "starling_staleness_updates",

@@ -75,7 +75,8 @@ class StatusTextTest {
             List.of(),
             List.of(),
             "",
-            sites);
+            sites,
+            false);
 
     assertThat(StatusText.of(named)).contains("learner 3 (clinic 3): ", "learner 12 (clinic 12): ");
     assertThat(StatusJson.of(named)).contains("\"site\":\"clinic 12\"");
