@@ -7,14 +7,15 @@ import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.ops.process.Interruption;
 import dev.starling.privacy.PrivacyLedger;
+import dev.starling.privacy.SampledGaussian;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -120,49 +121,58 @@ class PrivateSitesTest {
   @Tag("system")
   void shouldHaveCountedEveryStepWhenASiteIsKilledAndReturns() throws Exception {
     Files.writeString(folder.resolve("schema.json"), SCHEMA);
-    int planned = 1_000;
     Process process = null;
     try (Federation sites = new Federation(folder)) {
-      for (String site : List.of("a", "b", "c")) {
-        sites.add(site, "");
-      }
-      sites.create("d", BUDGET);
-      process = sites.spawn("d");
-      sites.await("all sites", status -> status.nodes().size() == 4);
+      sites.add("a", "");
+      sites.add("b", "");
+      sites.create("c", BUDGET);
+      process = sites.spawn("c");
+      sites.await("all sites", status -> status.nodes().size() == 3);
+      Interruption stop = Interruption.none();
+      String schema = folder.resolve("schema.json").toString();
+      // Long enough for the site to return; the ledger charges 400 steps at a time.
+      List<String> options = List.of("--sites", "--schema", schema, "--updates", "8000");
       CompletableFuture<Capture> training =
           CompletableFuture.supplyAsync(
-              () -> train(sites, "out", "--updates " + planned + " --update-rate 20"),
+              () -> sites.trainAs("alice", stop, folder.resolve("out"), options),
               task -> new Thread(task).start());
-      AtomicLong reported = new AtomicLong();
-      AtomicReference<String> id = new AtomicReference<>();
-      sites.await(
-          "steps of d",
-          status -> {
-            id.set(status.runId());
-            reported.set(stepsOf(status, "d"));
-            return reported.get() > planned / 20;
-          });
+      ClusterStatus before = awaitSteps(sites, "c");
+      String id = before.runId();
 
       process.destroyForcibly().waitFor();
-      long charged = ledger(sites, "d").stepsOf(id.get()).orElseThrow().steps();
-      assertThat(charged).isBetween(reported.get(), planned - 1L);
-      process = sites.spawn("d");
-      Capture run = training.get(5, TimeUnit.MINUTES);
+      SampledGaussian charged = ledger(sites, "c").stepsOf(id).orElseThrow();
+      assertThat(charged.steps()).isGreaterThanOrEqualTo(stepsOf(before, "c"));
+      sites.await("c to be lost", status -> status.nodes().size() == 2);
+      process = sites.spawn("c");
+      awaitSteps(sites, "c");
+      stop.request();
+      Capture run = training.get(3, TimeUnit.MINUTES);
 
-      assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
-      Path report = sites.of("d").resolve("runs").resolve(id.get()).resolve("report.json");
-      assertThat(report).as(Files.readString(folder.resolve("d.log"))).exists();
-      assertThat(Federation.json(report).get("steps").asLong())
-          .isGreaterThanOrEqualTo(planned - charged);
-      assertThat(ledger(sites, "d").stepsOf(id.get()).orElseThrow().steps()).isEqualTo(planned);
-      assertThat(ledger(sites, "d").spent().epsilon(DELTA)).isBetween(3.98, 4.0);
-      assertThat(train(sites, "beyond", "--dp-epsilon 1").err())
-          .contains("site d: refused by rule privacy.budget");
+      assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.INTERRUPTED);
+      Path report = sites.of("c").resolve("runs").resolve(id).resolve("report.json");
+      long stepsSinceReturn = Federation.json(report).get("steps").asLong();
+      SampledGaussian all = ledger(sites, "c").stepsOf(id).orElseThrow();
+      assertThat(stepsSinceReturn).isPositive().isLessThanOrEqualTo(all.steps() - charged.steps());
+      assertThat(all.noiseMultiplier()).isEqualTo(charged.noiseMultiplier());
+      assertThat(train(sites, "beyond", "--dp-epsilon 4 --dp-delta 1e-4").err())
+          .contains("site c: refused by rule privacy.budget", "this site has spent");
     } finally {
       if (process != null) {
         process.destroyForcibly().waitFor();
       }
     }
+  }
+
+  /** Returns the first status in which a site has taken some steps. */
+  private static ClusterStatus awaitSteps(Federation sites, String site) {
+    AtomicReference<ClusterStatus> latest = new AtomicReference<>();
+    sites.await(
+        "steps of " + site,
+        status -> {
+          latest.set(status);
+          return stepsOf(status, site) >= 20;
+        });
+    return latest.get();
   }
 
   private static long stepsOf(ClusterStatus status, String site) {

@@ -23,8 +23,10 @@ public final class PinnedSchema {
   /**
    * Requires {@code asked} to equal the schema in the site's directory, and writes it there if
    * there is none. Must precede any reading of the tables.
+   *
+   * @return the site's schema, whose ranges decide the warnings whatever ranges were asked for
    */
-  public static synchronized void require(Path siteDirectory, AgreedSchema asked) {
+  public static synchronized AgreedSchema require(Path siteDirectory, AgreedSchema asked) {
     Path file = siteDirectory.resolve(FILE);
     if (Files.notExists(file)) {
       try {
@@ -37,11 +39,14 @@ public final class PinnedSchema {
       } catch (IOException fault) {
         throw new UncheckedIOException("cannot write " + file, fault);
       }
-    } else if (!SchemaJson.read(file).data().equals(asked.data())) {
+    }
+    AgreedSchema pinned = SchemaJson.read(file);
+    if (!pinned.data().equals(asked.data())) {
       throw new RefusedException(
           Rule.PRIVACY_SCHEMA,
           "a site with a privacy budget accepts only the schema in its directory; to change the schema, the site replaces its "
               + FILE);
     }
+    return pinned;
   }
 }

@@ -130,10 +130,7 @@ final class SiteRules {
   AgreedSchema schema() {
     AgreedSchema schema = SchemaJson.read(request.schema());
     check.requireColumns(schema.data().target().name(), schema.columnNames());
-    if (policy.budget().isPresent()) {
-      PinnedSchema.require(directory, schema);
-    }
-    return schema;
+    return policy.budget().isPresent() ? PinnedSchema.require(directory, schema) : schema;
   }
 
   void requireRows(int rows) {
