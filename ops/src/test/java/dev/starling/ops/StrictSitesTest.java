@@ -174,6 +174,19 @@ class StrictSitesTest {
   }
 
   @Test
+  void shouldTrainARegressionAlsoWithASiteThatHasNoTestRows() throws IOException {
+    Files.delete(sites.of("b").resolve("test.csv"));
+    Path out = folder.resolve("out");
+
+    Capture run = sites.train(out, "--target", "age", "--model", "mlp:4", "--updates", "300", "--update-rate", "200");
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.out()).contains("RMSE", "b: no test.csv");
+    // Ages vary by 10 years within a site, of which the diagnosis explains a part.
+    assertThat(Federation.json(out.resolve("sites.json")).at("/all/together/rmse").asDouble()).isBetween(4.0, 10.0);
+  }
+
+  @Test
   void shouldStopEarlyOnTheSitesValidationLoss() throws IOException {
     Path out = folder.resolve("out");
     Capture run =
@@ -189,35 +202,49 @@ class StrictSitesTest {
   @ParameterizedTest
   @CsvSource({
     "--model logistic --learners 120 --updates 1 --gossip-rate 0 --step-schedule constant, run-keys",
-    "--learners 120, run-keys",
-    "--gossip-rate 0, run-keys",
     "--batch 1 --updates 1, min-batch",
-    "--updates 1, min-steps",
-    "--record 0, run-keys",
-    "--seal off, seal",
-    "--topology edges:FOLDER/secret.csv, run-keys",
-    "--data FOLDER/secret.csv, run-keys",
-    "--test FOLDER/secret.csv, run-keys",
-    "--set checkpoint.dir=FOLDER/written, run-keys",
-    "--model dl4j:FOLDER/secret.csv, models",
-    "--model class:dev.starling.ops.StrictSitesTest$Tripwire, models",
-    "--algorithm class:dev.starling.ops.StrictSitesTest$Tripwire, run-keys"
+    "--seal off, seal"
   })
-  void shouldRefuseALeakAtEverySiteAndNameTheRule(String options, String rule) throws IOException {
-    Files.writeString(folder.resolve("secret.csv"), MARKER + "," + MARKER + "\n");
-    String typed = "--target ill " + options.replace("FOLDER", folder.toString());
-
-    Capture run = sites.train(folder.resolve("out"), typed.split(" "));
+  void shouldShowTheSubmitterWhichSitesRefuseByWhichRule(String options, String rule) throws IOException {
+    Capture run = sites.train(folder.resolve("out"), ("--target ill " + options).split(" "));
 
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.FAILED);
-    assertThat(run.err()).contains("sites a, b, c: refused by rule " + rule).doesNotContain(MARKER);
+    assertThat(run.err()).contains("sites a, b, c: refused by rule " + rule);
+    assertThat(folder).isEmptyDirectory();
+    assertAuditedRefusal(rule);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.learners=120, run-keys",
+    "gossip.capacity=fixed, run-keys",
+    "run.updates=1, min-steps",
+    "record.learner=0, run-keys",
+    "run.topology=edges:FOLDER/secret.csv, run-keys",
+    "data.source=FOLDER/secret.csv, run-keys",
+    "data.test=FOLDER/secret.csv, run-keys",
+    "churn.trace=FOLDER/secret.csv, run-keys",
+    "checkpoint.dir=FOLDER/written, run-keys",
+    "run.model=dl4j:FOLDER/secret.csv, models",
+    "run.model=class:dev.starling.ops.StrictSitesTest$Tripwire, models",
+    "algorithm.name=class:dev.starling.ops.StrictSitesTest$Tripwire, run-keys"
+  })
+  void shouldOpenNoPathAndLoadNoClassThatARequestNames(String setting, String rule) throws IOException {
+    Files.writeString(folder.resolve("secret.csv"), MARKER + "," + MARKER + "\n");
+    SiteRequest request = request(SCHEMA, setting.replace("FOLDER", folder.toString()));
+
+    for (SiteMessage.Question question : List.of(new SiteMessage.Survey(request), new SiteMessage.Proposal(request))) {
+      assertThat(ask(calls, "b", question).refusal()).startsWith("refused by rule " + rule).doesNotContain(MARKER);
+      assertAuditedRefusal(rule);
+    }
     assertThat(folder.toFile().list()).containsExactly("secret.csv");
     assertThat(System.getProperty(Tripwire.PROPERTY)).isNull();
+  }
+
+  private static void assertAuditedRefusal(String rule) throws IOException {
     List<JsonNode> audit = sites.audit("b");
     JsonNode last = audit.get(audit.size() - 1);
-    assertThat(
-            List.of(
-                last.get("event").asText(), last.get("from").asText(), last.get("rule").asText()))
+    assertThat(Stream.of("event", "from", "rule").map(key -> last.get(key).asText()))
         .containsExactly("refused", "alice", rule);
   }
 
@@ -242,9 +269,12 @@ class StrictSitesTest {
     SiteRequest request = propose();
     RunDescription signed = request.describe(request.keys());
 
-    List<RunEvent> events = submit(signed.withSteps(signed.steps().withBatch(1)));
+    RunDescription changed = signed.withSteps(signed.steps().withBatch(1)).withModel("class:" + Tripwire.class.getName());
+
+    List<RunEvent> events = submit(changed);
 
     assertThat(events).singleElement().asString().contains("Refused", "refused by rule signature");
+ assertThat(System.getProperty(Tripwire.PROPERTY)).isNull();
   }
 
   @Test
@@ -362,10 +392,11 @@ class StrictSitesTest {
   }
 
   /** Returns a request with a declared schema, or for statistics if {@code schema} is empty. */
-  private static SiteRequest request(String schema) {
+  private static SiteRequest request(String schema, String... settings) {
+    Stream<String> valid = Stream.of("data.target=ill", "run.model=logistic", "run.updates=20");
     return new SiteRequest(
         "request-" + ++requests,
-        List.of("data.target=ill", "run.model=logistic", "run.updates=20"),
+        Stream.concat(valid, Stream.of(settings)).toList(),
         SITES.stream()
             .map(site -> new SiteRequest.Participant(site, Federation.TRAIN_ROWS))
             .toList(),

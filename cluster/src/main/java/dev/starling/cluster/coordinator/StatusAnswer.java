@@ -113,7 +113,8 @@ public final class StatusAnswer {
         lost(membership, nodes),
         run.id(),
         run.phase().name(),
-        run.size(),
+        // Spare slots are not missing learners.
+        run.isAtSites() ? run.nodes().size() : run.size(),
         run.description().gossip().stalenessTarget(),
         run.statistics().latestProgress().map(List::of).orElse(List.of()),
         departures,

@@ -27,8 +27,7 @@ import org.agrona.concurrent.SystemEpochClock;
 public record Site(
     Path directory,
     SitePolicy policy,
-    SiteTables tables,
-    Credentials credentials,
+    SiteMapping mapping, Credentials credentials,
     AuditLog audit,
     SiteGate gate,
     String version) {
@@ -43,16 +42,20 @@ public record Site(
       throw new IllegalArgumentException("--site " + directory + " is not a directory");
     }
     SitePolicy policy = SitePolicy.read(directory);
-    SiteTables tables =
-        SiteTables.in(directory, SiteMapping.of(policy.mapping().root().unwrapped()));
-    if (!Files.isRegularFile(tables.trainFile())) {
+    SiteMapping mapping = SiteMapping.of(policy.mapping().root().unwrapped());
+ if (!Files.isRegularFile(SiteTables.in(directory, mapping).trainFile())) {
       throw new DataException(
           "--site " + directory + " has no train.csv: put the site's training rows there");
     }
     Credentials credentials = Credentials.of(tls);
     AuditLog audit = new AuditLog(directory, SystemEpochClock.INSTANCE);
     SiteGate gate = new SiteGate(policy, credentials, audit, SystemEpochClock.INSTANCE);
-    return new Site(directory, policy, tables, credentials, audit, gate, version);
+    return new Site(directory, policy, mapping, credentials, audit, gate, version);
+  }
+
+  /** Returns the tables that the directory holds now. */
+  SiteTables tables() {
+    return SiteTables.in(directory, mapping);
   }
 
   PrivacyLedger ledger() {
@@ -66,6 +69,7 @@ public record Site(
 
   /** Returns the SHA-256 of each table, which changes with any byte of them. Never leaves. */
   String dataHash() {
+ SiteTables tables = tables();
     return Stream.concat(Stream.of(tables.trainFile()), tables.testFile().stream())
         .filter(Files::isRegularFile)
         .map(file -> AuditLog.sha256(file) + "  " + file.getFileName() + "\n")
