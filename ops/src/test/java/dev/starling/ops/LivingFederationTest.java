@@ -24,7 +24,7 @@ class LivingFederationTest {
   void shouldTrainWithSitesThatJoinAndReturnAndNoticeAChangedTable() throws Exception {
     try (Federation sites = new Federation(folder)) {
       for (String site : List.of("a", "b", "c")) {
-        sites.add(site, "");
+        sites.add(site, site.equals("b") ? "peers = [a, c, d]" : "");
       }
       sites.awaitSites();
       Interruption stop = Interruption.none();
@@ -35,7 +35,7 @@ class LivingFederationTest {
               () -> sites.trainAs("alice", stop, out, options), task -> new Thread(task).start());
       awaitTraining(sites, "c");
 
-      sites.add("d", "");
+      sites.add("d", "peers = [a, b, c]\nmapping.weight.add = 50\n");
       awaitTraining(sites, "d");
       // The oldest site coordinates, so that another has to take over with the joiner's slot.
       sites.leave("a");
@@ -49,11 +49,12 @@ class LivingFederationTest {
 
       assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(run.err())
-          .contains("site a: its table changed", "site b: its table changed")
+          .contains(
+              "site a: its table changed", "site b: its table changed", "site d: column 'weight'")
           .doesNotContain("site c: its table", "site d: its table");
       JsonNode table = Federation.json(out.resolve("sites.json"));
       assertThat(table.get("mixed")).map(JsonNode::asText).containsExactly("a", "b", "c", "d");
-      assertThat(table.at("/all/together/accuracy").asDouble()).isGreaterThan(0.75);
+      assertThat(table.at("/sites/2/together/accuracy").asDouble()).isGreaterThan(0.7);
       for (String site : List.of("a", "b", "c", "d")) {
         assertThat(
                 sites

@@ -74,7 +74,9 @@ class StrictSitesTest {
     sites = new Federation(shared);
     sites.add("a", "");
     sites.add("b", "");
-    sites.add("c", "release.scores = false\nsubmitters = [alice]\n");
+    sites.add(
+        "c",
+        "release.scores = false\nsubmitters = [alice]\npeers = [a, b]\nmapping.pain.lowercase = true\n");
     sites.awaitSites();
     client = sites.connect("alice");
     calls = callsOf("alice");
@@ -163,6 +165,8 @@ class StrictSitesTest {
             .replace("none", "None")
             .replace("sharp", "Sharp");
     Files.writeString(sites.of("b").resolve("train.csv"), capitals);
+    // The mapping of c undoes the same spelling.
+    Files.writeString(sites.of("c").resolve("train.csv"), capitals);
 
     Capture run = sites.train(folder.resolve("out"), "--target", "ill", "--updates", "10");
 
@@ -178,12 +182,15 @@ class StrictSitesTest {
     Files.delete(sites.of("b").resolve("test.csv"));
     Path out = folder.resolve("out");
 
-    Capture run = sites.train(out, "--target", "age", "--model", "mlp:4", "--updates", "300", "--update-rate", "200");
+    Capture run =
+        sites.train(
+            out, "--target", "age", "--model", "mlp:4", "--updates", "300", "--update-rate", "200");
 
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("RMSE", "b: no test.csv");
     // Ages vary by 10 years within a site, of which the diagnosis explains a part.
-    assertThat(Federation.json(out.resolve("sites.json")).at("/all/together/rmse").asDouble()).isBetween(4.0, 10.0);
+    assertThat(Federation.json(out.resolve("sites.json")).at("/all/together/rmse").asDouble())
+        .isBetween(4.0, 10.0);
   }
 
   @Test
@@ -205,7 +212,8 @@ class StrictSitesTest {
     "--batch 1 --updates 1, min-batch",
     "--seal off, seal"
   })
-  void shouldShowTheSubmitterWhichSitesRefuseByWhichRule(String options, String rule) throws IOException {
+  void shouldShowTheSubmitterWhichSitesRefuseByWhichRule(String options, String rule)
+      throws IOException {
     Capture run = sites.train(folder.resolve("out"), ("--target ill " + options).split(" "));
 
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.FAILED);
@@ -229,12 +237,16 @@ class StrictSitesTest {
     "run.model=class:dev.starling.ops.StrictSitesTest$Tripwire, models",
     "algorithm.name=class:dev.starling.ops.StrictSitesTest$Tripwire, run-keys"
   })
-  void shouldOpenNoPathAndLoadNoClassThatARequestNames(String setting, String rule) throws IOException {
+  void shouldOpenNoPathAndLoadNoClassThatARequestNames(String setting, String rule)
+      throws IOException {
     Files.writeString(folder.resolve("secret.csv"), MARKER + "," + MARKER + "\n");
     SiteRequest request = request(SCHEMA, setting.replace("FOLDER", folder.toString()));
 
-    for (SiteMessage.Question question : List.of(new SiteMessage.Survey(request), new SiteMessage.Proposal(request))) {
-      assertThat(ask(calls, "b", question).refusal()).startsWith("refused by rule " + rule).doesNotContain(MARKER);
+    for (SiteMessage.Question question :
+        List.of(new SiteMessage.Survey(request), new SiteMessage.Proposal(request))) {
+      assertThat(ask(calls, "b", question).refusal())
+          .startsWith("refused by rule " + rule)
+          .doesNotContain(MARKER);
       assertAuditedRefusal(rule);
     }
     assertThat(folder.toFile().list()).containsExactly("secret.csv");
@@ -246,6 +258,40 @@ class StrictSitesTest {
     JsonNode last = audit.get(audit.size() - 1);
     assertThat(Stream.of("event", "from", "rule").map(key -> last.get(key).asText()))
         .containsExactly("refused", "alice", rule);
+  }
+
+  @Test
+  void shouldKeepModelAndScoresAtTheSitesIfARunEndsBeforeTheLeastSteps() throws IOException {
+    Path out = folder.resolve("out");
+    Capture run = sites.train(out, "--target", "ill", "--seconds", "1", "--update-rate", "0.5");
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.err()).contains("the sites released no model");
+    assertThat(out.resolve("model.npy")).doesNotExist();
+    assertThat(out.resolve("sites.json")).content().doesNotContain("together");
+  }
+
+  @Test
+  void shouldRefuseARunThatIsOpenToSitesOutsideTheListOfPeers() {
+    SiteMessage.Proposal open =
+        new SiteMessage.Proposal(request(SCHEMA).openTo(List.of(List.of("*"))));
+
+    assertThat(ask(calls, "b", open).refusal()).isEmpty();
+    assertThat(ask(calls, "c", open).refusal()).contains("refused by rule peers");
+  }
+
+  @Test
+  void shouldAcceptOnlyTheSchemaInTheDirectoryOfASite() throws IOException {
+    Path pinned = Files.writeString(sites.of("b").resolve("schema.json"), SCHEMA);
+    try {
+      assertThat(ask(calls, "b", new SiteMessage.Survey(request(SCHEMA))).refusal()).isEmpty();
+      for (String other : List.of("", SCHEMA.replace("sharp", "Smith"))) {
+        assertThat(ask(calls, "b", new SiteMessage.Survey(request(other))).refusal())
+            .contains("refused by rule privacy.schema");
+      }
+    } finally {
+      Files.delete(pinned);
+    }
   }
 
   @Test
@@ -269,12 +315,15 @@ class StrictSitesTest {
     SiteRequest request = propose();
     RunDescription signed = request.describe(request.keys());
 
-    RunDescription changed = signed.withSteps(signed.steps().withBatch(1)).withModel("class:" + Tripwire.class.getName());
+    RunDescription changed =
+        signed
+            .withSteps(signed.steps().withBatch(1))
+            .withModel("class:" + Tripwire.class.getName());
 
     List<RunEvent> events = submit(changed);
 
     assertThat(events).singleElement().asString().contains("Refused", "refused by rule signature");
- assertThat(System.getProperty(Tripwire.PROPERTY)).isNull();
+    assertThat(System.getProperty(Tripwire.PROPERTY)).isNull();
   }
 
   @Test

@@ -20,6 +20,11 @@ public final class PinnedSchema {
 
   private PinnedSchema() {}
 
+  /** Returns whether a site has a schema, which binds it with or without a budget. */
+  public static boolean isIn(Path siteDirectory) {
+    return Files.exists(siteDirectory.resolve(FILE));
+  }
+
   /**
    * Requires {@code asked} to equal the schema in the site's directory, and writes it there if
    * there is none. Must precede any reading of the tables.
@@ -44,7 +49,7 @@ public final class PinnedSchema {
     if (!pinned.data().equals(asked.data())) {
       throw new RefusedException(
           Rule.PRIVACY_SCHEMA,
-          "a site with a privacy budget accepts only the schema in its directory; to change the schema, the site replaces its "
+          "this site accepts only the schema in its directory; to change the schema, the site replaces its "
               + FILE);
     }
     return pinned;

@@ -51,6 +51,33 @@ public record ScoreHistogram(int[] negatives, int[] positives) {
     return IntStream.range(0, BINS).map(bin -> first[bin] + second[bin]).toArray();
   }
 
+  /**
+   * Returns a histogram without a bin of 1 to {@code minCount} − 1 rows of a class, which would
+   * give those rows' scores away. Neighbouring rows are grouped, and moved to the mean bin of their
+   * group. Requires at least {@code minCount} rows of each class.
+   */
+  ScoreHistogram grouped(int minCount) {
+    return new ScoreHistogram(grouped(negatives, minCount), grouped(positives, minCount));
+  }
+
+  private static int[] grouped(int[] counts, int minCount) {
+    int[] groups = new int[counts.length];
+    int left = IntStream.of(counts).sum();
+    int rows = 0;
+    long binSum = 0;
+    for (int bin = 0; bin < counts.length; bin++) {
+      rows += counts[bin];
+      binSum += (long) bin * counts[bin];
+      left -= counts[bin];
+      if (rows >= minCount && (left == 0 || left >= minCount)) {
+        groups[(int) Math.round((double) binSum / rows)] += rows;
+        rows = 0;
+        binSum = 0;
+      }
+    }
+    return groups;
+  }
+
   public int rows() {
     return IntStream.of(negatives).sum() + IntStream.of(positives).sum();
   }

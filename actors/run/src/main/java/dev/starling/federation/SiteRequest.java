@@ -2,6 +2,7 @@ package dev.starling.federation;
 
 import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
+import dev.starling.policy.SitePolicy;
 import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
  * @param isSchemaDeclared whether the schema was written down, instead of merged from statistics
  * @param start the initial θ; empty to let the model initialize it
  * @param isSealed false if the submitter asked for unencrypted frames
+ * @param joiners the sites that may join later, or "*" for any. Every site that takes part must
+ *     accept them all, since any one site can hand a joiner the key of the frames
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record SiteRequest(
@@ -29,7 +32,8 @@ public record SiteRequest(
     String schema,
     boolean isSchemaDeclared,
     float[] start,
-    boolean isSealed) {
+    boolean isSealed,
+    List<String> joiners) {
 
   /** Learner slots for sites that join after the start. */
   public static final int SPARE_SLOTS = 8;
@@ -40,6 +44,44 @@ public record SiteRequest(
   public SiteRequest {
     settings = List.copyOf(settings);
     sites = List.copyOf(sites);
+    joiners = List.copyOf(joiners);
+  }
+
+  /** Creates a request that no site may join later. */
+  public SiteRequest(
+      String runId,
+      List<String> settings,
+      List<Participant> sites,
+      String schema,
+      boolean isSchemaDeclared,
+      float[] start,
+      boolean isSealed) {
+    this(runId, settings, sites, schema, isSchemaDeclared, start, isSealed, List.of());
+  }
+
+  /**
+   * Returns a copy that is open to the sites on all of these lists.
+   *
+   * @param peers the {@code peers} of each site's policy
+   */
+  public SiteRequest openTo(List<List<String>> peers) {
+    List<String> common =
+        peers.stream()
+            .flatMap(List::stream)
+            .distinct()
+            .filter(name -> peers.stream().allMatch(list -> includes(list, name)))
+            .toList();
+    return new SiteRequest(
+        runId, settings, sites, schema, isSchemaDeclared, start, isSealed, common);
+  }
+
+  /** Returns whether a site starts the run or may join it. */
+  public boolean admits(String site) {
+    return siteNames().contains(site) || includes(joiners, site);
+  }
+
+  private static boolean includes(List<String> names, String name) {
+    return names.contains(name) || names.contains(SitePolicy.ANY);
   }
 
   /**

@@ -91,7 +91,7 @@ public record TestScore(
       return NONE;
     }
     return histogram.rarerClassRows() >= minCount
-        ? this
+        ? new TestScore(rows, loss, accuracy, rocAuc, rmse, histogram.grouped(minCount))
         : new TestScore(rows, loss, accuracy, Double.NaN, rmse, ScoreHistogram.NONE);
   }
 

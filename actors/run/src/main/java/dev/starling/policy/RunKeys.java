@@ -31,7 +31,6 @@ public final class RunKeys {
           "data.without",
           "data.categorical",
           "data.task",
-          "data.class-weights",
           "steps.tau",
           "steps.batch",
           "steps.optimizer",

@@ -42,6 +42,19 @@ class ScoreHistogramTest {
   }
 
   @Test
+  void shouldReleaseNoBinOfFewRowsAndStillGiveTheAuc() {
+    RandomStream random = RandomStream.named(SEED, "grouped", 0);
+    ScoreHistogram exact = ScoreHistogram.of(scores(random, -0.7), scores(random, 0.7));
+
+    ScoreHistogram released = new TestScore(400, 0, 0, 0, 0, exact).ofAtLeast(5).histogram();
+
+    assertThat(released.rows()).isEqualTo(400);
+    assertThat(released.negatives()).as("seed %d", SEED).doesNotContain(1, 2, 3, 4);
+    assertThat(released.positives()).as("seed %d", SEED).doesNotContain(1, 2, 3, 4);
+    assertThat(released.rocAuc()).isCloseTo(exact.rocAuc(), within(0.005));
+  }
+
+  @Test
   void shouldCountCertainPredictionsAndHaveNoAucWithOneClass() {
     assertThat(ScoreHistogram.of(new double[] {0}, new double[] {1}).rocAuc()).isEqualTo(1);
     assertThat(ScoreHistogram.of(new double[] {0.2}, new double[0]).rocAuc()).isNaN();

@@ -75,6 +75,25 @@ class SiteTrainingTest {
   }
 
   @Test
+  void shouldAdmitOnlyJoinersThatEverySiteAccepts() {
+    SiteRequest closed =
+        new SiteRequest(
+            "id",
+            List.of(),
+            List.of(new SiteRequest.Participant("a", 0)),
+            "",
+            true,
+            new float[0],
+            true);
+    SiteRequest open = closed.openTo(List.of(List.of("*"), List.of("d", "e"), List.of("d", "f")));
+
+    assertThat(List.of("a", "d", "e", "f", "g").stream().filter(open::admits))
+        .containsExactly("a", "d");
+    assertThat(closed.admits("d")).isFalse();
+    assertThat(closed.openTo(List.of(List.of("*"), List.of("*"))).admits("g")).isTrue();
+  }
+
+  @Test
   void shouldCountASiteThatWithholdsItsRowsAsAnAverageOne() {
     assertThat(run(Map.of()).data().placement().shares())
         .containsExactly(

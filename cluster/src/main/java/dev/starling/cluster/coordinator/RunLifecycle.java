@@ -433,7 +433,10 @@ final class RunLifecycle {
   }
 
   void onTooSlow(TimerMessage.TooSlow slow) {
-    fail("timed out " + slow.what() + missingAnswers());
+    if (run.isAtSites() && run.phase() == RunPhase.ENDING) {
+      run.tellNodes(run.mixMessage());
+    }
+    abort("timed out " + slow.what() + missingAnswers(), false);
   }
 
   /**
@@ -475,6 +478,17 @@ final class RunLifecycle {
   }
 
   private void fail(String cause, boolean isOfData) {
+    if (run.isAtSites() && !run.hasNotBegun() && !run.nodes().isEmpty()) {
+      // The other sites keep what they have learned, for which they may have spent a privacy
+      // budget.
+      run.tell(new RunEvent.Placed("the run ends early: " + cause, clock.nowSeconds()));
+      end(RunEnd.STOPPED);
+    } else {
+      abort(cause, isOfData);
+    }
+  }
+
+  private void abort(String cause, boolean isOfData) {
     coordinator.log().warn("run {} failed: {}", run.id(), cause);
     run.tellNodes(new ReporterMessage.Stop(run.id()));
     run.tell(

@@ -86,10 +86,11 @@ public interface SiteMessage extends ControlMessage {
   /**
    * @param rows training rows, with noise under differential privacy
    * @param statistics as JSON; empty if the schema is declared
+   * @param peers the names that the site's policy accepts as peers
    * @param epsilonLeft the most that a run can ask for at {@code delta}; 0 if the site has no
    *     budget
    */
-  record Holdings(int rows, String statistics, double epsilonLeft, double delta)
+  record Holdings(int rows, String statistics, double epsilonLeft, double delta, List<String> peers)
       implements SiteMessage {}
 
   /**
@@ -114,7 +115,9 @@ public interface SiteMessage extends ControlMessage {
    * @param theta the mean of the final models; empty if withheld
    * @param mixed the sites behind that mean
    * @param withheld why the model is withheld; empty if it is not
+   * @param warnings as in {@link Consent}, which a site that joined later never sent
    */
-  record Outcome(SiteReport report, float[] theta, List<String> mixed, String withheld)
+  record Outcome(
+      SiteReport report, float[] theta, List<String> mixed, String withheld, List<String> warnings)
       implements SiteMessage {}
 }

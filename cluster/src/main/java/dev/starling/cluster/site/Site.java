@@ -27,7 +27,8 @@ import org.agrona.concurrent.SystemEpochClock;
 public record Site(
     Path directory,
     SitePolicy policy,
-    SiteMapping mapping, Credentials credentials,
+    SiteMapping mapping,
+    Credentials credentials,
     AuditLog audit,
     SiteGate gate,
     String version) {
@@ -43,7 +44,7 @@ public record Site(
     }
     SitePolicy policy = SitePolicy.read(directory);
     SiteMapping mapping = SiteMapping.of(policy.mapping().root().unwrapped());
- if (!Files.isRegularFile(SiteTables.in(directory, mapping).trainFile())) {
+    if (!Files.isRegularFile(SiteTables.in(directory, mapping).trainFile())) {
       throw new DataException(
           "--site " + directory + " has no train.csv: put the site's training rows there");
     }
@@ -69,7 +70,7 @@ public record Site(
 
   /** Returns the SHA-256 of each table, which changes with any byte of them. Never leaves. */
   String dataHash() {
- SiteTables tables = tables();
+    SiteTables tables = tables();
     return Stream.concat(Stream.of(tables.trainFile()), tables.testFile().stream())
         .filter(Files::isRegularFile)
         .map(file -> AuditLog.sha256(file) + "  " + file.getFileName() + "\n")

@@ -54,30 +54,24 @@ final class SitePeers {
   }
 
   /**
-   * Asks every member for a run's ticket, so that each can object to this site.
+   * Asks the members for a run's ticket. A member that is not in the run cannot keep this site out.
    *
-   * @throws RefusedException if a member and this site are not each other's peers, or nobody has a
-   *     ticket
+   * @throws RefusedException if nobody hands over a ticket
    */
   SiteMessage.Ticket ticket(String runId) {
     long untilMs = SystemEpochClock.INSTANCE.time() + TICKET_MS;
+    String refusal = "";
     do {
-      Map<String, SiteCalls.Response> responses = ask(others(), new SiteMessage.GetTicket(runId));
-      responses.forEach(
-          (address, response) -> {
-            if (!response.refusal().isEmpty()) {
-              throw new RefusedException(Rule.PEERS, "site " + address + ": " + response.refusal());
-            }
-          });
-      Optional<SiteMessage.Ticket> ticket =
-          responses.values().stream()
-              .flatMap(response -> response.as(SiteMessage.Ticket.class).stream())
-              .findFirst();
-      if (ticket.isPresent()) {
-        return ticket.get();
+      for (SiteCalls.Response response : ask(others(), new SiteMessage.GetTicket(runId)).values()) {
+        if (response.content() instanceof SiteMessage.Ticket ticket) {
+          return ticket;
+        }
+        refusal = refusal.isEmpty() ? response.refusal() : refusal;
       }
     } while (pausesBefore(untilMs));
-    throw new RefusedException(Rule.SIGNATURE, "no submitter has signed this run");
+    throw refusal.isEmpty()
+        ? new RefusedException(Rule.SIGNATURE, "no submitter has signed this run")
+        : new RefusedException(Rule.PEERS, "another site answers: " + refusal);
   }
 
   /** Returns the final models of the other sites of a mix by name, without those that time out. */

@@ -1,10 +1,13 @@
 package dev.starling.cluster.site;
 
+import dev.starling.data.DataSet;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
+import dev.starling.data.schema.SiteData;
 import dev.starling.data.schema.SiteStatistics;
 import dev.starling.data.schema.SiteTables;
 import dev.starling.federation.PinnedSchema;
+import dev.starling.federation.RareCategories;
 import dev.starling.federation.SitePrivacy;
 import dev.starling.federation.SiteReport;
 import dev.starling.federation.SiteRequest;
@@ -49,6 +52,7 @@ final class SiteRules {
     check.requireSealed(request.isSealed());
     check.requireSites(Set.copyOf(request.siteNames()).size());
     site.gate().requirePeers(request.siteNames());
+    site.gate().requirePeers(request.joiners());
     if (request.schema().isEmpty() && !policy.models().isEmpty()) {
       // The default model depends on the schema, and is checked with the proposal.
       keys.putIfAbsent(Keys.MODEL.name(), policy.models().get(0).replaceFirst("^mlp$", "mlp:1"));
@@ -57,12 +61,14 @@ final class SiteRules {
     check.requireTraining(run);
     check.requirePrivacy(run.privacy().epsilon(), run.privacy().delta());
     privacy = new SitePrivacy(policy, site.ledger(), run);
-    if (run.data().areClassesBalanced()) {
-      throw new RefusedException(
-          Rule.RUN_KEYS, "data.class-weights needs class counts that all sites share");
-    }
+
     if (!request.isSchemaDeclared()) {
       check.requireStatistics(isPrivate());
+      if (PinnedSchema.isIn(directory)) {
+        throw new RefusedException(
+            Rule.PRIVACY_SCHEMA,
+            "this site accepts only the schema in its directory: pass it with --schema");
+      }
     }
   }
 
@@ -93,11 +99,13 @@ final class SiteRules {
     return policy.releases(release, isPrivate());
   }
 
-  /** Returns the part of a report that may leave the site. */
-  SiteReport released(SiteReport report) {
+  /** Returns the part of a report that may leave the site; no scores without the model. */
+  SiteReport released(SiteReport report, boolean isModelReleased) {
     SiteReport safe = isPrivate() ? report.underPrivacy(releases(Release.WARNINGS)) : report;
     return safe.released(
-        privacy.statedRows(report.trainRows()), releases(Release.SCORES), policy.minCount());
+        privacy.statedRows(report.trainRows()),
+        isModelReleased && releases(Release.SCORES),
+        policy.minCount());
   }
 
   /** Returns how many of its rows the site holds out for early stopping. */
@@ -130,7 +138,17 @@ final class SiteRules {
   AgreedSchema schema() {
     AgreedSchema schema = SchemaJson.read(request.schema());
     check.requireColumns(schema.data().target().name(), schema.columnNames());
-    return policy.budget().isPresent() ? PinnedSchema.require(directory, schema) : schema;
+    boolean isPinned = policy.budget().isPresent() || PinnedSchema.isIn(directory);
+    return isPinned ? PinnedSchema.require(directory, schema) : schema;
+  }
+
+  /** Returns the rows as the learner may see them. */
+  SiteData toTrainOn(SiteData data, AgreedSchema schema) {
+    DataSet train =
+        isPrivate()
+            ? data.train()
+            : RareCategories.hide(data.train(), schema.data(), policy.minCount());
+    return new SiteData(train, data.test(), data.warnings(), data.notes());
   }
 
   void requireRows(int rows) {

@@ -13,6 +13,7 @@ import dev.starling.federation.SiteTraining;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Release;
 import dev.starling.policy.Rule;
+import dev.starling.policy.SitePolicy;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
@@ -74,9 +75,10 @@ final class SiteRun {
     this.request = request;
     this.proposal = proposal;
     rules = new SiteRules(site, request);
+    requireAdmitted(name);
     schema = rules.schema();
     dataHash = site.dataHash();
-    SiteData data = site.tables().read(schema);
+    SiteData data = site.tables().read(schema, site.policy().minCount());
     rows = data.train().size();
     rules.requireRows(rows);
     warnings = data.warnings();
@@ -85,7 +87,7 @@ final class SiteRun {
             rules.run(),
             model(),
             request.start(),
-            data,
+            rules.toTrainOn(data, schema),
             rules.validationRows(rows),
             SEEDS::nextLong,
             rules.privacy().plan(rows));
@@ -136,7 +138,11 @@ final class SiteRun {
                 "rows", rows,
                 "sha256", dataHash.lines().toList()));
     warnings.forEach(warning -> LOG.warn("run {}: {}", id(), warning));
-    return new SiteMessage.Consent(rules.releases(Release.WARNINGS) ? warnings : List.of());
+    return new SiteMessage.Consent(releasedWarnings());
+  }
+
+  private List<String> releasedWarnings() {
+    return rules.releases(Release.WARNINGS) ? warnings : List.of();
   }
 
   void sealWith(RunSecret runSecret) {
@@ -148,6 +154,22 @@ final class SiteRun {
     return secret.isNone()
         ? Optional.empty()
         : Optional.of(new SiteMessage.Ticket(proposal, secret));
+  }
+
+  /** Returns the ticket, if the request admits the peer that has this certified name. */
+  Optional<SiteMessage.Ticket> ticketFor(String peer) {
+    // Without certificates a caller has no name, and checks its own.
+    if (site.credentials().name().isPresent()) {
+      requireAdmitted(peer);
+    }
+    return ticket();
+  }
+
+  private void requireAdmitted(String siteName) {
+    if (!request.admits(siteName)) {
+      throw new RefusedException(
+          Rule.PEERS, "not every site of the run accepts " + siteName + " as a peer");
+    }
   }
 
   /** Records the start of training, and returns what the lanes need. */
@@ -169,7 +191,7 @@ final class SiteRun {
             : Map.of();
     site.audit().released(id(), "updates", peers, budget);
     if (training.isValidated()) {
-      site.audit().released(id(), "losses", List.of(submitter), Map.of());
+      site.audit().released(id(), "losses", List.of(submitter, SitePolicy.ANY), Map.of());
     }
     LOG.info("run {}: training on {} rows for {}", id(), rows, submitter);
     return new SiteControl.Admitted(assembly, secret, training.isValidated());
@@ -247,10 +269,18 @@ final class SiteRun {
     boolean isReleased = mix.withheld().isEmpty();
     outcome.complete(
         new SiteMessage.Outcome(
-            rules.released(report),
+            rules.released(report, isReleased),
             isReleased ? mix.theta() : new float[0],
             isReleased ? mix.sites() : List.of(),
-            mix.withheld()));
+            mix.withheld(),
+            releasedWarnings()));
+  }
+
+  /** Records the end of a run that was never told to mix, because it failed before training. */
+  void abandon() {
+    if (end(List.of(), new float[0]).isPresent()) {
+      site.audit().ended(id(), "abandoned");
+    }
   }
 
   /** Ends the run without results. */

@@ -141,7 +141,7 @@ public final class SiteService implements SiteControl {
     String runId = question.runId();
     if (question instanceof SiteMessage.GetTicket) {
       Optional<SiteMessage.Ticket> ticket =
-          known(started, runId).or(() -> known(proposed, runId)).flatMap(SiteRun::ticket);
+          known(started, runId).or(() -> known(proposed, runId)).flatMap(run -> run.ticketFor(who));
       ticket.ifPresent(given -> site.audit().released(runId, "frame-key", List.of(who), Map.of()));
       return orUnavailable(ticket);
     }
@@ -169,7 +169,7 @@ public final class SiteService implements SiteControl {
     int rows;
     String statistics = "";
     if (request.isSchemaDeclared()) {
-      rows = site.tables().read(rules.schema()).train().size();
+      rows = site.tables().read(rules.schema(), site.policy().minCount()).train().size();
     } else {
       SiteStatistics counted = rules.statistics(site.tables());
       rows = Math.toIntExact(counted.rows());
@@ -182,7 +182,8 @@ public final class SiteService implements SiteControl {
             rules.privacy().statedRows(rows),
             statistics,
             offer.map(PrivacyBudget::epsilon).orElse(0.0),
-            offer.map(PrivacyBudget::delta).orElse(0.0));
+            offer.map(PrivacyBudget::delta).orElse(0.0),
+            site.policy().peers());
     if (holdings.rows() > 0) {
       site.audit().released(runId, "rows", List.of(submitter), Map.of("rows", holdings.rows()));
     }
@@ -220,6 +221,11 @@ public final class SiteService implements SiteControl {
         given -> {
           if (given.theta().length > 0) {
             site.audit().released(run.id(), "model", List.of(who), Map.of("mixed", given.mixed()));
+          }
+          if (!given.warnings().isEmpty() || given.report().isDataChanged()) {
+            Map<String, ?> details =
+                Map.of("content", given.warnings(), "dataChanged", given.report().isDataChanged());
+            site.audit().released(run.id(), "warnings", List.of(who), details);
           }
           if (given.report().together().rows() > 0) {
             site.audit().released(run.id(), "scores", List.of(who), Map.of());
@@ -266,6 +272,9 @@ public final class SiteService implements SiteControl {
       }
       site.audit().requireNotEnded(run.id());
       Admitted admitted = run.start();
+      Optional.ofNullable(started)
+          .filter(last -> !last.id().equals(run.id()))
+          .ifPresent(SiteRun::abandon);
       started = run;
       return admitted;
     } catch (RefusedException refusal) {

@@ -36,6 +36,20 @@ final class ColumnValues implements MappedTable.CellSink {
   static List<ColumnValues> read(MappedTable table, List<FeatureColumn> columns) {
     List<ColumnValues> values = columns.stream().map(ColumnValues::new).toList();
     table.forEachCell(columns, values);
+    return sorted(values);
+  }
+
+  /**
+   * Like {@link #read}, from all rows. Statistics over the rows that have a target would differ
+   * between two targets, and their difference would be the rows that lack one of them.
+   */
+  static List<ColumnValues> readAllRows(MappedTable table, List<FeatureColumn> columns) {
+    List<ColumnValues> values = columns.stream().map(ColumnValues::new).toList();
+    table.forEachCellOfAllRows(columns, values);
+    return sorted(values);
+  }
+
+  private static List<ColumnValues> sorted(List<ColumnValues> values) {
     for (ColumnValues each : values) {
       Arrays.sort(each.numbers, 0, each.size);
     }

@@ -24,9 +24,10 @@ final class SchemaCheck {
    * Returns at most one warning per column.
    *
    * @param present the names of the table's columns
+   * @param minRows least rows behind a warning about spelling
    */
   static List<String> warnings(
-      AgreedSchema schema, List<String> present, List<ColumnValues> columns) {
+      AgreedSchema schema, List<String> present, List<ColumnValues> columns, int minRows) {
     List<String> warnings = new ArrayList<>();
     for (ColumnValues values : columns) {
       String name = values.column().name();
@@ -38,14 +39,14 @@ final class SchemaCheck {
               ? Optional.of("is absent, and imputed")
               : isLabel
                   ? Optional.of("has only one class").filter(text -> values.isConstant())
-                  : problem(values, schema.ranges().get(name));
+                  : problem(values, schema.ranges().get(name), minRows);
       problem.ifPresent(text -> warnings.add("column '%s' %s".formatted(name, text)));
     }
     return warnings;
   }
 
-  private static Optional<String> problem(ColumnValues values, Range range) {
-    if (hasOtherCase(values)) {
+  private static Optional<String> problem(ColumnValues values, Range range, int minRows) {
+    if (hasOtherCase(values, minRows)) {
       return Optional.of(
           "has categories that differ from the schema's in upper and lower case, and count as"
               + " unknown; map them in site.conf");
@@ -93,13 +94,17 @@ final class SchemaCheck {
             .sum();
   }
 
-  /** Returns whether a category is unknown only because of its case. */
-  static boolean hasOtherCase(ColumnValues values) {
+  /** Returns whether at least {@code minRows} cells are unknown only because of their case. */
+  static boolean hasOtherCase(ColumnValues values, int minRows) {
     FeatureColumn column = values.column();
     Set<String> known = Set.copyOf(column.categories());
     Set<String> folded = known.stream().map(SchemaCheck::folded).collect(Collectors.toSet());
-    return values.categories().keySet().stream()
-        .anyMatch(category -> !known.contains(category) && folded.contains(folded(category)));
+    return values.categories().entrySet().stream()
+            .filter(
+                each -> !known.contains(each.getKey()) && folded.contains(folded(each.getKey())))
+            .mapToLong(Map.Entry::getValue)
+            .sum()
+        >= minRows;
   }
 
   static String folded(String category) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. Rows
- * without a target are not counted.
+ * The statistics of a site's training table, from which {@link SchemaMerge} derives a schema. A
+ * feature is counted in all rows, also in those without a target.
  *
  * @param minRows the least number of rows behind a released category or moment
  */

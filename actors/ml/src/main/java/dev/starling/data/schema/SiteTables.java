@@ -60,7 +60,7 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
         new ArrayList<>(
             table.inferFeatures(name -> !name.equals(target) && isFeature.test(name), categorical));
     columns.add(targetColumn);
-    return ColumnValues.read(table, columns);
+    return ColumnValues.readAllRows(table, columns);
   }
 
   /**
@@ -68,6 +68,15 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    * schema alone. A column that a table lacks is imputed.
    */
   public SiteData read(AgreedSchema schema) {
+    return read(schema, 1);
+  }
+
+  /**
+   * Like {@link #read(AgreedSchema)}, for a schema that a stranger chose.
+   *
+   * @param minRows least rows behind a warning about the spelling of categories
+   */
+  public SiteData read(AgreedSchema schema, int minRows) {
     MappedTable table = reading(TRAIN, () -> open(trainFile, schema));
     List<String> warnings = new ArrayList<>();
     DataSet train =
@@ -75,8 +84,8 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
             TRAIN,
             () -> {
               List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
-              warnings.addAll(SchemaCheck.warnings(schema, table.names(), values));
-              return samples(table, schema, values.get(values.size() - 1));
+              warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
+              return samples(table, schema, values.get(values.size() - 1), minRows);
             });
     Optional<DataSet> test =
         testFile.map(file -> reading(TEST, () -> readTest(file, schema, table.names(), warnings)));
@@ -106,8 +115,9 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
     return table;
   }
 
-  private DataSet samples(MappedTable table, AgreedSchema schema, ColumnValues labels) {
-    if (SchemaCheck.hasOtherCase(labels)) {
+  private DataSet samples(
+      MappedTable table, AgreedSchema schema, ColumnValues labels, int minRows) {
+    if (SchemaCheck.hasOtherCase(labels, minRows)) {
       String reason =
           "labels differ from the schema's classes in upper and lower case; map them in site.conf";
       throw ShareableText.attach(new DataException(trainFile + ": " + reason), reason);
@@ -129,12 +139,21 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
     return columns;
   }
 
+  /** The row at which each of many schemas first fails would reveal the cells of a column. */
+  private static DataException withoutRowNumbers(DataException error) {
+    return ShareableText.of(error)
+        .map(text -> text.replaceAll("\\brow \\d+, column", "a cell in column"))
+        .map(text -> text.replaceAll("\\b(row|line) \\d+", "a row"))
+        .map(text -> ShareableText.attach(error, text.replace("%", "%%")))
+        .orElse(error);
+  }
+
   private static <T> T reading(String input, Supplier<T> action) {
     String advice = "the table is missing or invalid; the site's log has the reason";
     try {
       return action.get();
     } catch (DataException error) {
-      throw ShareableText.attachInput(error, input, advice);
+      throw ShareableText.attachInput(withoutRowNumbers(error), input, advice);
     } catch (IllegalArgumentException error) {
       throw ShareableText.attachInput(
           new DataException(input + ": " + error.getMessage(), error), input, advice);

@@ -258,6 +258,16 @@ public final class MappedTable {
    * @throws DataException if a cell does not have its column's type
    */
   public void forEachCell(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
+    forEachCell(columns, sinks, row -> false);
+  }
+
+  /** Like {@link #forEachCell}, and includes the rows without a target. */
+  public void forEachCellOfAllRows(List<FeatureColumn> columns, List<? extends CellSink> sinks) {
+    forEachCell(columns, sinks, row -> true);
+  }
+
+  private void forEachCell(
+      List<FeatureColumn> columns, List<? extends CellSink> sinks, Predicate<Row> needsNoTarget) {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
@@ -265,7 +275,7 @@ public final class MappedTable {
         file,
         format,
         row -> {
-          if (!target.isMissing(row)) {
+          if (needsNoTarget.test(row) || !target.isMissing(row)) {
             for (int i = 0; i < encoders.size(); i++) {
               pass(encoders.get(i), row, sinks.get(i));
             }

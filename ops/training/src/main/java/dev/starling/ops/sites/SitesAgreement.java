@@ -53,7 +53,11 @@ record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> war
     holdings.forEach((site, held) -> rows.put(site, held.rows()));
 
     AgreedSchema schema = declared.orElseGet(() -> merge(asked.config(), holdings, warnings));
-    SiteRequest request = draft.within(holdings.values()).request(Optional.of(schema), rows);
+    SiteRequest request =
+        draft
+            .within(holdings.values())
+            .request(Optional.of(schema), rows)
+            .openTo(holdings.values().stream().map(SiteMessage.Holdings::peers).toList());
     // Fails here, with the full message, if the model does not fit the target.
     ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
     sites

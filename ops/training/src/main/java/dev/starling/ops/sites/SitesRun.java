@@ -2,6 +2,7 @@ package dev.starling.ops.sites;
 
 import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.SiteMessage;
 import dev.starling.cluster.site.SiteCalls;
@@ -132,10 +133,19 @@ public final class SitesRun {
                 cluster.endRun(run.id());
               }
             },
-            change -> console.people().println("starling: " + SitesText.plain(change.text())),
+            this::tell,
             share -> {});
     interruption.note();
     return result;
+  }
+
+  private void tell(RunEvent.MembershipChange change) {
+    if (change instanceof RunEvent.Placed) {
+      // Among sites, this event says that a site stays out or has failed.
+      warn(change.text());
+    } else {
+      console.people().println("starling: " + SitesText.plain(change.text()));
+    }
   }
 
   private void show(RunProgress progress, RunDescription run) {
@@ -191,6 +201,12 @@ public final class SitesRun {
     reports.stream()
         .filter(SiteReport::isDataChanged)
         .forEach(report -> warn("site " + report.site() + ": its table changed during the run"));
+    outcomes.forEach(
+        (site, outcome) ->
+            outcome.warnings().stream()
+                .map(warning -> SitesText.plain("site " + site + ": " + warning))
+                .filter(line -> !warnings.contains(line))
+                .forEach(this::warn));
     ModelFiles files =
         new ModelFiles(
             directory,
