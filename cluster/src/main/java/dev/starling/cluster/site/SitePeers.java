@@ -7,10 +7,12 @@ import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.admission.SiteGate;
 import dev.starling.cluster.messages.ReporterMessage;
 import dev.starling.cluster.messages.SiteMessage;
+import dev.starling.data.ShareableText;
 import dev.starling.policy.RefusedException;
 import dev.starling.policy.Rule;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,10 @@ final class SitePeers {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final long RETRY_MS = 200;
   private static final long TICKET_MS = 5_000;
+
+  /** The wait for a ticket while a member is silent, which may be the only one that has it. */
+  private static final long SILENT_TICKET_MS = 90_000;
+
   private static final long MIX_MS = 30_000;
 
   private final Cluster cluster;
@@ -59,16 +65,26 @@ final class SitePeers {
    * @throws RefusedException if nobody hands over a ticket
    */
   SiteMessage.Ticket ticket(String runId) {
-    long untilMs = SystemEpochClock.INSTANCE.time() + TICKET_MS;
+    long startMs = SystemEpochClock.INSTANCE.time();
     String refusal = "";
+    boolean isAnySilent;
     do {
-      for (SiteCalls.Response response : ask(others(), new SiteMessage.GetTicket(runId)).values()) {
+      Collection<SiteCalls.Response> responses =
+          ask(others(), new SiteMessage.GetTicket(runId)).values();
+      isAnySilent =
+          !cluster.state().getUnreachable().isEmpty()
+              || responses.contains(SiteCalls.Response.SILENCE);
+      for (SiteCalls.Response response : responses) {
         if (response.content() instanceof SiteMessage.Ticket ticket) {
           return ticket;
         }
         refusal = refusal.isEmpty() ? response.refusal() : refusal;
       }
-    } while (pausesBefore(untilMs));
+    } while (pausesBefore(startMs + (isAnySilent ? SILENT_TICKET_MS : TICKET_MS)));
+    if (isAnySilent) {
+      String text = "another site does not answer; the sites must reach each other's TCP ports";
+      throw ShareableText.attach(new IllegalStateException(text), text);
+    }
     throw refusal.isEmpty()
         ? new RefusedException(Rule.SIGNATURE, "no submitter has signed this run")
         : new RefusedException(Rule.PEERS, "another site answers: " + refusal);
