@@ -184,13 +184,22 @@ class StrictSitesTest {
 
     Capture run =
         sites.train(
-            out, "--target", "age", "--model", "mlp:4", "--updates", "300", "--update-rate", "200");
+            out,
+            "--target",
+            "age",
+            "--model",
+            "mlp:64",
+            "--updates",
+            "300",
+            "--update-rate",
+            "200");
 
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("RMSE", "b: no test.csv");
-    // Ages vary by 10 years within a site, of which the diagnosis explains a part.
+    // Only site a releases a score. NumPy's least squares on the pooled rows has 7.84 there, and
+    // their mean 10.92.
     assertThat(Federation.json(out.resolve("sites.json")).at("/all/together/rmse").asDouble())
-        .isBetween(4.0, 10.0);
+        .isBetween(7.0, 9.0);
   }
 
   @Test
@@ -297,7 +306,7 @@ class StrictSitesTest {
   @Test
   void shouldRefuseARunWithoutSitesOption() throws IOException {
     String heldOut =
-        Files.writeString(folder.resolve("held-out.csv"), Federation.table("x", 40)).toString();
+        Files.writeString(folder.resolve("held-out.csv"), Federation.table("b", 40)).toString();
 
     Capture run =
         sites.trainAs(

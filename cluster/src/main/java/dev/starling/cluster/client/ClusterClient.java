@@ -32,6 +32,8 @@ import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +67,9 @@ public final class ClusterClient implements AutoCloseable {
   private final HostPort contact;
   private volatile Runnable onWait = () -> {};
   private volatile boolean isSealing;
+
+  /** Gates of further nodes, which stand in for the contact node; see {@link #alsoContact}. */
+  private volatile List<ActorRef<CoordinatorMessage>> otherGates = List.of();
 
   private ClusterClient(
       ActorSystem<Void> system,
@@ -163,7 +168,30 @@ public final class ClusterClient implements AutoCloseable {
    * coordinator does not answer.
    */
   public ClusterStatus status() {
-    return ask(gate, CoordinatorMessage.GetStatus::new);
+    Iterator<ActorRef<CoordinatorMessage>> others = otherGates.iterator();
+    for (ActorRef<CoordinatorMessage> asked = gate; ; asked = others.next()) {
+      try {
+        return ask(asked, CoordinatorMessage.GetStatus::new);
+      } catch (NodeException silence) {
+        if (!others.hasNext() || Thread.currentThread().isInterrupted()) {
+          throw silence;
+        }
+      }
+    }
+  }
+
+  /**
+   * Lets {@link #status} and {@link #endRun} reach the cluster through these nodes too, in case the
+   * contact node leaves.
+   */
+  public void alsoContact(List<ClusterStatus.NodeStatus> nodes) {
+    otherGates =
+        nodes.stream()
+            .map(node -> HostPort.parse(node.address(), 0))
+            .filter(node -> !node.equals(contact))
+            .map(node -> NodeGate.path(system.name(), node))
+            .map(ActorRefResolver.get(system)::<CoordinatorMessage>resolveActorRef)
+            .toList();
   }
 
   /** Returns the means to call the cluster's sites as the holder of {@code credentials}. */
@@ -255,7 +283,9 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Asks the coordinator to end a run early, with a result; "" means the run in progress. */
   public void endRun(String runId) {
-    gate.tell(new CoordinatorMessage.EndRun(runId));
+    CoordinatorMessage end = new CoordinatorMessage.EndRun(runId);
+    gate.tell(end);
+    otherGates.forEach(other -> other.tell(end));
   }
 
   /** Asks the named node to leave the cluster, or all nodes for "". */

@@ -2,6 +2,7 @@ package dev.starling.ops.sites;
 
 import dev.starling.cluster.admission.Credentials;
 import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.cluster.messages.SiteMessage;
@@ -85,7 +86,9 @@ public final class SitesRun {
     SitesAgreement agreed;
     RunResult result;
     try {
-      SiteGroup sites = SiteGroup.of(cluster.awaitCoordinator(), calls);
+      ClusterStatus status = cluster.awaitCoordinator();
+      cluster.alsoContact(status.nodes());
+      SiteGroup sites = SiteGroup.of(status, calls);
       agreed = SitesAgreement.reach(asked, sites, runId, isSealed);
       announce(agreed);
       result = train(agreed.run(), sites);
