@@ -11,7 +11,8 @@ import java.util.List;
  * never see them. Row k holds each learner's version vector, recorded as soon as possible after
  * {@code startNs + k·intervalNs}. Once all live learners have recorded the row, it is joined: each
  * holder's knowledge of an origin is compared with that origin's own version at the same instant.
- * The error is the clock skew between machines times the update rate.
+ * The error is the offset between the nodes' grids, which {@link #catchUp} keeps small, times the
+ * update rate.
  *
  * <p>In a cluster, each node joins the pairs whose holders it hosts. Nodes exchange the own
  * versions of their tracked learners, several rows at a time ({@link #takeOwn}, {@link
@@ -30,9 +31,11 @@ public final class StalenessGrid {
 
   private final Origins origins;
   private final long intervalNs;
-  private final long startNs;
   private final GridRing ring;
   private final UpdateHistory history;
+
+  /** The time of row 0. Never increases; lanes read it without the lock. */
+  private volatile long startNs;
 
   private RowMembers members;
   private StalenessAccumulator accumulator;
@@ -82,6 +85,31 @@ public final class StalenessGrid {
   /** Returns the time at which row {@code gridIndex} is due. */
   public long timeNs(long gridIndex) {
     return startNs + gridIndex * intervalNs;
+  }
+
+  /** Returns the time from row 0 until {@code nowNs}. */
+  public long elapsedNs(long nowNs) {
+    return nowNs - startNs;
+  }
+
+  /**
+   * Moves the grid earlier if another node's grid is ahead, because this node started late or has a
+   * slower clock. A message only ever arrives late, so no grid overtakes the earliest one, and the
+   * offset falls to the shortest delay of any message. Wall clocks need not agree. This is the
+   * synchronization of physical clocks in Lamport, "Time, Clocks, and the Ordering of Events in a
+   * Distributed System" (1978), with a minimum delay of 0.
+   *
+   * <p>One call moves the grid by at most half of {@link #timeoutNs}, which bounds the rows that a
+   * wrong value makes due at once.
+   *
+   * @param otherElapsedNs the other node's {@link #elapsedNs} when it sent its message
+   * @param nowNs when this node received the message
+   */
+  public synchronized void catchUp(long otherElapsedNs, long nowNs) {
+    long ownNs = elapsedNs(nowNs);
+    if (otherElapsedNs > ownNs) {
+      startNs = nowNs - Math.min(otherElapsedNs, ownNs + timeoutNs() / 2);
+    }
   }
 
   /**

@@ -67,6 +67,17 @@ class StalenessGridTest {
   }
 
   @Test
+  void shouldNeverMoveLaterAndMoveEarlierByAtMostHalfOfItsRing() {
+    grid.catchUp(499, 1500);
+    grid.catchUp(Long.MIN_VALUE, 1500);
+    assertThat(grid.timeNs(0)).isEqualTo(1000);
+    grid.catchUp(530, 1500);
+    assertThat(grid.timeNs(0)).isEqualTo(970);
+    grid.catchUp(Long.MAX_VALUE, 1500);
+    assertThat(grid.timeNs(0)).isEqualTo(970 - 100 * GridRing.MOST_ROWS / 2);
+  }
+
+  @Test
   void shouldTellTheMeanOfTheRowsSinceTheLastTime() {
     recordAll(0, 1);
     StalenessSum before = grid.sum();

@@ -104,12 +104,14 @@ public interface ReporterMessage extends ControlMessage {
   /**
    * Carries the own versions of a node's tracked learners to another reporter.
    *
+   * @param gridElapsedNs the time since row 0 of the sender's grid, when the message was sent
    * @param measuredFrom the sender's proposed or agreed first measured row; -1 during its burn-in
    * @param isOver whether the sender has stopped measuring, because a learner has finished
    */
   record Recorded(
       String runId,
       ActorRef<ReporterMessage> from,
+      long gridElapsedNs,
       long measuredFrom,
       boolean isOver,
       OwnVersions own)

@@ -335,7 +335,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         Duration.ofNanos((long) (run.description().measuring().evaluationSeconds() * NANOS));
     reports = new PeriodicReports(node, tasks, run, accumulator, this::tellCoordinator);
     tasks.every(interval, reports::next);
-    tasks.every(exchange.interval(), exchange::tellVersions);
+    tasks.every(exchange.interval(), () -> exchange.tellVersions(node.clock().nanoTime()));
     tasks.every(TELL_LINKS, () -> exchange.tellLinks(node.hosted(learners.live())));
     if (run.isSealed()) {
       tasks.every(TELL_PROGRESS, this::tellProgress);
@@ -429,7 +429,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private Behavior<ReporterMessage> onRecorded(ReporterMessage.Recorded recorded) {
     node.membership().hear(recorded.from().path().address());
-    return of(recorded.runId(), () -> exchange.hear(recorded));
+    return of(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
   }
 
   private Behavior<ReporterMessage> onRemember(ReporterMessage.Remember remember) {

@@ -64,17 +64,17 @@ final class StalenessExchange {
   }
 
   /** Sends the versions recorded since the last call to the other nodes. */
-  void tellVersions() {
+  void tellVersions(long nowNs) {
     if (others.isEmpty()) {
       return;
     }
     boolean isOver = !run.isMeasuring();
     OwnVersions own = run.grid().takeOwn();
     if (isOver && own.isEmpty()) {
-      tell(recorded(true, own));
+      tell(recorded(true, own, nowNs));
     }
     while (!own.isEmpty()) {
-      tell(recorded(isOver, own));
+      tell(recorded(isOver, own, nowNs));
       own = run.grid().takeOwn();
     }
   }
@@ -104,10 +104,11 @@ final class StalenessExchange {
    * Records another node's rows, after its proposal, which may complete the agreement on the first
    * row.
    */
-  void hear(ReporterMessage.Recorded recorded) {
+  void hear(ReporterMessage.Recorded recorded, long nowNs) {
     if (run == null || run.grid() == null) {
       return;
     }
+    run.grid().catchUp(recorded.gridElapsedNs(), nowNs);
     start.hear(recorded.from(), recorded.measuredFrom());
     accumulator.beginMeasuringWhenAgreed();
     run.grid().recordOwn(recorded.own());
@@ -136,8 +137,9 @@ final class StalenessExchange {
                     : LinkPart.none(read.from(), 0)));
   }
 
-  private ReporterMessage recorded(boolean isOver, OwnVersions own) {
-    return new ReporterMessage.Recorded(run.description().id(), self, start.told(), isOver, own);
+  private ReporterMessage recorded(boolean isOver, OwnVersions own, long nowNs) {
+    return new ReporterMessage.Recorded(
+        run.description().id(), self, run.grid().elapsedNs(nowNs), start.told(), isOver, own);
   }
 
   private void tell(ReporterMessage message) {
