@@ -62,7 +62,7 @@ public final class ResultFiles {
     directory.write(directory.split(), split.text() + "\n");
     directory.write(directory.versions(), versions());
     model.writeJson();
-    List<String> sites = split.table().sites();
+    List<String> sites = split.table() == null ? List.of() : split.table().sites();
     if (!sites.isEmpty()) {
       directory.writeSites(sites);
     }

@@ -69,7 +69,7 @@ final class SitesText {
     PrivacySpent spent = report.privacy();
     return String.format(
         Locale.ROOT,
-        "%s: all runs have spent ε = %.3f%s at δ = %s%s\n",
+        "%s: runs with DP-SGD have spent ε = %.3f%s at δ = %s%s\n",
         plain(report.site()),
         spent.epsilon(),
         spent.budget() > 0 ? " of " + Setting.format(spent.budget()) : "",
