@@ -41,7 +41,7 @@ final class PeerTable {
     }
   }
 
-  /** Of two peers that claim a slot, the senior keeps it, unless the senior has died. */
+  /** Settles two claims to one slot: the older member keeps the slot unless it has died. */
   private static boolean prevails(Peer peer, Peer other) {
     if (other == null || peer.isOverdue() != other.isOverdue()) {
       return other == null || other.isOverdue();

@@ -204,8 +204,8 @@ final class Doctor {
 
   private static Finding clock(Optional<Boolean> synchronised) {
     String remedy =
-        "install chrony or systemd-timesyncd: the error of the exact staleness is the"
-            + " clock offset times the update rate";
+        "install chrony or systemd-timesyncd: certificates and signed requests need the"
+            + " right time";
     if (synchronised.isEmpty()) {
       return Finding.warning("clock", "synchronisation status unknown", remedy);
     }
