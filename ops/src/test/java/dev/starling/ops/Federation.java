@@ -238,13 +238,19 @@ final class Federation implements AutoCloseable {
   void await(String what, Predicate<ClusterStatus> isSo) {
     long untilMs = SystemEpochClock.INSTANCE.time() + MAX_WAIT_MS;
     try (ClusterClient client = connect("alice")) {
-      for (ClusterStatus status = client.awaitCoordinator();
+      for (ClusterStatus status = named(client.awaitCoordinator());
           !isSo.test(status);
-          status = client.awaitCoordinator()) {
+          status = named(client.awaitCoordinator())) {
         assertThat(SystemEpochClock.INSTANCE.time()).as("%s: %s", what, status).isLessThan(untilMs);
         new SleepingMillisIdleStrategy(100).idle();
       }
     }
+  }
+
+  /** A submitter refuses a site that is listed under its address, also while it is joining. */
+  private static ClusterStatus named(ClusterStatus status) {
+    assertThat(status.nodes()).noneMatch(node -> node.name().equals(node.address()));
+    return status;
   }
 
   void awaitSites() {

@@ -136,7 +136,7 @@ class PrivateSitesTest {
           CompletableFuture.supplyAsync(
               () -> sites.trainAs("alice", stop, folder.resolve("out"), options),
               task -> new Thread(task).start());
-      ClusterStatus before = awaitSteps(sites, "c");
+      ClusterStatus before = awaitSteps(sites, "c", training);
       String id = before.runId();
 
       process.destroyForcibly().waitFor();
@@ -144,7 +144,7 @@ class PrivateSitesTest {
       assertThat(charged.steps()).isGreaterThanOrEqualTo(stepsOf(before, "c"));
       sites.await("c to be lost", status -> status.nodes().size() == 2);
       process = sites.spawn("c");
-      awaitSteps(sites, "c");
+      awaitSteps(sites, "c", training);
       stop.request();
       Capture run = training.get(3, TimeUnit.MINUTES);
 
@@ -164,11 +164,12 @@ class PrivateSitesTest {
   }
 
   /** Returns the first status in which a site has taken some steps. */
-  private static ClusterStatus awaitSteps(Federation sites, String site) {
+  private static ClusterStatus awaitSteps(Federation sites, String site, CompletableFuture<Capture> training) {
     AtomicReference<ClusterStatus> latest = new AtomicReference<>();
     sites.await(
         "steps of " + site,
         status -> {
+          assertThat(training.thenApply(Capture::err)).as("the run's errors").isNotDone();
           latest.set(status);
           return stepsOf(status, site) >= 20;
         });

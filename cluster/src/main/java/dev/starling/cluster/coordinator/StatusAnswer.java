@@ -71,8 +71,9 @@ public final class StatusAnswer {
     List<NodeOutages> outages = membershipLog.outages().list();
     List<ClusterStatus.NodeStatus> nodes = new ArrayList<>();
     for (ActorRef<ReporterMessage> reporter : reachable) {
-      if (run == null || run.node(reporter).isEmpty()) {
-        String address = NodeAddress.text(addresses.of(reporter));
+      String address = NodeAddress.text(addresses.of(reporter));
+      // A submitter compares a site's name with its certificate, so no address may stand in for it.
+      if (membership.knows(address) && (run == null || run.node(reporter).isEmpty())) {
         nodes.add(
             new ClusterStatus.NodeStatus(
                 membership.nameOf(address), address, true, "", 0, List.of()));

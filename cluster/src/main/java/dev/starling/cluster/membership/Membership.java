@@ -101,6 +101,11 @@ public final class Membership {
     return names.getOrDefault(address, address);
   }
 
+  /** Returns whether this node has learned the name of the node at an address. */
+  public boolean knows(String address) {
+    return names.containsKey(address);
+  }
+
   /** Formats the node at an address for logs, by name and address. */
   public String whois(String address) {
     return NodeName.withAddress(nameOf(address), address);
@@ -173,6 +178,8 @@ public final class Membership {
           CoordinatedShutdown ending = CoordinatedShutdown.get(context.getSystem());
           Logger log = context.getLog();
           return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
+              .onMessage(ClusterEvent.MemberJoined.class, event -> same(() -> noteName(event)))
+              .onMessage(ClusterEvent.MemberWeaklyUp.class, event -> same(() -> noteName(event)))
               .onMessage(ClusterEvent.MemberUp.class, event -> same(() -> onUp(event, self, log)))
               .onMessage(ClusterEvent.MemberLeft.class, event -> same(() -> onLeaving(event)))
               .onMessage(
@@ -199,9 +206,14 @@ public final class Membership {
     return Behaviors.same();
   }
 
+  /** The receptionist lists a member's actors before the member is up, so its name is needed early. */
+  private void noteName(ClusterEvent.MemberEvent event) {
+    names.put(NodeAddress.text(event.member().address()), NodeName.of(event.member()));
+  }
+
   private void onUp(ClusterEvent.MemberUp event, Address self, Logger log) {
     Address node = event.member().address();
-    names.put(NodeAddress.text(node), NodeName.of(event.member()));
+    noteName(event);
     log.info("node {} has joined the cluster", whois(node));
     forget(NodeAddress.text(node));
     dropEarlierAddresses(NodeName.of(event.member()));
