@@ -169,8 +169,8 @@ def train(rank: int, hosts: list[Host], run: Run, seed: int, text: Text, options
                            bits=run.bits or None) as gossip:
             barrier.wait()
             start = time.monotonic()
-            # With a straggler the members share the steps; otherwise each makes the same number.
-            while (gossip.progress() if options.straggler > 1 else steps) < run.steps:
+            # The members share the steps, so the group reads as many tokens as under the other methods.
+            while gossip.progress() < run.steps:
                 step(model, gossip.progress())
                 steps += 1
             trained_seconds, stats, own = time.monotonic() - start, gossip.stats(), copy.deepcopy(model)

@@ -164,7 +164,8 @@ class PrivateSitesTest {
   }
 
   /** Returns the first status in which a site has taken some steps. */
-  private static ClusterStatus awaitSteps(Federation sites, String site, CompletableFuture<Capture> training) {
+  private static ClusterStatus awaitSteps(
+      Federation sites, String site, CompletableFuture<Capture> training) {
     AtomicReference<ClusterStatus> latest = new AtomicReference<>();
     sites.await(
         "steps of " + site,

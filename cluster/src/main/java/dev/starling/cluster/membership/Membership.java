@@ -206,7 +206,9 @@ public final class Membership {
     return Behaviors.same();
   }
 
-  /** The receptionist lists a member's actors before the member is up, so its name is needed early. */
+  /**
+   * The receptionist lists a member's actors before the member is up, so its name is needed early.
+   */
   private void noteName(ClusterEvent.MemberEvent event) {
     names.put(NodeAddress.text(event.member().address()), NodeName.of(event.member()));
   }
