@@ -2,7 +2,6 @@ package dev.starling.params;
 
 import org.agrona.UnsafeApi;
 import org.bytedeco.openblas.global.openblas;
-import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * Vector and matrix arithmetic on parameters: BLAS on off-heap memory, with no allocation per call.
@@ -12,12 +11,7 @@ import org.nd4j.linalg.factory.Nd4j;
  */
 public final class Kernels {
   static {
-    // By default ND4J gives BLAS all cores when it initialises, and an embedding program may
-    // trigger that at any time, so initialise it first.
-    if (!"1".equals(System.getenv("OMP_NUM_THREADS"))) {
-      Nd4j.getBackend();
-    }
-    useOneThread();
+    OpenBlas.useOneThread();
   }
 
   /**
@@ -27,10 +21,6 @@ public final class Kernels {
   private static final int MIX_BLOCK = 4096;
 
   private Kernels() {}
-
-  static void useOneThread() {
-    openblas.blas_set_num_threads(1);
-  }
 
   /** Returns the thread count that the loaded BLAS library reports; expected to be 1. */
   public static int blasThreads() {
@@ -59,6 +49,7 @@ public final class Kernels {
 
   /** Adds a slice: y[offset…] ← y[offset…] + a·x. */
   public static void axpy(float a, ParameterView x, ParameterVector y, int offset) {
+    OpenBlas.keepOneThread();
     int length = x.length();
     openblas.cblas_saxpy(length, a, x.cursor(), 1, y.cursorAt(offset, length), 1);
   }
@@ -89,6 +80,7 @@ public final class Kernels {
   /** y ← y + a·x, for vectors of equal length. */
   public static void axpy(float a, ParameterVector x, ParameterVector y) {
     requireSameLength(x, y);
+    OpenBlas.keepOneThread();
     int length = x.length();
     openblas.cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
@@ -179,6 +171,7 @@ public final class Kernels {
   }
 
   private static void gemv(int transA, MatrixView a, MatrixView b, MatrixView c) {
+    OpenBlas.keepOneThread();
     openblas.cblas_sgemv(
         openblas.CblasRowMajor,
         transA,
@@ -196,6 +189,7 @@ public final class Kernels {
 
   private static void gemm(
       int transA, int transB, int inner, MatrixView a, MatrixView b, MatrixView c) {
+    OpenBlas.keepOneThread();
     openblas.cblas_sgemm(
         openblas.CblasRowMajor,
         transA,

@@ -26,6 +26,11 @@ final class Nd4jViews {
     }
   }
 
+  static {
+    Nd4j.getBackend();
+    OpenBlas.useOneThread();
+  }
+
   private Nd4jViews() {}
 
   /** Wraps the first {@code length} floats (at least 1) as a rank-1 array that frees no memory. */

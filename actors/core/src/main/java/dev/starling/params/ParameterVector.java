@@ -29,7 +29,7 @@ public final class ParameterVector implements AutoCloseable {
 
   static {
     // Loads BLAS with the first vector rather than during a learner's first step.
-    Kernels.useOneThread();
+    OpenBlas.useOneThread();
   }
 
   private final int length;

@@ -2,6 +2,7 @@ package dev.starling.model.dl4j;
 
 import dev.starling.model.ModelFamily;
 import dev.starling.model.ModelSpec;
+import dev.starling.params.OpenBlas;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -62,6 +63,8 @@ public final class NetworkFamily implements ModelFamily {
               + " org.deeplearning4j:deeplearning4j-utility-iterators:1.0.0-M2.1 on the class path",
           missing);
     }
+    // ND4J would load OpenBLAS without a choice of kernels.
+    OpenBlas.kernels();
     return reading.get();
   }
 }

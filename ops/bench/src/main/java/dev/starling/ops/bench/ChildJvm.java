@@ -1,6 +1,7 @@
 package dev.starling.ops.bench;
 
 import dev.starling.ops.bench.child.Orders;
+import dev.starling.params.OpenBlas;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,10 @@ final class ChildJvm implements AutoCloseable {
         .forEach(command::add);
     command.addAll(List.of(MOST_HEAP, "-cp", classPath, main));
     command.addAll(arguments);
-    return new ProcessBuilder(command);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // A contender that uses ND4J directly must compute with the same kernels as Starling.
+    builder.environment().put(OpenBlas.VARIABLE, OpenBlas.kernels());
+    return builder;
   }
 
   /** Starts {@code main} with this JVM's standard error, so that the user sees its errors. */

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench;
 
+import dev.starling.params.OpenBlas;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param processor processor count and model
  * @param system operating system
  * @param java Java version and vendor
- * @param kernels OpenBLAS kernels set by {@code OPENBLAS_CORETYPE}; {@code of its choice} if unset
+ * @param kernels name of the OpenBLAS kernels in use
  * @param commit Git commit of the source tree that the program runs from; {@code unknown} outside
  *     one
  */
@@ -29,7 +30,7 @@ record Machine(String processor, String system, String java, String kernels, Str
         Runtime.getRuntime().availableProcessors() + " × " + processorName(),
         property("os.name") + " " + property("os.version") + " " + property("os.arch"),
         property("java.version") + " (" + property("java.vendor") + ")",
-        System.getenv().getOrDefault("OPENBLAS_CORETYPE", "auto-detected"),
+        OpenBlas.kernels(),
         commitOfTree());
   }
 

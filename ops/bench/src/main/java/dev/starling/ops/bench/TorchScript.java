@@ -1,5 +1,7 @@
 package dev.starling.ops.bench;
 
+import dev.starling.params.KernelSet;
+import dev.starling.params.OpenBlas;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,6 +102,9 @@ final class TorchScript implements AutoCloseable {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(Map.of("OMP_NUM_THREADS", "1", "OPENBLAS_NUM_THREADS", "1"));
+    // A PyTorch that is built on an old OpenBLAS would take slow kernels on a new processor.
+    KernelSet.named(OpenBlas.kernels())
+        .ifPresent(set -> builder.environment().put(OpenBlas.VARIABLE, set.coreName()));
     builder.redirectError(ProcessBuilder.Redirect.DISCARD);
     return builder.start();
   }

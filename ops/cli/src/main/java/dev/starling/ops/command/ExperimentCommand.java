@@ -5,6 +5,7 @@ import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.report.experiment.ExperimentRun;
 import dev.starling.ops.report.experiment.ResultsPage;
 import dev.starling.ops.results.BehaviourVersion;
+import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.ShellWord;
 import dev.starling.sim.experiment.Experiment;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -159,8 +161,11 @@ public final class ExperimentCommand implements Callable<Integer> {
 
   private void run(Experiment experiment, String typed, Path directory)
       throws InterruptedException {
-    BehaviourVersion.recordForExperiment(directory.resolve(SweepRows.FILE))
-        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
+    Path rows = directory.resolve(SweepRows.FILE);
+    Stream.of(KernelRecord.selectForExperiment(rows), BehaviourVersion.recordForExperiment(rows))
+        .flatMap(Optional::stream)
+        .forEach(warning -> console.people().println("starling: warning: " + warning));
+    KernelRecord.recordForExperiment(rows);
     SweepProgress progress = new SweepProgress(console, SystemNanoClock.INSTANCE);
     List<String> table = ExperimentRun.run(experiment, directory, jobs, command(typed), progress);
     console.result().println(experiment.claim());

@@ -6,6 +6,7 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.results.BehaviourVersion;
+import dev.starling.ops.results.KernelRecord;
 import dev.starling.ops.results.RunHashes;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
@@ -34,8 +35,8 @@ import picocli.CommandLine.Parameters;
       "",
       "For a run of 'starling simulate', reruns the stored configuration without"
           + " writing files and compares two hashes. The trace hash (times, peers, versions)"
-          + " must match on every machine; the parameter hash must match on the same kind of"
-          + " processor.",
+          + " must match on every machine; the parameter hash must match on a"
+          + " processor that can run the recorded BLAS kernels, which replay selects.",
       "",
       "For a run of 'starling train --record LEARNER', feeds the recorded inputs to a"
           + " new learner in virtual time, compares its effects in order, and checks that the"
@@ -68,6 +69,8 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() {
     RunDirectory directory = RunDirectory.open(folder);
     RunIdentity first = directory.readSummary().run();
+    KernelRecord.select(directory.versions())
+        .ifPresent(warning -> console.people().println("starling: warning: " + warning));
     if (!first.host().equals(VIRTUAL)) {
       boolean same = RecordedLearner.replay(directory, first.id(), console);
       return conclude(same, directory, first);

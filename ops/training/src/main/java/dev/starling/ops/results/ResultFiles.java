@@ -126,6 +126,7 @@ public final class ResultFiles {
   private String versions() {
     return Versions.text(request.run().seed())
         + BehaviourVersion.LINE
+        + KernelRecord.line()
         + TrainedData.line(evaluator.data())
         + outcome.hashes().map(RunHashes::lines).orElse("")
         + outcome.draws().map(DrawHashes::lines).orElse("");
