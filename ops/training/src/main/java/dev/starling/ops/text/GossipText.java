@@ -91,16 +91,18 @@ final class GossipText {
             .formatted(
                 control.bits(),
                 NumberFormats.fixed(control.stepsPerUpdate(), 1),
-                control.slowedShare() < NOTICEABLE_SHARE ? "full speed" : "learners slowed down");
+                control.slowedShare() < NOTICEABLE_SHARE ? "no waiting" : "learners waited");
     return choices
         + switch (control.bottleneck()) {
           case "bandwidth" ->
               control.linkBudget() == null
-                  ? ": bandwidth is the limit"
-                  : ": a link sustains " + figure(control.linkBudget() * MBIT_PER_BYTE) + " Mbit/s";
-          case "latency" -> ": the latency of pushes is the limit";
-          case "cpu" -> ": the CPU time for gossip is the limit";
-          default -> ": the network is not a limit";
+                  ? "; adapted to limited bandwidth"
+                  : "; adapted to links of "
+                      + figure(control.linkBudget() * MBIT_PER_BYTE)
+                      + " Mbit/s";
+          case "latency" -> "; adapted to the latency of pushes";
+          case "cpu" -> "; adapted to save CPU time on gossip";
+          default -> "; the network needed no adaptation";
         };
   }
 
