@@ -26,7 +26,7 @@ def find_launcher() -> str:
         return launcher
     raise StarlingError(
         "the starling command was not found. This package needs it to start a node: install Java 17 or later, unpack "
-        "starling-VERSION-linux-x86_64.tar.gz (`mvn -DskipTests package` builds it in ops/target), and set "
+        "starling-VERSION-linux-ARCH.tar.gz (`mvn -DskipTests package` builds it in ops/target), and set "
         "STARLING_HOME to the unpacked folder or put its bin folder on the PATH")
 
 

@@ -1,13 +1,17 @@
 """The trainer's side of the file that it shares with its node. docs/formats.md specifies the file."""
 from __future__ import annotations
 
-import fcntl
 import mmap
 import os
+import sys
 import tempfile
+import threading
 from typing import IO, Any, Callable
 
 from ._errors import StarlingError
+
+if sys.platform != "win32":
+    import fcntl
 
 VERSION = 1
 HEADER_BYTES = 4096
@@ -34,6 +38,9 @@ FLOAT_STATS = {"staleness_steps": 39, "pushes_per_step": 40}
 
 def create_file(directory: str | os.PathLike[str] | None) -> IO[bytes]:
     """Returns an empty file for its owner alone. It has no name, so no crash can leave it behind."""
+    if sys.platform != "linux":
+        raise StarlingError(f"a member of a group needs Linux and does not run on {sys.platform}: "
+                            "use a container or a virtual machine")
     file: IO[bytes]
     try:
         if directory is None and hasattr(os, "memfd_create"):
@@ -44,6 +51,39 @@ def create_file(directory: str | os.PathLike[str] | None) -> IO[bytes]:
         raise StarlingError(f"cannot create the shared file in {directory or 'memory'}: {error.strerror}") from error
     os.fchmod(file.fileno(), 0o600)
     return file
+
+
+def fence() -> None:
+    """Orders all earlier memory accesses of this thread before all later ones.
+
+    Python has no atomic operations, but its locks are made of them. ARM64 keeps a release before a later acquire,
+    so the two in the middle form a full barrier.
+    """
+    lock = threading.Lock()
+    lock.acquire()
+    lock.release()
+    lock.acquire()
+
+
+class OrderedWords:
+    """The header's integers, which are loaded and stored in program order, as Java's volatile fields are.
+
+    ARM reorders plain accesses. The node could then see FINISH before the last STEPS, which cancels the request,
+    or see STEPS, PAUSES, LOADED and FILLED out of order with the writes to θ that they announce.
+    """
+
+    def __init__(self, words: Any) -> None:
+        self._words = words
+
+    def __getitem__(self, index: int) -> int:
+        value: int = self._words[index]
+        fence()
+        return value
+
+    def __setitem__(self, index: int, value: int) -> None:
+        fence()
+        self._words[index] = value
+        fence()
 
 
 class SharedFile:
@@ -58,7 +98,7 @@ class SharedFile:
         self.regions = regions
         self.memory = mmap.mmap(file.fileno(), regions["bytes"])
         header = memoryview(self.memory)[:HEADER_BYTES]
-        self.words: Any = header.cast("q")
+        self.words: Any = OrderedWords(header.cast("q"))
         self.doubles: Any = header.cast("d")
 
     def drain_inbox(self, mix: Callable[[int], None]) -> None:

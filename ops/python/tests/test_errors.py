@@ -23,6 +23,13 @@ def test_a_node_without_java_reports_its_exit_code(monkeypatch, tmp_path, capfd)
     assert "no Java found" in capfd.readouterr().err
 
 
+@pytest.mark.parametrize("platform", ["darwin", "win32"])
+def test_other_systems_than_linux_are_refused(monkeypatch, platform):
+    with monkeypatch.context() as patch, pytest.raises(starling.StarlingError, match=f"needs Linux .* on {platform}"):
+        patch.setattr("sys.platform", platform)
+        starling.join(np.zeros(3), group="g")
+
+
 def test_a_missing_directory_is_named(tmp_path):
     with pytest.raises(starling.StarlingError, match="cannot create the shared file in .*missing"):
         starling.join(np.zeros(3), group="g", directory=tmp_path / "missing")

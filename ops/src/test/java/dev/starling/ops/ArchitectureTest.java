@@ -33,7 +33,9 @@ class ArchitectureTest {
   };
 
   @ArchTest static final ArchRule randomShouldSeeNothingOfOurs = mayOnlySee("random");
-  @ArchTest static final ArchRule paramsShouldSeeNothingOfOurs = mayOnlySee("params");
+  @ArchTest static final ArchRule platformShouldSeeNothingOfOurs = mayOnlySee("platform");
+
+  @ArchTest static final ArchRule paramsShouldSeeOnlyThePlatform = mayOnlySee("params", "platform");
 
   @ArchTest
   static final ArchRule topologyShouldSeeOnlyRandomness = mayOnlySee("topology", "random");
@@ -75,7 +77,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule privacyShouldSeeOnlyWhatATaskNeeds =
-      mayOnlySee("privacy", "model", "data", "learning", "params", "random");
+      mayOnlySee("privacy", "platform", "model", "data", "learning", "params", "random");
 
   @ArchTest
   static final ArchRule savedModelsShouldSeeModelsAndData = mayOnlySee("saved", "model", "data");
@@ -112,7 +114,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule checkpointsShouldSeeStateAndParameters =
-      mayOnlySee("checkpoint", "learning", "params", "version");
+      mayOnlySee("checkpoint", "platform", "learning", "params", "version");
 
   @ArchTest static final ArchRule timelinesShouldSeeNothingOfOurs = mayOnlySee("timeline");
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,11 +89,76 @@ class StartScriptTest {
     assertThat(start(Map.of(), "member")).contains("SharedArchiveFile");
   }
 
+  @Test
+  void shouldSayThatJavaIsOnlyAStub() throws Exception {
+    Files.delete(folder.resolve("java/release"));
+    Files.writeString(
+        folder.resolve("java/bin/java"),
+        "#!/bin/sh\necho 'Unable to locate a Java Runtime.' >&2\necho more >&2\nexit 1\n");
+    assertThat(start(4, Map.of(), "simulate"))
+        .hasLineCount(1)
+        .contains("does not start (Unable to locate a Java Runtime.): install a Java runtime");
+  }
+
+  @Test
+  void shouldStartOnMacOsWithoutWritingAnArchiveForARefusedCommand() throws Exception {
+    // Before macOS 12.3, readlink has no -f.
+    Path tools = Files.createDirectory(folder.resolve("tools"));
+    Path readlink =
+        Files.writeString(tools.resolve("readlink"), "#!/bin/sh\necho usage >&2\nexit 1\n");
+    assertThat(readlink.toFile().setExecutable(true)).isTrue();
+    Files.writeString(
+        folder.resolve("java/bin/java"),
+        """
+        #!/bin/sh
+        case $1 in
+          -XshowSettings*) echo '    java.specification.version = 17' >&2 ;;
+          *) echo "$@" "[$LC_CTYPE]" ;;
+        esac
+        """);
+    Map<String, String> mac =
+        Map.of(
+            "OSTYPE",
+            "darwin24",
+            "PATH",
+            tools + ":" + System.getenv("PATH"),
+            "LC_ALL",
+            "C",
+            "LC_CTYPE",
+            "C");
+    for (String command : List.of("simulate", "node", "local", "member")) {
+      assertThat(start(mac, command)).hasLineCount(1).endsWith("Starling " + command + " [C]\n");
+    }
+    assertThat(start(mac, "train")).contains("preparing a quicker start");
+  }
+
+  @Test
+  void shouldPointGitBashToTheLauncherForWindows() throws Exception {
+    assertThat(start(4, Map.of("OSTYPE", "msys"), "simulate")).contains("run starling.cmd");
+  }
+
+  /** With line feeds alone, cmd.exe can miss the labels of a batch file. */
+  @Test
+  void shouldGiveJavaTheSameFlagsOnWindows() throws Exception {
+    String batch = Files.readString(Path.of("bin", "starling.cmd"));
+    assertThat(batch.replace("\r\n", "")).doesNotContain("\n");
+    List<String> flags =
+        Stream.of(start(Map.of(), "simulate").split(" ", -1))
+            .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-D"))
+            .toList();
+    assertThat(batch).contains(flags).contains(OURS);
+  }
+
   private String start(Map<String, String> environment) throws Exception {
     return start(environment, "status");
   }
 
   private String start(Map<String, String> environment, String... arguments) throws Exception {
+    return start(0, environment, arguments);
+  }
+
+  private String start(int exitCode, Map<String, String> environment, String... arguments)
+      throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", folder + "/bin/starling"));
     command.addAll(List.of(arguments));
     ProcessBuilder starling = new ProcessBuilder(command).redirectErrorStream(true);
@@ -102,7 +168,7 @@ class StartScriptTest {
     Process process = starling.start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(process.exitValue()).as(said).isZero();
+    assertThat(process.exitValue()).as(said).isEqualTo(exitCode);
     return said;
   }
 }

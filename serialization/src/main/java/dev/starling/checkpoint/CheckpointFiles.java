@@ -1,5 +1,6 @@
 package dev.starling.checkpoint;
 
+import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,11 +74,11 @@ public final class CheckpointFiles {
     Path unfinished = directory.resolve("." + place.getFileName() + ".tmp");
     try {
       force(unfinished, image.duplicate());
-      Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
+      Platform.current().replace(unfinished, place);
     } finally {
       Files.deleteIfExists(unfinished);
     }
-    forceDirectory();
+    Platform.current().forceDirectory(directory);
   }
 
   /**
@@ -184,16 +184,6 @@ public final class CheckpointFiles {
       while (image.hasRemaining()) {
         channel.write(image);
       }
-      channel.force(true);
-    }
-  }
-
-  /**
-   * Fsyncs the directory to make the rename durable. The supported platforms allow opening a
-   * directory for this.
-   */
-  private void forceDirectory() throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }

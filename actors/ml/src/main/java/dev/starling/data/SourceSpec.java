@@ -1,6 +1,7 @@
 package dev.starling.data;
 
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +29,20 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return colon < 0
         ? new SourceSpec(text, place, "", parsed)
         : new SourceSpec(text, place.substring(0, colon), place.substring(colon + 1), parsed);
+  }
+
+  /**
+   * Resolves a path against the working directory, and keeps any {@code ?options} after it. The
+   * options stay out of the {@link Path}, because Windows allows no question mark there.
+   */
+  public static String absolute(String pathAndOptions) {
+    int question = pathAndOptions.indexOf('?');
+    if (question < 0) {
+      return Path.of("").toAbsolutePath().resolve(pathOf(pathAndOptions)).toString();
+    }
+    // A stand-in for the question mark keeps the separator before a glob such as sites/?.csv.
+    String start = absolute(pathAndOptions.substring(0, question) + "_");
+    return start.substring(0, start.length() - 1) + pathAndOptions.substring(question);
   }
 
   private static Map<String, String> parseOptions(String text, String options) {
@@ -134,8 +149,21 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
 
   private static Path home(String path) {
     return path.startsWith("~/")
-        ? Path.of(System.getProperty("user.home"), path.substring(2))
-        : Path.of(path);
+        ? pathOf(System.getProperty("user.home") + path.substring(1))
+        : pathOf(path);
+  }
+
+  private static Path pathOf(String path) {
+    try {
+      return Path.of(path);
+    } catch (InvalidPathException invalid) {
+      boolean isGlob = path.contains("*") || path.contains("?");
+      throw new DataException(
+          "data '%s' is not a valid path on this system: %s"
+              .formatted(
+                  path, isGlob ? "name the folder instead of a pattern" : invalid.getReason()),
+          invalid);
+    }
   }
 
   /** Returns the argument as a path; a leading "~/" expands to the user's home directory. */

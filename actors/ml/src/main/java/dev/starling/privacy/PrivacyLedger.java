@@ -3,6 +3,7 @@ package dev.starling.privacy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -204,7 +205,7 @@ public final class PrivacyLedger {
         }
         channel.force(true);
         if (end == 0) {
-          forceDirectory();
+          Platform.current().forceDirectory(file.getParent());
         }
         return Optional.of(entry);
       } catch (IOException e) {
@@ -217,12 +218,6 @@ public final class PrivacyLedger {
     Files.createDirectories(file.getParent());
     return FileChannel.open(
         file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-  }
-
-  private void forceDirectory() throws IOException {
-    try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
   }
 
   /**

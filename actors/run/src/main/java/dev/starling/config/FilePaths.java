@@ -1,7 +1,7 @@
 package dev.starling.config;
 
+import dev.starling.data.SourceSpec;
 import dev.starling.data.source.DataSources;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,9 +33,8 @@ final class FilePaths {
     }
     Pattern prefix = PREFIXES.get(key);
     Matcher parts = prefix == null ? null : prefix.matcher(text);
-    // Resolving only prepends a directory, so options after the path are preserved.
     return parts != null && parts.matches()
-        ? parts.group(1) + Path.of("").toAbsolutePath().resolve(parts.group(2))
+        ? parts.group(1) + SourceSpec.absolute(parts.group(2))
         : text;
   }
 }

@@ -25,7 +25,7 @@ public final class SiteReportJson {
     mixed.forEach(json.putArray("mixed")::add);
     put(json, report);
     warnings.forEach(json.putArray("warnings")::add);
-    return json.toPrettyString() + "\n";
+    return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
   }
 
   /** Returns {@code sites.json}; {@code mixed} is empty if the model was withheld. */
@@ -41,7 +41,7 @@ public final class SiteReportJson {
     put(all, "together", together);
     put(all, "alone", TestScore.pooled(reports.stream().map(SiteReport::alone).toList()));
     warnings.forEach(json.putArray("warnings")::add);
-    return json.toPrettyString() + "\n";
+    return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
   }
 
   private static void put(ObjectNode json, SiteReport report) {

@@ -1,6 +1,7 @@
 package dev.starling.metrics;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +68,7 @@ public final class MetricsCsv implements AutoCloseable {
       try (MetricsCsv whole = create(unfinished)) {
         kept.forEach(whole::append);
       }
-      Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+      Platform.current().replace(unfinished, file);
       Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
       return new MetricsCsv(file, out);
     } catch (IOException e) {

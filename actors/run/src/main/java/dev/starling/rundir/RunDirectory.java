@@ -3,6 +3,7 @@ package dev.starling.rundir;
 import dev.starling.data.text.CsvText;
 import dev.starling.metrics.MetricsCsv;
 import dev.starling.metrics.MetricsRow;
+import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.RunSummary;
@@ -13,10 +14,8 @@ import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
@@ -346,19 +345,9 @@ public final class RunDirectory {
     try {
       Files.createDirectories(unfinished.toAbsolutePath().getParent());
       writer.accept(unfinished);
-      move(unfinished, file);
+      Platform.current().replace(unfinished, file);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + IoErrors.reason(e), e);
-    }
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      // Fallback for some network file systems. This process still never writes a partial file
-      // under the final name.
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

@@ -31,7 +31,7 @@ final class DriverDirectory {
 
   /** Returns the directory of an embedded driver. */
   static Path ofProcess(Path parent, String node, long pid) {
-    return parent.resolve(ownPrefix() + node + "-" + pid);
+    return parent.resolve(ownPrefix() + asFileName(node) + "-" + pid);
   }
 
   /** Returns the directory of the driver that a cluster's nodes share on one host address. */

@@ -1,5 +1,6 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.platform.Platform;
 import io.aeron.Aeron;
 import io.aeron.exceptions.TimeoutException;
 import java.io.File;
@@ -71,6 +72,7 @@ public final class SharedDriver extends NodeDriver {
       int mtuBytes,
       NanoClock clock,
       boolean savesCpu) {
+    Platform.current().requireLinux("a node that connects to other nodes");
     this.savesCpu = savesCpu;
     // The driver's process has another working directory.
     this.parent = parent.toAbsolutePath();

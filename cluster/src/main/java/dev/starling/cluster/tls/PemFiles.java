@@ -1,5 +1,7 @@
 package dev.starling.cluster.tls;
 
+import dev.starling.platform.Platform;
+import dev.starling.platform.UnsupportedPlatformException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,10 @@ final class PemFiles {
 
   /** Writes a new file that only its owner can read. A key is never overwritten. */
   static void writeKey(Path file, PrivateKey key) {
+    if (Platform.current() == Platform.WINDOWS) {
+      throw new UnsupportedPlatformException(
+          "a private key cannot be restricted to its owner on Windows: make it on Linux or macOS");
+    }
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.createFile(

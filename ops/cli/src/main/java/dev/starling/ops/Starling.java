@@ -8,6 +8,8 @@ import dev.starling.ops.process.DnsCache;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
+import dev.starling.platform.Platform;
+import dev.starling.platform.UnsupportedPlatformException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -19,6 +21,7 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -41,6 +44,9 @@ public final class Starling implements Runnable {
   private static final String LOG_STACK = "starling.log.stack";
   private static final String LOG_CLEAR = "starling.log.clear";
   private static final int HELP_COLUMNS = 100;
+
+  /** These commands start a shared media driver, or read /proc. */
+  private static final Set<String> LINUX_ONLY = Set.of("node", "local", "member", "bench");
 
   private final Console console;
 
@@ -129,7 +135,25 @@ public final class Starling implements Runnable {
     LogLevels.ofCommand(verbose);
     System.setProperty(LOG_STACK, debug ? "full" : "none");
     System.setProperty(LOG_CLEAR, console.isTerminal() ? "\r\u001b[K" : "");
+    Integer afterHelp = CommandLine.executeHelpRequest(parsed);
+    if (afterHelp != null) {
+      return afterHelp;
+    }
+    if (parsed.hasSubcommand()) {
+      requirePlatform(parsed.subcommand().commandSpec());
+    }
     return new CommandLine.RunLast().execute(parsed);
+  }
+
+  private static void requirePlatform(CommandSpec command) {
+    try {
+      if (LINUX_ONLY.contains(command.name())) {
+        Platform.current().requireLinux(command.qualifiedName());
+      }
+    } catch (UnsupportedPlatformException refused) {
+      throw new CommandLine.ExecutionException(
+          command.commandLine(), refused.getMessage(), refused);
+    }
   }
 
   /** Prints the usage help; called when no subcommand is given. */

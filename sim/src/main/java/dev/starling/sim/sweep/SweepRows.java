@@ -2,6 +2,7 @@ package dev.starling.sim.sweep;
 
 import dev.starling.config.RunConfigException;
 import dev.starling.data.text.CommaLine;
+import dev.starling.platform.Platform;
 import dev.starling.sim.experiment.Experiment;
 import dev.starling.sim.experiment.SweepPoint;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -174,6 +174,6 @@ public final class SweepRows {
   private void replace(String text) throws IOException {
     Path fresh = file.resolveSibling(FILE + ".part");
     Files.writeString(fresh, text);
-    Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    Platform.current().replace(fresh, file);
   }
 }

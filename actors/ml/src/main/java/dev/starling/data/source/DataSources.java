@@ -232,7 +232,7 @@ public final class DataSources {
     String path = hasKind ? spec.substring(source.kind().length() + 1) : spec;
     return path.startsWith("~/") || path.isEmpty()
         ? spec
-        : (hasKind ? source.kind() + ":" : "") + Path.of("").toAbsolutePath().resolve(path);
+        : (hasKind ? source.kind() + ":" : "") + SourceSpec.absolute(path);
   }
 
   /** Returns the pipes among the files that {@code spec} names. Reads no file content. */

@@ -35,7 +35,9 @@ public final class CompletionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    console.result().print(AutoComplete.bash(spec.root().name(), spec.root().commandLine()));
+    String script = AutoComplete.bash(spec.root().name(), spec.root().commandLine());
+    // Bash cannot read carriage returns, on Windows either.
+    console.result().print(script.replace("\r\n", "\n"));
     console.result().flush();
     return ExitCode.OK.number();
   }

@@ -24,6 +24,7 @@ import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
+import dev.starling.platform.Platform;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +119,8 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--aeron-directory",
       paramLabel = "DIR",
-      description = "Directory for the files of Aeron's media driver. Default: /dev/shm")
+      description =
+          "Directory for the files of Aeron's media driver. Default: /dev/shm, or else the temporary directory")
   private Path driverParent;
 
   @Option(
@@ -146,6 +148,9 @@ public final class DoctorCommand implements Callable<Integer> {
     if (udpPort < 1 || udpPort > MAX_PORT) {
       throw new IllegalArgumentException("--data-port must lie in [1, 65535], was " + udpPort);
     }
+    if (!joins.isEmpty()) {
+      Platform.current().requireLinux("starling doctor --join");
+    }
     NodeSettings.requireClusterName(cluster);
     if (mtu != null) {
       UdpMtu.require(mtu);
@@ -164,7 +169,7 @@ public final class DoctorCommand implements Callable<Integer> {
     if (!listed.isEmpty()) {
       findings.addAll(examinePeers(planned, advertised, listed));
     }
-    console.result().println(format == OutputFormat.JSON ? json(findings) : text(findings));
+    console.result().print((format == OutputFormat.JSON ? json(findings) : text(findings)) + "\n");
     return count(findings, Level.FAULT) == 0 ? ExitCode.OK.number() : ExitCode.ENVIRONMENT.number();
   }
 
@@ -191,7 +196,7 @@ public final class DoctorCommand implements Callable<Integer> {
       text.append(
           String.format(
               Locale.ROOT,
-              "%-8s %-18s %s%s%n",
+              "%-8s %-18s %s%s\n",
               word(finding.level()),
               finding.subject(),
               finding.text(),

@@ -147,7 +147,7 @@ public final class EvaluateCommand implements Callable<Integer> {
     ModelScore score =
         new EvaluationSet(samples, told).evaluate(saved.description().spec(), saved.theta());
     if (format == OutputFormat.JSON) {
-      console.result().println(SummaryJson.write(score));
+      console.result().print(SummaryJson.write(score) + "\n");
     } else {
       print(kind, samples, score);
       console.result().print(ScoreText.details(score, told));

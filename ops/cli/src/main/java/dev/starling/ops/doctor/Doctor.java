@@ -7,6 +7,7 @@ import dev.starling.ops.doctor.MachineFacts.Memory;
 import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Processors;
 import dev.starling.ops.nodes.LaneCount;
+import dev.starling.platform.Platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ final class Doctor {
   private static final long MIN_OPEN_FILES = 4096;
 
   private static final int NODES = TransportBudget.PLANNED_NODES;
+  private static final String DIRECTORY = "driver directory";
 
   private Doctor() {}
 
@@ -31,7 +33,7 @@ final class Doctor {
     findings.add(java(facts.java()));
     findings.add(natives(facts.natives()));
     findings.add(processors(facts.processors()));
-    findings.add(memory(facts.memory()));
+    findings.add(memory(facts.memory(), MIN_AVAILABLE_BYTES));
     findings.add(directory(facts.driver(), facts.processors()));
     findings.add(leftovers(facts.driver()));
     findings.add(sharedMemory(facts.driver()));
@@ -40,6 +42,48 @@ final class Doctor {
     findings.add(clock(facts.clockSynchronised()));
     findings.add(openFiles(facts.openFiles()));
     return List.copyOf(findings);
+  }
+
+  /** Checks a machine other than Linux, which runs one node and has none of Linux's settings. */
+  static List<Finding> examineOneNode(
+      Platform platform,
+      Java java,
+      Natives natives,
+      Processors processors,
+      Memory memory,
+      Driver driver) {
+    return List.of(
+        Finding.warning(
+            "platform",
+            platform.title() + " trains on one node, simulates and predicts",
+            "a cluster or a group needs Linux"),
+        java(java),
+        natives(natives),
+        processors(processors),
+        // macOS counts its file cache as used, so little free memory means nothing there.
+        memory(memory, platform == Platform.MACOS ? 0 : MIN_AVAILABLE_BYTES),
+        directoryOnDisk(driver));
+  }
+
+  private static Finding directoryOnDisk(Driver driver) {
+    if (!driver.problem().isEmpty()) {
+      return unusable(driver);
+    }
+    String free = driver.parent() + " has " + bytes(driver.available()) + " free";
+    long neededBytes = TransportBudget.minimumBytes(1, driver.lanes().orElse(1));
+    return driver.available() < neededBytes
+        ? Finding.fault(
+            DIRECTORY,
+            free + ", a node needs at least " + TransportBudget.ceilMib(neededBytes) + " MiB",
+            "free some space, or choose another with --aeron-directory")
+        : Finding.ok(DIRECTORY, free);
+  }
+
+  private static Finding unusable(Driver driver) {
+    return Finding.fault(
+        DIRECTORY,
+        driver.parent() + ": " + driver.problem(),
+        "create it and make it writable for this user, or choose another with --aeron-directory");
   }
 
   private static Finding java(Java java) {
@@ -104,7 +148,7 @@ final class Doctor {
     return count == 1 ? "1 lane" : count + " lanes";
   }
 
-  private static Finding memory(Memory memory) {
+  private static Finding memory(Memory memory, long minAvailableBytes) {
     String sizes =
         "%s, %s free; maximum Java heap %s"
             .formatted(bytes(memory.total()), bytes(memory.available()), bytes(memory.maxHeap()));
@@ -116,19 +160,14 @@ final class Doctor {
               + Math.max(1, (memory.total() >> 20) / 2)
               + "m");
     }
-    return memory.available() < MIN_AVAILABLE_BYTES
+    return memory.available() < minAvailableBytes
         ? Finding.warning("memory", sizes, "close other programs, or use fewer learners")
         : Finding.ok("memory", sizes);
   }
 
   private static Finding directory(Driver driver, Processors processors) {
-    String subject = "driver directory";
     if (!driver.problem().isEmpty()) {
-      return Finding.fault(
-          subject,
-          driver.parent() + ": " + driver.problem(),
-          "create it and make it writable for this user, or choose another with"
-              + " --aeron-directory");
+      return unusable(driver);
     }
     TransportBudget budget = new TransportBudget(driver.available());
     LaneCount byDefault = LaneCount.of(budget, NODES, Math.max(1, processors.available() - 1));
@@ -137,7 +176,7 @@ final class Doctor {
     int maxLanes = budget.maxLanes(NODES);
     if (lanes > maxLanes) {
       return Finding.fault(
-          subject,
+          DIRECTORY,
           "%s, a node of %s needs at least %d MiB".formatted(free, lanes(lanes), minimumMib(lanes)),
           (maxLanes == 0 ? "" : "use --lanes " + maxLanes + " or less, ")
               + "enlarge it, or choose another with --aeron-directory");
@@ -153,11 +192,11 @@ final class Doctor {
                 bytes(budget.plannedBytes(NODES, lanes)));
     return driver.lanes().isEmpty() && lanes < byDefault.lanesWithAmpleSpace()
         ? Finding.warning(
-            subject,
+            DIRECTORY,
             plan,
             "for %s give it %d MiB (--shm-size=%2$dm for a container)"
                 .formatted(lanes(byDefault.lanesWithAmpleSpace()), byDefault.ampleSpaceMib()))
-        : Finding.ok(subject, plan);
+        : Finding.ok(DIRECTORY, plan);
   }
 
   private static long minimumMib(int lanes) {

@@ -13,6 +13,7 @@ import dev.starling.ops.doctor.MachineFacts.Processors;
 import dev.starling.ops.process.NativeCache;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
+import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.agrona.concurrent.SystemNanoClock;
@@ -41,6 +43,12 @@ public final class MachineReader {
    */
   public static List<Finding> examine(PlannedNode wanted) {
     Natives natives = natives();
+    if (Platform.current() != Platform.LINUX) {
+      Processors processors =
+          new Processors(Runtime.getRuntime().availableProcessors(), OptionalDouble.empty());
+      return Doctor.examineOneNode(
+          Platform.current(), java(), natives, processors, memory(), driver(wanted));
+    }
     List<Finding> findings =
         new ArrayList<>(
             Doctor.examine(

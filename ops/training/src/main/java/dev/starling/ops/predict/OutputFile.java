@@ -1,12 +1,12 @@
 package dev.starling.ops.predict;
 
+import dev.starling.platform.Platform;
 import dev.starling.saved.IoErrors;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Writes a file through a temporary file and a rename, so that readers never see partial output and
@@ -42,7 +42,7 @@ public final class OutputFile {
     Path unfinished = file.resolveSibling("." + file.getFileName() + ".tmp");
     try {
       fill(unfinished, content);
-      Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+      Platform.current().replace(unfinished, file);
     } finally {
       Files.deleteIfExists(unfinished);
     }

@@ -5,6 +5,7 @@ import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.UnknownDataException;
+import dev.starling.platform.UnsupportedPlatformException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
@@ -92,6 +93,7 @@ public record Failure(ExitCode code, String line) {
     }
     if (fault instanceof NodeException
         || fault instanceof DataPlaneException
+        || fault instanceof UnsupportedPlatformException
         || fault instanceof UncheckedIOException
         || fault instanceof IOException) {
       return ExitCode.ENVIRONMENT;

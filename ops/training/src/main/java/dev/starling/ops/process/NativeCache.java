@@ -1,6 +1,7 @@
 package dev.starling.ops.process;
 
 import dev.starling.params.NativeLibraries;
+import dev.starling.platform.Platform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,9 +45,25 @@ public record NativeCache(String directory, boolean isNoexec, long freeBytes) {
           .formatted(unpacked, freeBytes >> 20, NEEDED_MIB, move);
     }
     return unpacked
-        + " and need Linux on x86-64 with glibc 2.27 and GLIBCXX 3.4.22 or later; if programs may"
-        + " not run from there, "
+        + " and need "
+        + requirements(Platform.current(), System.getProperty("os.arch"))
+        + "; if programs may not run from there, "
         + move;
+  }
+
+  /**
+   * @param architecture a value of {@code os.arch}
+   */
+  static String requirements(Platform platform, String architecture) {
+    String build = "a build of Starling for %s on %s".formatted(platform.title(), architecture);
+    return switch (platform) {
+      case LINUX ->
+          build
+              + ", with glibc 2.27 and GLIBCXX 3.4.22 or later"
+              + (architecture.equals("aarch64") ? ", and libgomp1" : "");
+      case MACOS, WINDOWS -> build;
+      case OTHER -> "Linux, macOS or Windows";
+    };
   }
 
   /**

@@ -41,12 +41,12 @@ public record DrawHashes(
   String lines() {
     String first =
         partitionsGap.isEmpty()
-            ? "partition-hash %s%n".formatted(RunHashes.hex(partitions))
-            : "no partition-hash: %s%n".formatted(partitionsGap);
+            ? "partition-hash %s\n".formatted(RunHashes.hex(partitions))
+            : "no partition-hash: %s\n".formatted(partitionsGap);
     return first
         + (drawsGap.isEmpty()
-            ? "batch-hash %s%npeer-hash %s%n"
+            ? "batch-hash %s\npeer-hash %s\n"
                 .formatted(RunHashes.hex(batches), RunHashes.hex(peers))
-            : "no batch-hash and peer-hash: %s%n".formatted(drawsGap));
+            : "no batch-hash and peer-hash: %s\n".formatted(drawsGap));
   }
 }

@@ -35,7 +35,7 @@ public final class RunsJson {
       node.put("bytes", run.bytes());
       run.summary().ifPresent(summary -> addAll(node, SummaryJson.tree(summary), whole));
     }
-    return array.toPrettyString() + "\n";
+    return array.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
   }
 
   private static void addAll(ObjectNode node, JsonNode summary, boolean whole) {

@@ -4,7 +4,6 @@ import dev.starling.ops.terminal.AlignedTable;
 import dev.starling.summary.NumberFormats;
 import dev.starling.summary.RunIdentity;
 import dev.starling.summary.RunSummary;
-import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -77,7 +76,8 @@ public final class RunsTable {
   /** Shortens a data source for display; a path is reduced to its file name. */
   private static String data(String source) {
     String plain = source.contains("?") ? source.substring(0, source.indexOf('?')) : source;
-    String name = plain.contains("/") ? String.valueOf(Path.of(plain).getFileName()) : plain;
+    // Not by Path, because the run may come from another platform, and Windows refuses "csv:".
+    String name = plain.replaceFirst("^.*[/\\\\](?=[^/\\\\])", "").replaceFirst("[/\\\\]+$", "");
     return name.length() <= DATA_WIDTH ? name : name.substring(0, DATA_WIDTH - 1) + "…";
   }
 }

@@ -2,6 +2,7 @@ package dev.starling.ops.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.platform.Platform;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,14 @@ class NativeCacheTest {
     assertThat(NativeCache.isNoexec(Path.of("/home/my tools/cache"), MOUNTS)).isFalse();
     assertThat(NativeCache.isNoexec(Path.of("/homework"), MOUNTS)).isFalse();
     assertThat(NativeCache.isNoexec(Path.of("/home"), "")).isFalse();
+  }
+
+  @Test
+  void shouldNameWhatEachPlatformNeeds() {
+    assertThat(NativeCache.requirements(Platform.LINUX, "aarch64")).contains("aarch64", "libgomp1");
+    assertThat(NativeCache.requirements(Platform.LINUX, "amd64")).doesNotContain("libgomp1");
+    assertThat(NativeCache.requirements(Platform.MACOS, "aarch64"))
+        .isEqualTo("a build of Starling for macOS on aarch64");
   }
 
   @Test

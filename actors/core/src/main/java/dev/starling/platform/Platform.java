@@ -1,0 +1,120 @@
+package dev.starling.platform;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/** An operating system, and the calls that differ on it. See docs/platforms.md. */
+public enum Platform {
+  LINUX("Linux"),
+  MACOS("macOS"),
+  WINDOWS("Windows"),
+  OTHER("this operating system");
+
+  /** The system property with which tests replace {@code os.name}, which the JDK also reads. */
+  public static final String PROPERTY = "starling.os.name";
+
+  /** Two seconds in all, which outlasts a virus scanner's look at a new file. */
+  private static final int MAX_MOVE_TRIES = 40;
+
+  private static final long MOVE_PAUSE_MILLIS = 50;
+
+  private final String title;
+
+  Platform(String title) {
+    this.title = title;
+  }
+
+  public static Platform current() {
+    return of(System.getProperty(PROPERTY, System.getProperty("os.name")));
+  }
+
+  /** Returns the platform for a value of {@code os.name}. */
+  static Platform of(String osName) {
+    if (osName.startsWith("Linux")) {
+      return LINUX;
+    }
+    if (osName.startsWith("Mac")) {
+      return MACOS;
+    }
+    return osName.startsWith("Windows") ? WINDOWS : OTHER;
+  }
+
+  /** Returns the name for messages. */
+  public String title() {
+    return title;
+  }
+
+  /**
+   * Refuses a feature that works only on Linux.
+   *
+   * @param feature the subject of the message, such as "starling node"
+   * @throws UnsupportedPlatformException unless this is Linux
+   */
+  public void requireLinux(String feature) {
+    if (this != LINUX) {
+      throw new UnsupportedPlatformException(
+          "%s needs Linux and does not run on %s: use %s, or train on one node or simulate"
+              .formatted(
+                  feature, title, this == WINDOWS ? "WSL 2" : "a container or a virtual machine"));
+    }
+  }
+
+  /**
+   * Fsyncs a directory, which makes the creation or renaming of its files durable. Does nothing on
+   * Windows, where Java cannot open a directory.
+   */
+  public void forceDirectory(Path directory) throws IOException {
+    if (this != WINDOWS) {
+      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
+    }
+  }
+
+  /**
+   * Renames {@code source} to {@code target} and replaces any file there, atomically if the file
+   * system can. Windows refuses that while another program has either file open, so there the call
+   * retries for two seconds.
+   */
+  public void replace(Path source, Path target) throws IOException {
+    retryWhileOpen(() -> move(source, target), new SleepingMillisIdleStrategy(MOVE_PAUSE_MILLIS));
+  }
+
+  interface FileAction {
+    void run() throws IOException;
+  }
+
+  void retryWhileOpen(FileAction action, IdleStrategy pause) throws IOException {
+    for (int tries = 1; this == WINDOWS && tries < MAX_MOVE_TRIES; tries++) {
+      try {
+        action.run();
+        return;
+      } catch (FileSystemException fault) {
+        // A sharing violation has no subclass of its own.
+        if (!(fault instanceof AccessDeniedException)
+            && fault.getClass() != FileSystemException.class) {
+          throw fault;
+        }
+        pause.idle();
+      }
+    }
+    action.run();
+  }
+
+  private static void move(Path source, Path target) throws IOException {
+    try {
+      Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AtomicMoveNotSupportedException networkFileSystem) {
+      Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+}

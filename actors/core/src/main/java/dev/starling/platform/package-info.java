@@ -1,0 +1,5 @@
+/**
+ * The operating system, and the few calls that differ between Linux, macOS and Windows. This
+ * package depends on no other part of Starling.
+ */
+package dev.starling.platform;

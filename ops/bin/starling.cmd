@@ -1,0 +1,57 @@
+@echo off
+rem Launches Starling on Windows, from the unpacked archive or from a built source tree.
+rem STARLING_JAVA_OPTS is passed to Java unchanged (for example -Xmx4g). STARLING_CLASSPATH adds your own
+rem models and algorithms to the class path. JAVA_HOME selects the Java runtime.
+setlocal EnableExtensions DisableDelayedExpansion
+
+set "_lib=%~dp0..\lib"
+set "_jar=%_lib%\starling-ops.jar"
+if exist "%_jar%" goto found
+set "_lib=%~dp0..\target\lib"
+set "_jar=%~dp0..\target\starling-ops.jar"
+if exist "%_jar%" goto found
+>&2 echo starling: found no starling-ops.jar: unpack the archive again, or build with mvn -DskipTests package
+exit /b 4
+
+:found
+set "_java=java"
+if defined JAVA_HOME set "_java=%JAVA_HOME:"=%"
+if defined JAVA_HOME set "_java=%_java%\bin\java"
+rem Java knows this option from version 17 on.
+set "_flags=--enable-native-access=ALL-UNNAMED"
+"%_java%" %_flags% -version >nul 2>nul
+if "%errorlevel%"=="0" goto usable
+>&2 echo starling: "%_java%" is missing, too old or does not start: install a Java runtime, 17 or later, or set JAVA_HOME
+exit /b 4
+
+:usable
+set "_flags=%_flags% --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
+set "_flags=%_flags% --add-opens=java.base/java.util.zip=ALL-UNNAMED"
+set "_flags=%_flags% --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
+set "_flags=%_flags% -Dorg.bytedeco.javacpp.maxphysicalbytes=0"
+set "_flags=%_flags% -Djava.awt.headless=true"
+set "_flags=%_flags% -Dsun.misc.unsafe.memory.access=allow"
+
+rem Java fails to start if two garbage collectors are selected. Delayed expansion copes with quotes in the options,
+rem but would remove exclamation marks from the arguments.
+setlocal EnableDelayedExpansion
+set "_options=x !STARLING_JAVA_OPTS! !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS!"
+set "_collector=-XX:+UseParallelGC"
+for %%c in (Serial Parallel G1 Z Shenandoah Epsilon) do if not "!_options:+Use%%cGC=!"=="!_options!" set "_collector="
+endlocal & set "_flags=%_flags% %_collector%"
+
+rem One thread per BLAS call: the lanes (worker threads) provide the parallelism.
+set OMP_NUM_THREADS=1
+set OPENBLAS_NUM_THREADS=1
+
+set "_classpath=%_jar%;%_lib%\*"
+if defined STARLING_CLASSPATH set "_classpath=%_classpath%;%STARLING_CLASSPATH:"=%"
+
+rem Starling prints UTF-8. Without the redirection, chcp would consume the standard input.
+set "_page="
+for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set "_page=%%p"
+if defined _page chcp 65001 <nul >nul
+"%_java%" %_flags% %STARLING_JAVA_OPTS% -cp "%_classpath%" dev.starling.ops.Starling %*
+set "_code=%errorlevel%"
+if defined _page chcp %_page% <nul >nul
+exit /b %_code%
