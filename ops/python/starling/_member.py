@@ -181,17 +181,26 @@ class Member:
         """Waits until all live members have called `finish`, and sets the model to the mean of their models.
 
         Returns the number of models averaged. After `timeout` seconds, or if the node stays down, it logs a warning
-        and returns 0 instead of raising, so that the script still saves its model. Training may continue afterwards.
+        and returns 0 instead of raising, so that the script still saves its model. Until this member's next step,
+        the others then finish without it. Training may continue afterwards.
+
+        The mean leaves out a model that has diverged, and replaces it. If all have diverged, the result is 0.
         """
         if self._pause_depth or not self._shared:
             raise StarlingError("finish() cannot be called inside paused() or after leave()")
         self._parameters.publish()
         self._words[header.FINISH] += 1
+        try:
+            return self._await_consensus(timeout)
+        finally:
+            self._words[header.WITHDRAWN] = self._words[header.FINISH]
+
+    def _await_consensus(self, timeout: float | None) -> int:
         deadline = time.monotonic() + (math.inf if timeout is None else timeout)
         while self._words[header.FINISHED] != self._words[header.FINISH]:
             is_late = time.monotonic() > deadline
             if is_late or self._silent_seconds() > 2 * HUNG_SECONDS:
-                LOG.warning("starling: no final consensus, because %s; this member keeps its own model",
+                LOG.warning("starling: no final consensus, because %s; this member keeps its model",
                             f"not all members finished within {timeout} s" if is_late else "the node is down")
                 return 0
             self._mix()

@@ -18,6 +18,9 @@ from ._launcher import find_launcher
 LOG = logging.getLogger("starling")
 POLL_SECONDS = 0.25
 HUNG_SECONDS = 30.0
+# A starting node has no heartbeat yet. The limit doubles with each start that exceeds it, for very busy machines.
+START_SECONDS = 60.0
+READ_MILLISECONDS = 5
 STOP_SECONDS = 5.0
 MAX_BACKOFF_SECONDS = 30.0
 # In its own process group the node does not get Ctrl-C, which the trainer may want to handle. A session is the second
@@ -48,11 +51,9 @@ class NodeProcess:
         assert self.process.stdin and self.process.stdout
         self._input, self._output = self.process.stdin, self.process.stdout
         self._unread = b""
+        self._unsent = json.dumps(layout).encode() + b"\n"
+        os.set_blocking(self._input.fileno(), False)
         _PROCESSES.add(self)
-        # A node that refuses its options ends without reading; await_event reports that.
-        with contextlib.suppress(BrokenPipeError):
-            self._input.write(json.dumps(layout).encode() + b"\n")
-            self._input.flush()
 
     def await_event(self, name: str, meanwhile: Callable[[], None] = lambda: None) -> dict[str, Any]:
         """Returns the node's next event of this name, and calls `meanwhile` every few milliseconds until then."""
@@ -69,7 +70,8 @@ class NodeProcess:
         readable.register(self._output, select.POLLIN)
         while b"\n" not in self._unread:
             meanwhile()
-            if readable.poll(5):
+            self._send_layout()
+            if readable.poll(READ_MILLISECONDS):
                 chunk = os.read(self._output.fileno(), 1 << 16)
                 if not chunk:
                     raise StarlingError(
@@ -78,6 +80,12 @@ class NodeProcess:
                 self._unread += chunk
         line, _, self._unread = self._unread.partition(b"\n")
         return line
+
+    def _send_layout(self) -> None:
+        """Never blocks: a large layout does not fit in the pipe, and the node may hang, or end without reading."""
+        if self._unsent:
+            with contextlib.suppress(BlockingIOError, BrokenPipeError):
+                self._unsent = self._unsent[os.write(self._input.fileno(), self._unsent):]
 
     def close_input(self) -> None:
         with contextlib.suppress(BrokenPipeError):
@@ -102,6 +110,7 @@ class Supervisor:
         self.joined = joined
         self._start = start
         self._heartbeat = heartbeat
+        self._start_seconds = START_SECONDS
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._supervise, name="starling-supervisor", daemon=True)
         self._thread.start()
@@ -139,14 +148,22 @@ class Supervisor:
         return None
 
     def _restart(self) -> None:
-        def abort_if_stopping() -> None:
+        silent_polls, beat = 0, self._heartbeat()
+
+        def watch_start() -> None:
+            nonlocal silent_polls, beat
             if self._stopping.is_set():
                 raise InterruptedError
+            silent_polls = 0 if beat != (beat := self._heartbeat()) else silent_polls + 1
+            if silent_polls * READ_MILLISECONDS > 1000 * self._start_seconds:
+                self.node.process.kill()
+                seconds, self._start_seconds = self._start_seconds, 2 * self._start_seconds
+                raise StarlingError(f"it hung for {seconds:g} s while starting, and was killed")
 
         self.node.stop()
         try:
             self.node = self._start()
-            self.joined = self.node.await_event("joined", abort_if_stopping)
+            self.joined = self.node.await_event("joined", watch_start)
             LOG.warning("starling: the node has rejoined its group")
         except StarlingError as error:
             LOG.warning("starling: the node could not rejoin its group: %s", error)

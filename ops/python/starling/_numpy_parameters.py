@@ -43,6 +43,8 @@ class NumpyParameters:
     def mix(self, inbox: int) -> None:
         self.publish()
         mean, weights = self._inboxes[inbox]
+        if weights.max() == 1:
+            np.copyto(self._theta, mean, where=weights == 1)  # The sum would keep a NaN, because 0 * NaN is NaN.
         # One assignment, because the node may be reading θ and must not see it scaled but not yet summed.
         self._theta[...] = (1 - weights) * self._theta + weights * mean
         for array, mirror in zip(self._arrays.values(), self._mirrors):

@@ -83,7 +83,11 @@ class TorchParameters:
         # A forward pass or load_state_dict may have changed a tensor since the last step.
         for tensor, view in mirrored:
             view.copy_(tensor)
-        self._theta.lerp_(*self._inboxes[inbox])
+        mean, weights = self._inboxes[inbox]
+        if weights.max() == 1:
+            # lerp_ would keep a NaN, because 0 * NaN is NaN.
+            torch.where(weights == 1, mean, self._theta, out=self._theta)
+        self._theta.lerp_(mean, weights)
         for (_, _, name), view in zip(self._statistics, self._statistics_views):
             if name == "running_var":
                 view.clamp_(min=0)  # The rounding error of a quantized push can exceed a small variance.

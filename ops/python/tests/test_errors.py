@@ -35,13 +35,14 @@ def test_a_missing_directory_is_named(tmp_path):
         starling.join(np.zeros(3), group="g", directory=tmp_path / "missing")
 
 
-def test_a_full_directory_is_an_error_and_not_a_signal(group, tmp_path):
-    mount = ["mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", str(tmp_path)]
+@pytest.mark.parametrize("keyword, message", [("directory", "space"), ("aeron_directory", "has 0 MiB free")])
+def test_a_full_directory_is_an_error_and_not_a_signal(group, tmp_path, keyword, message):
+    mount = ["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", str(tmp_path)]
     if not shutil.which("mount") or subprocess.run(mount, capture_output=True).returncode:
         pytest.skip("mounting a small file system needs root")
     try:
-        with pytest.raises(starling.StarlingError, match="space"):
-            starling.join(np.zeros(1_000_000), directory=tmp_path, **group)
+        with pytest.raises(starling.StarlingError, match=message):
+            starling.join(np.zeros(1_000_000), **{keyword: tmp_path}, **group)
     finally:
         subprocess.run(["umount", "--lazy", str(tmp_path)], check=True)
 

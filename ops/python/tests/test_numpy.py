@@ -33,7 +33,7 @@ def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(gro
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, cwd=Path(starling.__file__).parents[1])
     try:
         peers_node = int(peer.stdout.readline())
-        arrays = {"w": np.zeros((3, 2)).T, "b": np.zeros(2, np.float32)}
+        arrays = {"w": np.full((3, 2), np.nan).T, "b": np.full(2, np.inf, np.float32)}
         with ThreadPoolExecutor(1) as pool, starling.join(arrays, max_lead=5, **group) as gossip:
             assert arrays["w"].tolist() == [[0, 1, 2], [3, 4, 5]]
 
@@ -58,6 +58,12 @@ def test_a_member_waits_at_its_staleness_bound_until_the_idle_peer_is_killed(gro
         peer.kill()
         for descriptor in (reader, writer):
             os.close(descriptor)
+
+
+def test_a_diverged_model_is_logged_once_and_is_no_consensus(group, capfd):
+    with starling.join(np.full(3, np.nan), **group) as gossip:
+        assert [gossip.finish(), gossip.finish()] == [0, 0]
+    assert capfd.readouterr().err.count("has diverged by step 0") == 1
 
 
 @pytest.mark.parametrize("array", [np.zeros(3, int), [1.0], np.broadcast_to(np.zeros(1), 3)])

@@ -67,10 +67,12 @@ def test_finish_gives_both_the_same_parameters_and_running_statistics(pair):
     assert differing(pair.first.model, pair.second.model) <= LOCAL
 
 
-def test_finish_gives_up_after_its_timeout_and_keeps_the_model(pair, caplog):
+def test_finish_gives_up_after_its_timeout_and_is_not_waited_for(pair, caplog):
     pair.exchange()
     assert pair.members[0].finish(timeout=0.1) == 0
     assert "not all members finished within 0.1 s" in caplog.text
+    # The result is 2 if the first node, on a busy machine, sent its model before it noticed.
+    assert pair.members[1].finish(TIMEOUT_SECONDS) in (1, 2)
     pair.exchange()
 
 
@@ -110,6 +112,14 @@ def test_nans_do_not_reach_the_other_member(pair):
     assert all(parameter.isfinite().all() for parameter in pair.first.model.parameters())
     weight.copy_(original)
     pair.exchange()
+
+
+def test_finish_replaces_a_model_with_nans(pair):
+    pair.exchange()
+    pair.second.model.lora_down.weight.data.fill_(math.nan)
+    pair.second.model.gain.data.fill_(math.inf)
+    assert pair.finish() == [1, 1]
+    assert differing(pair.first.model, pair.second.model) <= LOCAL
 
 
 def test_a_member_with_other_frozen_parameters_is_refused_and_keeps_its_model(pair):

@@ -49,6 +49,11 @@ final class FrameRoom {
     return sealer == null ? claim.offset() : claim.offset() + FrameSealer.FRAME_OFFSET;
   }
 
+  /** Turns the claimed space into padding, which the receiver skips. */
+  void abort() {
+    claim.abort();
+  }
+
   /** Encrypts the frame if required, and publishes it. */
   void commit() {
     if (sealer != null) {

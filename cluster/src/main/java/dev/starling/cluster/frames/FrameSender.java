@@ -16,6 +16,8 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.wire.FrameWriter;
 import io.aeron.Publication;
+import java.lang.invoke.VarHandle;
+import java.util.function.BooleanSupplier;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -40,6 +42,8 @@ public final class FrameSender {
 
   /** A send result that cannot collide with Aeron's small negative error codes. */
   private static final long DIVERGED = Long.MIN_VALUE;
+
+  private static final long OVERWRITTEN = DIVERGED + 1;
 
   private final LearnerView learner;
   private final DataPlane plane;
@@ -215,6 +219,16 @@ public final class FrameSender {
 
   /** Sends like {@link #advance()}, but at most {@code maxFrames} frames. */
   public int advance(int maxFrames) {
+    return advance(maxFrames, () -> true);
+  }
+
+  /**
+   * Sends like {@link #advance(int)}, from parameters that another thread may overwrite.
+   *
+   * @param isIntact called after each slice is copied, as by the reader of a seqlock; if it returns
+   *     false, that frame is discarded, and the next call copies the slice again
+   */
+  public int advance(int maxFrames, BooleanSupplier isIntact) {
     int frames = 0;
     while (active && frames < maxFrames) {
       if (isDone()) {
@@ -222,7 +236,7 @@ public final class FrameSender {
         end(Offer.SENT);
         break;
       }
-      long result = sendNext();
+      long result = sendNext(isIntact);
       if (result < 0) {
         onRefused(result);
         break;
@@ -269,7 +283,7 @@ public final class FrameSender {
     return headKind == null && versionsSent == versions.length && parametersSent == parametersEnd;
   }
 
-  private long sendNext() {
+  private long sendNext(BooleanSupplier isIntact) {
     if (egress.isLimited() && !egress.isFree(clock.nanoTime())) {
       log.add(LaneCounter.HELD_BY_EGRESS, 1);
       return Publication.BACK_PRESSURED;
@@ -277,7 +291,7 @@ public final class FrameSender {
     if (headKind != null) {
       return sendHead();
     }
-    return versionsSent < versions.length ? sendVersions() : sendParameters();
+    return versionsSent < versions.length ? sendVersions() : sendParameters(isIntact);
   }
 
   private long sendHead() {
@@ -303,18 +317,29 @@ public final class FrameSender {
     return result;
   }
 
-  private long sendParameters() {
+  private long sendParameters(BooleanSupplier isIntact) {
     int most = FrameWriter.maxParametersPerFrame(room.maxFrameBytes());
     int count =
         Math.min(
             parametersEnd - parametersSent, isRemote ? SliceQuantizer.capacity(most, bits) : most);
     if (!isVouchedFor()
         && !Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count))) {
-      return DIVERGED;
+      return isIntact.getAsBoolean() ? DIVERGED : OVERWRITTEN;
     }
-    if (isRemote) {
-      return sendQuantized(count);
+    long result = isRemote ? writeQuantized(count) : writeExact(count);
+    if (result > 0) {
+      VarHandle.acquireFence();
+      if (!isIntact.getAsBoolean()) {
+        room.abort();
+        return OVERWRITTEN;
+      }
+      room.commit();
+      parametersSent += count;
     }
+    return result;
+  }
+
+  private long writeExact(int count) {
     long result = claim(FrameWriter.parameterFrameBytes(count));
     if (result > 0) {
       MutableDirectBuffer frame = run.watch().room(room.buffer());
@@ -324,20 +349,16 @@ public final class FrameSender {
           .onWritten(
               frame.addressOffset() + room.offset() + FrameWriter.headerBytes(),
               count * Float.BYTES);
-      room.commit();
-      parametersSent += count;
     }
     return result;
   }
 
-  private long sendQuantized(int count) {
+  private long writeQuantized(int count) {
     int words = SliceQuantizer.words(count, bits);
     long result = claim(FrameWriter.parameterFrameBytes(words));
     if (result > 0) {
       writer.encodeQuantizedHeader(room.buffer(), room.offset(), parametersSent, words, slice);
       run.link().quantizer().encode(parameters, parametersSent, count, bits, slice);
-      room.commit();
-      parametersSent += count;
     }
     return result;
   }
@@ -384,7 +405,7 @@ public final class FrameSender {
           && clock.nanoTime() - aimedNs > TIMEOUT_NS) {
         end(Offer.PEER_FULL);
       }
-    } else {
+    } else if (result != OVERWRITTEN) {
       countStuck();
       end(begun ? Offer.ABANDONED : Offer.NOT_CONNECTED);
     }

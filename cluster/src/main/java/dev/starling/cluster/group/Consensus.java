@@ -4,86 +4,114 @@ import dev.starling.cluster.messages.GroupMessage.Mean;
 import dev.starling.cluster.messages.GroupMessage.Phase;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.random.RandomStream;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * One member's part in one final consensus, a reduce followed by a broadcast. Once all live members
  * are finishing, the one in the lowest slot leads: it mixes the k-th model in with the weight 1/k,
- * and announces the mean, which the others then copy. Diverged models are left out. If the leader
- * dies, the next one starts again. Used by the lane's thread.
+ * and offers the mean, which the others then copy. Diverged models are left out.
+ *
+ * <p>Each member that holds the mean offers it too, and is done only when all others hold it. The
+ * leader may therefore die at any time: the others either get its mean from each other, or start
+ * again, and none has returned with a model that the rest cannot get. The count k is per block, so
+ * that a transfer that breaks off, or is repeated, leaves each block a mean with equal weights.
+ * Used by the lane's thread.
  */
 final class Consensus {
   private final ExternalLearner learner;
   private final ModelFetch fetch;
   private final RandomStream random;
-  private final boolean isDiverged;
   private final long meanTaken;
 
-  /** The ids of the peers whose models the leader has mixed in. */
+  /** The ids of the peers whose whole models the leader has mixed in. */
   private final Set<Long> gathered = new HashSet<>();
 
+  /** By peer id: the number of leading blocks that ended transfers have mixed in. */
+  private final Map<Long, Integer> blocksFrom = new HashMap<>();
+
   private boolean isGathering;
-  private long giver;
+
+  /** The id of the peer whose model is being mixed in; null if there is none. */
+  private Long giver;
+
   private Mean offered = Mean.NONE;
   private Mean copying = Mean.NONE;
 
   /**
-   * @param meanTaken id of this member's previous consensus, which its leader may still offer
+   * @param meanTaken id of this member's previous consensus, which peers may still offer
    */
-  Consensus(
-      ExternalLearner learner,
-      ModelFetch fetch,
-      RandomStream random,
-      boolean isDiverged,
-      long meanTaken) {
+  Consensus(ExternalLearner learner, ModelFetch fetch, RandomStream random, long meanTaken) {
     this.learner = learner;
     this.fetch = fetch;
     this.random = random;
-    this.isDiverged = isDiverged;
     this.meanTaken = meanTaken;
   }
 
-  /** Returns the mean that this member offers as the leader. */
+  /** Returns the mean that θ holds. */
   Mean offered() {
     return offered;
   }
 
-  /** Returns the consensus once θ holds it and no peer needs this member any more. */
-  Optional<Mean> poll(GroupView view, long nowNs) {
-    List<Peer> members = view.members();
-    if (!offered.equals(Mean.NONE)) {
-      boolean isNeeded =
-          members.stream()
-              .anyMatch(peer -> isFinishing(peer) && peer.state().meanTaken() != offered.id());
-      return isNeeded ? Optional.empty() : Optional.of(offered);
-    }
+  /**
+   * Returns the consensus once θ holds it and no peer needs this member any more.
+   *
+   * @param isDiverged as in this member's heartbeat
+   */
+  Optional<Mean> poll(GroupView view, boolean isDiverged, long nowNs) {
     ModelFetch.Status status = fetch.poll(view, nowNs);
-    if (status == ModelFetch.Status.APPLIED && !copying.equals(Mean.NONE)) {
-      return Optional.of(copying);
+    if (status == ModelFetch.Status.RUNNING) {
+      return Optional.empty();
     }
-    if (status == ModelFetch.Status.APPLIED) {
-      gathered.add(giver);
-    }
-    if (status != ModelFetch.Status.RUNNING) {
-      proceed(members, nowNs);
+    endTransfer(status == ModelFetch.Status.APPLIED);
+    List<Peer> members =
+        view.members().stream().filter(peer -> peer.state().phase() != Phase.WITHDRAWN).toList();
+    Optional<Peer> holder =
+        members.stream()
+            .filter(peer -> offersBetterMean(peer, isDiverged))
+            .min(Comparator.comparing(Peer::isOverdue));
+    if (holder.isPresent()) {
+      take(holder.get(), nowNs);
+    } else if (!offered.equals(Mean.NONE)) {
+      return members.stream().anyMatch(this::lacksMean) ? Optional.empty() : Optional.of(offered);
+    } else if (isGathering
+        || (members.stream().allMatch(this::isReady) && leads(members, isDiverged))) {
+      gather(members, isDiverged, nowNs);
     }
     return Optional.empty();
   }
 
-  private void proceed(List<Peer> members, long nowNs) {
-    Optional<Peer> leader = members.stream().filter(this::offersNewMean).findFirst();
-    copying = leader.map(peer -> peer.state().mean()).orElse(Mean.NONE);
-    if (leader.isPresent()) {
-      fetch.begin(leader.get(), 1, nowNs);
-    } else if (isGathering || (members.stream().allMatch(this::isReady) && leads(members))) {
-      gather(members, nowNs);
+  private void endTransfer(boolean isApplied) {
+    if (giver != null) {
+      blocksFrom.put(giver, learner.awaitedBlocks());
+      if (isApplied) {
+        gathered.add(giver);
+      }
+    } else if (isApplied) {
+      offered = copying;
+    }
+    giver = null;
+  }
+
+  private void take(Peer holder, long nowNs) {
+    isGathering = false;
+    gathered.clear();
+    blocksFrom.clear();
+    copying = holder.state().mean();
+    if (copying.size() == 0) {
+      offered = copying;
+    } else {
+      offered = Mean.NONE;
+      fetch.copy(holder, copying.id(), nowNs);
     }
   }
 
-  private void gather(List<Peer> members, long nowNs) {
+  private void gather(List<Peer> members, boolean isDiverged, long nowNs) {
     if (!isGathering) {
       isGathering = true;
       learner.ignorePushes();
@@ -95,24 +123,40 @@ final class Consensus {
             .findFirst();
     if (next.isPresent() && !isDiverged) {
       giver = next.get().id();
-      fetch.begin(next.get(), 1f / (gathered.size() + 2), nowNs);
+      fetch.mix(next.get(), blocksFrom.getOrDefault(giver, 0), this::weightOf, nowNs);
     } else if (learner.isInboxEmpty()) {
-      offered = new Mean(random.nextLong() | 1, isDiverged ? 0 : gathered.size() + 1);
+      offered = new Mean(random.nextLong() >>> 1 | 1, isDiverged ? 0 : gathered.size() + 1);
     }
   }
 
+  /** Returns 1/k, where k counts the own model, those mixed into this block, and the next one. */
+  private double weightOf(int block) {
+    int models = 2;
+    for (int blocks : blocksFrom.values()) {
+      models += blocks > block ? 1 : 0;
+    }
+    return 1.0 / models;
+  }
+
   /** If every model has diverged, each member leads itself, and keeps its model. */
-  private boolean leads(List<Peer> members) {
+  private boolean leads(List<Peer> members, boolean isDiverged) {
     return members.stream()
         .filter(peer -> !peer.state().isDiverged())
         .allMatch(peer -> !isDiverged && peer.slot() > learner.id());
   }
 
-  private boolean offersNewMean(Peer peer) {
-    return peer.state().mean().size() > 0 && peer.state().mean().id() != meanTaken;
+  private boolean offersBetterMean(Peer peer, boolean isDiverged) {
+    Mean mean = peer.state().mean();
+    return mean.id() != meanTaken && mean.prevailsOver(offered) && (mean.size() > 0 || isDiverged);
   }
 
-  /** The leader of the previous consensus is still finishing for a moment. */
+  private boolean lacksMean(Peer peer) {
+    return isFinishing(peer)
+        && peer.state().mean().id() != offered.id()
+        && peer.state().meanTaken() != offered.id();
+  }
+
+  /** A peer may still be in the previous consensus for a moment. */
   private boolean isReady(Peer peer) {
     return isFinishing(peer) && (meanTaken == 0 || peer.state().mean().id() != meanTaken);
   }

@@ -27,6 +27,10 @@ import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.seal.RunSecret;
+import dev.starling.cluster.tls.Subject;
+import dev.starling.cluster.tls.TlsEngineProvider;
+import dev.starling.cluster.tls.TlsIdentity;
+import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
@@ -84,11 +88,12 @@ public final class GroupNode implements AutoCloseable {
    * Starts a node, which joins its group in the background once the trainer has set {@link
    * HeaderWord#LOADED}. The trainer must apply the inbox until {@link #joined()} completes.
    *
-   * @throws IllegalArgumentException if the address to bind is unsuitable
+   * @throws IllegalArgumentException if the address to bind or the certificate is unsuitable
    * @throws NodeException or {@link DataPlaneException} if the machine lacks a port or memory
    */
   public static GroupNode start(GroupSettings settings, TensorLayout layout, SharedModel shared) {
     JvmFlags.require();
+    settings.tls().ifPresent(GroupNode::requireNoSubmitter);
     GroupNode node = new GroupNode(settings, shared);
     try {
       node.open(layout);
@@ -96,6 +101,16 @@ public final class GroupNode implements AutoCloseable {
     } catch (RuntimeException | Error fault) {
       CloseHelper.quietClose(node);
       throw fault;
+    }
+  }
+
+  /** Peers would refuse the connection, and this member would train alone without knowing why. */
+  private static void requireNoSubmitter(TlsSettings tls) {
+    if (TlsIdentity.read(tls).subject().filter(Subject::isSubmitter).isPresent()) {
+      throw new IllegalArgumentException(
+          ("the certificate %s is a submitter's, which may not receive models: a member of a group"
+                  + " needs one with the role site, or without a role")
+              .formatted(tls.certificate()));
     }
   }
 
@@ -120,7 +135,10 @@ public final class GroupNode implements AutoCloseable {
           CompletableFuture.runAsync(driver::startEarly, work -> daemon(work).start());
       Config config =
           AkkaSettings.ofClient(
-              address.hostInUri(), address.port(), settings.tls(), ConfigFactory.parseString(AKKA));
+              address.hostInUri(),
+              address.port(),
+              settings.tls(),
+              ConfigFactory.parseString(AKKA + TlsEngineProvider.WITHOUT_SUBMITTERS));
       system = ActorSystem.create(guardian(), NodeSettings.DEFAULT_CLUSTER, config);
       // The data plane tries again, and reports a failure.
       driverStart.exceptionally(fault -> null).join();

@@ -86,7 +86,7 @@ final class MemberLane implements Agent {
                 settings.pushesPerStep(), RandomStream.named(random.nextLong(), "peers", 0)),
             settings.bits(),
             this::newSender,
-            lifecycle::checkModel);
+            lifecycle);
     state = lifecycle.state();
     // The limit of a node that was killed would hold the trainer during this node's search.
     shared.set(HeaderWord.STEP_LIMIT, Long.MAX_VALUE);

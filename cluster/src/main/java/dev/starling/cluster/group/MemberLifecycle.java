@@ -3,6 +3,7 @@ package dev.starling.cluster.group;
 import dev.starling.cluster.messages.GroupMessage.Identity;
 import dev.starling.cluster.messages.GroupMessage.Mean;
 import dev.starling.cluster.messages.GroupMessage.Phase;
+import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.cluster.messages.GroupMessage.State;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.learning.external.HeaderWord;
@@ -12,6 +13,8 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes one member through its {@link Phase}s, from its own view of the group alone.
@@ -22,6 +25,7 @@ import java.util.Optional;
  * used by the lane's thread.
  */
 final class MemberLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberLifecycle.class);
   private static final int NO_SLOT = -1;
   private static final int MAX_INCARNATION = (1 << 23) - 1;
 
@@ -81,8 +85,23 @@ final class MemberLifecycle {
 
   /** Checks θ before it is sent, and lets the peers know if it has diverged. */
   boolean checkModel() {
+    boolean wasDiverged = isDiverged;
     isDiverged = !learner.isSane();
+    if (isDiverged && !wasDiverged) {
+      LOG.warn(
+          "The model of member {} of group {} has diverged by step {}: it holds NaN, infinite or"
+              + " huge values. It is not sent, and the final consensus will replace it",
+          self.address(),
+          self.group(),
+          shared.get(HeaderWord.STEPS));
+    }
     return !isDiverged;
+  }
+
+  /** Whether θ is, at this moment, the model that the request asks for. */
+  boolean holds(Request request) {
+    return request.mean() == 0
+        || (consensus != null && consensus.offered().id() == request.mean() && isTrainerWaiting());
   }
 
   /**
@@ -98,7 +117,7 @@ final class MemberLifecycle {
     switch (phase) {
       case SEARCHING -> search(view);
       case JOINING -> join(view, nowNs);
-      case TRAINING -> train();
+      case TRAINING, WITHDRAWN -> train();
       case FINISHING -> finish(view, nowNs);
     }
   }
@@ -123,7 +142,7 @@ final class MemberLifecycle {
     } else if (status == ModelFetch.Status.IDLE) {
       Optional<Peer> giver = chooseGiver(view.members());
       if (giver.isPresent()) {
-        fetch.begin(giver.get(), 1, nowNs);
+        fetch.copy(giver.get(), 0, nowNs);
       } else if (view.peers().stream()
           .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
         beginTraining();
@@ -147,17 +166,29 @@ final class MemberLifecycle {
       finishSeen = shared.get(HeaderWord.FINISH);
       stepsAtFinish = shared.get(HeaderWord.STEPS);
       learner.forgetCheck();
-      consensus = new Consensus(learner, fetch, random, !checkModel(), meanTaken);
+      checkModel();
+      consensus = new Consensus(learner, fetch, random, meanTaken);
       phase = Phase.FINISHING;
+    } else if (hasStepped()) {
+      phase = Phase.TRAINING;
     }
   }
 
+  private boolean hasStepped() {
+    return shared.get(HeaderWord.STEPS) != stepsAtFinish;
+  }
+
+  private boolean isTrainerWaiting() {
+    return !hasStepped() && shared.get(HeaderWord.WITHDRAWN) != shared.get(HeaderWord.FINISH);
+  }
+
   private void finish(GroupView view, long nowNs) {
-    if (shared.get(HeaderWord.STEPS) != stepsAtFinish) {
+    if (!isTrainerWaiting()) {
       beginTraining();
+      phase = hasStepped() ? Phase.TRAINING : Phase.WITHDRAWN;
       return;
     }
-    Optional<Mean> mean = consensus.poll(view, nowNs);
+    Optional<Mean> mean = consensus.poll(view, isDiverged, nowNs);
     if (mean.isPresent()) {
       meanTaken = mean.get().id();
       // The mean may have replaced a diverged model.

@@ -4,6 +4,7 @@ import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.learning.external.BitsController;
 import dev.starling.learning.external.ExternalLearner;
+import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.PushSchedule;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.Offer;
@@ -25,12 +26,12 @@ final class MemberSender {
   private final PushSchedule schedule;
   private final int fixedBits;
   private final Supplier<FrameSender> newSender;
-  private final BooleanSupplier checkModel;
+  private final MemberLifecycle lifecycle;
   private final BitsController controller = new BitsController();
   private final FrameSender[] senders = new FrameSender[ExternalLearner.SLOTS];
 
   /** By slot: the request that is being answered, or was answered last. */
-  private final long[] answered = new long[ExternalLearner.SLOTS];
+  private final Request[] answered = new Request[ExternalLearner.SLOTS];
 
   private long pushing;
   private long answering;
@@ -38,7 +39,6 @@ final class MemberSender {
   /**
    * @param self this member's id
    * @param fixedBits as {@link GroupSettings#bits()}
-   * @param checkModel returns whether θ may be sent
    */
   MemberSender(
       long self,
@@ -47,14 +47,14 @@ final class MemberSender {
       PushSchedule schedule,
       int fixedBits,
       Supplier<FrameSender> newSender,
-      BooleanSupplier checkModel) {
+      MemberLifecycle lifecycle) {
     this.self = self;
     this.shared = shared;
     this.learner = learner;
     this.schedule = schedule;
     this.fixedBits = fixedBits;
     this.newSender = newSender;
-    this.checkModel = checkModel;
+    this.lifecycle = lifecycle;
   }
 
   /** Returns the bits per parameter of a push to another machine. */
@@ -90,7 +90,7 @@ final class MemberSender {
     }
     int target;
     while ((target = schedule.next(peers.joined() & ~(pushing | answering))) >= 0
-        && checkModel.getAsBoolean()) {
+        && lifecycle.checkModel()) {
       learner.beginPush();
       senderTo(target).push(target, (peers.remote() & 1L << target) != 0 ? bits() : Float.SIZE);
       pushing |= 1L << target;
@@ -104,9 +104,10 @@ final class MemberSender {
 
   private void answer(int slot, Request request) {
     if (request.giver() == self
-        && request.number() != answered[slot]
-        && checkModel.getAsBoolean()) {
-      answered[slot] = request.number();
+        && !request.equals(answered[slot])
+        && lifecycle.holds(request)
+        && lifecycle.checkModel()) {
+      answered[slot] = request;
       learner.beginAnswer(request.number());
       senderTo(slot).push(slot, Float.SIZE);
       answering |= 1L << slot;
@@ -115,11 +116,17 @@ final class MemberSender {
 
   private int advance(int slot, PeerTable peers) {
     FrameSender sender = senders[slot];
-    int frames = 0;
-    // Frame by frame, because the trainer may swap other weights into θ as soon as it has paused.
-    while (frames < MAX_FRAMES_PER_CYCLE && !shared.isPaused() && sender.advance(1) > 0) {
-      frames++;
+    Request request = (answering & 1L << slot) != 0 ? answered[slot] : Request.NONE;
+    if (!lifecycle.holds(request)) {
+      senders[slot] = null;
+      end(slot, Offer.ABANDONED, peers);
+      return 0;
     }
+    // The trainer may overwrite θ as soon as it has paused, or has stopped waiting for the mean.
+    long pauses = shared.get(HeaderWord.PAUSES);
+    BooleanSupplier isIntact =
+        () -> shared.get(HeaderWord.PAUSES) == pauses && lifecycle.holds(request);
+    int frames = shared.isPaused() ? 0 : sender.advance(MAX_FRAMES_PER_CYCLE, isIntact);
     if (sender.hasOutcome()) {
       end(slot, sender.takeOutcome(), peers);
     }
@@ -131,7 +138,7 @@ final class MemberSender {
     boolean hasBegun = outcome == Offer.SENT || outcome == Offer.ABANDONED;
     if ((answering & bit) != 0 && !hasBegun) {
       // The stream to a new peer takes a moment to connect.
-      answered[slot] = 0;
+      answered[slot] = null;
     } else {
       learner.counters().count(outcome);
     }

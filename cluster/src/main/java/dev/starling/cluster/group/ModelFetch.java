@@ -4,6 +4,7 @@ import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.learning.external.ExternalLearner;
 import dev.starling.random.RandomStream;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToDoubleFunction;
 
 /** One member's request for the whole model of a peer. Used by the lane's thread. */
 final class ModelFetch {
@@ -37,14 +38,27 @@ final class ModelFetch {
   }
 
   /**
-   * @param weight mixing weight of the giver's model, in (0, 1]
+   * Begins to replace θ with the giver's model.
+   *
+   * @param mean as {@link Request#mean()}
    */
-  void begin(Peer giver, float weight, long nowNs) {
-    request = new Request(giver.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2);
+  void copy(Peer giver, long mean, long nowNs) {
+    begin(giver, mean, nowNs);
+    learner.awaitModel(request.number(), 0, block -> 1);
+  }
+
+  /** Begins to mix the giver's model in; see {@link ExternalLearner#awaitModel}. */
+  void mix(Peer giver, int firstBlock, IntToDoubleFunction weights, long nowNs) {
+    begin(giver, 0, nowNs);
+    learner.awaitModel(request.number(), firstBlock, weights);
+  }
+
+  private void begin(Peer giver, long mean, long nowNs) {
+    request =
+        new Request(giver.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2, mean);
     giverIncarnation = giver.state().incarnation();
     frames = learner.framesFrom(giver.slot());
     heardNs = nowNs;
-    learner.awaitModel(request.number(), weight);
   }
 
   Status poll(GroupView view, long nowNs) {

@@ -67,10 +67,12 @@ public interface GroupMessage extends ControlMessage {
     /** The member pushes and mixes. */
     TRAINING,
     /** The trainer waits for the final consensus. */
-    FINISHING;
+    FINISHING,
+    /** The trainer has given up waiting, and has not stepped since. No member waits for it. */
+    WITHDRAWN;
 
     public boolean hasModel() {
-      return this == TRAINING || this == FINISHING;
+      return this != SEARCHING && this != JOINING;
     }
   }
 
@@ -80,7 +82,7 @@ public interface GroupMessage extends ControlMessage {
    * @param slot −1 while searching
    * @param incarnation the random tag of this claim of the slot
    * @param stepsBefore the group's mean progress when the member joined
-   * @param mean the consensus that this member offers as the leader
+   * @param mean the consensus that this member holds, and offers to the others
    * @param meanTaken the id of the last consensus that this member has taken
    */
   record State(
@@ -97,18 +99,25 @@ public interface GroupMessage extends ControlMessage {
    * Asks the member with the id {@code giver} for its model in full precision.
    *
    * @param number the sequence number for the answer
+   * @param mean the id of the {@link Mean} that the model must be; 0 for any model
    */
-  record Request(long giver, long number) {
-    public static final Request NONE = new Request(0, 0);
+  record Request(long giver, long number, long mean) {
+    public static final Request NONE = new Request(0, 0, 0);
   }
 
   /**
    * Announces that the sender's model is the mean of {@code size} models.
    *
-   * @param id random
+   * @param id random and positive
+   * @param size 0 if every model has diverged
    */
   record Mean(long id, int size) {
     public static final Mean NONE = new Mean(0, 0);
+
+    /** A total order, which settles the rare case that two members have led. */
+    public boolean prevailsOver(Mean other) {
+      return size == other.size ? id > other.id : size > other.size;
+    }
   }
 
   /**

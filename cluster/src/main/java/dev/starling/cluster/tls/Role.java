@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The role that a certificate grants among sites. Other nodes ignore it. */
+/**
+ * The role that a certificate grants among sites. A group refuses submitters; other nodes ignore
+ * the role.
+ */
 public enum Role {
   /** Holds data, and exchanges models with other sites. */
   SITE,

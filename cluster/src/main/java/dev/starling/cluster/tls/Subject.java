@@ -54,6 +54,10 @@ public record Subject(String name, Role role) {
         : Optional.empty();
   }
 
+  public boolean isSubmitter() {
+    return role == Role.SUBMITTER;
+  }
+
   X500Principal principal() {
     return new X500Principal("CN=starling,OU=" + role.key() + ",O=" + name);
   }

@@ -29,18 +29,24 @@ import scala.Option;
 public final class TlsEngineProvider implements SSLEngineProvider {
   static final String SETTINGS = "akka.remote.artery.ssl.rotating-keys-engine";
 
+  /** Akka settings that refuse every connection from or to the certificate of a submitter. */
+  public static final String WITHOUT_SUBMITTERS = SETTINGS + ".refuse-submitters = on\n";
+
   private static final Logger LOG = LoggerFactory.getLogger(TlsEngineProvider.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private final ReloadingIdentity identity;
   private final String protocol;
   private final String[] cipherSuites;
+  private final boolean refusesSubmitters;
 
   /** Called by Akka through reflection. */
   public TlsEngineProvider(ActorSystem system) {
     Config settings = system.settings().config().getConfig(SETTINGS);
     protocol = settings.getString("protocol");
     cipherSuites = settings.getStringList("enabled-algorithms").toArray(String[]::new);
+    refusesSubmitters =
+        settings.hasPath("refuse-submitters") && settings.getBoolean("refuse-submitters");
     TlsSettings files =
         new TlsSettings(
             Path.of(settings.getString("key-file")),
@@ -98,6 +104,9 @@ public final class TlsEngineProvider implements SSLEngineProvider {
     try {
       X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
       identity.current(now()).requireNameInCommon(peer, hostname);
+      if (refusesSubmitters && Subject.of(peer).filter(Subject::isSubmitter).isPresent()) {
+        throw new NodeException("the certificate of " + hostname + " is a submitter's", null);
+      }
       return Option.empty();
     } catch (GeneralSecurityException | IOException | NodeException refused) {
       return Option.apply(refused);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.cluster.messages.GroupMessage.Phase;
+import dev.starling.cluster.messages.GroupMessage.Request;
 import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.LearnerCounter;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Groups in virtual time, in which a seeded half of all heartbeats is lost. */
 class MemberLifecycleTest {
   private static final int WHOLE = Integer.MAX_VALUE;
+  private static final int FIRST_BLOCK = SharedModel.BLOCK_LENGTH;
   private static final int ROUNDS_PER_TICK = 5;
 
   private RandomStream random = RandomStream.named(1, "group", 0);
@@ -69,11 +71,107 @@ class MemberLifecycleTest {
       member.set(member.learner.id());
       member.shared.add(HeaderWord.FINISH, 1);
     }
-    run(group, random.nextInt(6));
+    run(group, random.nextInt(20));
     group.remove(random.nextInt(2));
     run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
 
     assertThat(group).allSatisfy(m -> assertThat(m.parameters).isEqualTo(group.get(0).parameters));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldPassTheMeanOnWhenTheLeaderDiesAfterOneCopy(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = finishing(0, 4, 8, 12);
+    SimulatedMember leader = group.get(0);
+    leader.breaks.addAll(List.of(WHOLE, FIRST_BLOCK, FIRST_BLOCK));
+    run(group, () -> group.stream().skip(1).anyMatch(m -> m.lifecycle.state().mean().size() > 0));
+
+    group.remove(leader);
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertConsensus(group, 6, 4);
+  }
+
+  @Test
+  void shouldNotMixABlockTwiceWhenATransferIsRepeated() {
+    List<SimulatedMember> group = finishing(0, 3, 9);
+    group.get(1).breaks.addAll(List.of(FIRST_BLOCK, 0, FIRST_BLOCK));
+    group.get(2).breaks.add(FIRST_BLOCK);
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertConsensus(group, 4, 3);
+  }
+
+  @Test
+  void shouldWeighEachBlockEquallyWhenAGiverDiesInMidTransfer() {
+    List<SimulatedMember> group = finishing(0, 6, 6);
+    group.forEach(member -> member.breaks.add(FIRST_BLOCK));
+    run(group, () -> group.stream().anyMatch(member -> member.breaks.isEmpty()));
+
+    group.removeIf(member -> member.breaks.isEmpty());
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group.get(1).parameters).isEqualTo(group.get(0).parameters);
+    assertThat(group.get(0).parameters[0]).isCloseTo(4, within(1e-5f));
+    assertThat(group.get(0).parameters[4_999]).isEqualTo(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldFinishWithoutAMemberThatGivesUpAtAnyTime(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = finishing(1, 2, 3, 4);
+    run(group, seed);
+    SimulatedMember impatient = group.get(random.nextInt(2));
+    impatient.giveUp();
+    List<SimulatedMember> rest = group.stream().filter(m -> !m.equals(impatient)).toList();
+    run(group, () -> rest.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(rest).allSatisfy(m -> assertThat(m.parameters).isEqualTo(rest.get(0).parameters));
+  }
+
+  @Test
+  void shouldNotPassOffTheModelOfALeaderThatGaveUpAsTheMean() {
+    List<SimulatedMember> group = finishing(0, 3, 9);
+    SimulatedMember leader = group.get(0);
+    leader.breaks.addAll(List.of(0, 0));
+    run(group, leader.breaks::isEmpty);
+    Request request = new Request(1, 1, leader.lifecycle.state().mean().id());
+    assertThat(leader.lifecycle.holds(request)).isTrue();
+
+    leader.giveUp();
+    leader.set(100);
+
+    assertThat(leader.lifecycle.holds(request)).isFalse();
+    run(group, () -> group.get(1).hasFinished() && group.get(2).hasFinished());
+    assertConsensus(group.subList(1, 3), 6, 2);
+  }
+
+  @Test
+  void shouldWaitAgainForAMemberThatStepsAfterGivingUp() {
+    List<SimulatedMember> group = group(1, 2);
+    group.get(0).finish();
+    group.get(0).giveUp();
+    run(group, 20);
+    assertThat(group.get(0).lifecycle.phase()).isEqualTo(Phase.WITHDRAWN);
+
+    group.get(0).step();
+    run(group, 20);
+    group.get(1).finish();
+    run(group, 200);
+
+    assertThat(group.get(1).hasFinished()).isFalse();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void shouldReportNoModelsWhenAllHaveDiverged(int seed) {
+    random = RandomStream.named(seed, "group", 0);
+    List<SimulatedMember> group = finishing(Float.NaN, Float.NaN, Float.POSITIVE_INFINITY);
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group).allSatisfy(m -> assertThat(m.shared.get(HeaderWord.CONSENSUS_SIZE)).isZero());
   }
 
   @Test
@@ -244,6 +342,25 @@ class MemberLifecycleTest {
     run(group, () -> group.stream().allMatch(member -> member.lifecycle.phase().hasModel()));
     run(group, 30);
     return group;
+  }
+
+  /** Returns members with these parameter values, whose trainers have just called finish. */
+  private List<SimulatedMember> finishing(float... values) {
+    List<SimulatedMember> group = group(1, values.length);
+    for (int i = 0; i < values.length; i++) {
+      group.get(i).set(values[i]);
+      group.get(i).finish();
+    }
+    return group;
+  }
+
+  private static void assertConsensus(List<SimulatedMember> group, float mean, int size) {
+    float[] first = group.get(0).parameters;
+    assertThat(first[0]).isCloseTo(mean, within(1e-5f));
+    for (SimulatedMember member : group) {
+      assertThat(member.parameters).containsOnly(first[0]);
+      assertThat(member.shared.get(HeaderWord.CONSENSUS_SIZE)).isEqualTo(size);
+    }
   }
 
   private void run(List<SimulatedMember> group, BooleanSupplier isDone) {

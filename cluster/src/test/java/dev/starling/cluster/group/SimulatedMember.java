@@ -17,10 +17,12 @@ import dev.starling.wire.FrameFlyweight;
 import dev.starling.wire.FrameWriter;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -38,6 +40,9 @@ final class SimulatedMember {
   ExternalLearner learner;
   MemberLifecycle lifecycle;
   Roster roster;
+
+  /** The number of parameters after which each of the next answers breaks off. */
+  final Queue<Integer> breaks = new ArrayDeque<>();
 
   private final long id;
   private final RandomStream random;
@@ -82,6 +87,14 @@ final class SimulatedMember {
     learner.poll();
   }
 
+  void finish() {
+    shared.add(HeaderWord.FINISH, 1);
+  }
+
+  void giveUp() {
+    shared.set(HeaderWord.WITHDRAWN, shared.get(HeaderWord.FINISH));
+  }
+
   boolean hasFinished() {
     return shared.get(HeaderWord.FINISHED) == shared.get(HeaderWord.FINISH);
   }
@@ -108,9 +121,12 @@ final class SimulatedMember {
   void answer(SimulatedMember other) {
     Peer peer = roster.view().peer(other.id).orElse(null);
     Request request = peer == null ? Request.NONE : peer.state().request();
-    if (request.giver() == id && lifecycle.checkModel() && answered.add(request.number())) {
+    if (request.giver() == id
+        && lifecycle.holds(request)
+        && lifecycle.checkModel()
+        && answered.add(request.number())) {
       learner.beginAnswer(request.number());
-      send(other, peer.slot(), Integer.MAX_VALUE);
+      send(other, peer.slot(), breaks.isEmpty() ? Integer.MAX_VALUE : breaks.remove());
     }
   }
 

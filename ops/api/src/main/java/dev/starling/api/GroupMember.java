@@ -158,20 +158,25 @@ public final class GroupMember implements AutoCloseable {
    *
    * @return the number of models in the mean; 0 if this member's and all others have diverged
    * @throws StarlingException after the timeout or an interrupt, or if the node has failed; the
-   *     parameters are then a mixture of the members' models
+   *     parameters are then a mixture of the members' models, and until the next step no other
+   *     member waits for this one
    */
   public int finish(Duration timeout) {
     requireOpen();
     long beganNs = SystemNanoClock.INSTANCE.nanoTime();
     reader.publish();
     shared.add(HeaderWord.FINISH, 1);
-    applyUntil(
-        () ->
-            hasFinished()
-                || isAlone()
-                || Duration.ofNanos(SystemNanoClock.INSTANCE.nanoTime() - beganNs)
-                        .compareTo(timeout)
-                    > 0);
+    try {
+      applyUntil(
+          () ->
+              hasFinished()
+                  || isAlone()
+                  || Duration.ofNanos(SystemNanoClock.INSTANCE.nanoTime() - beganNs)
+                          .compareTo(timeout)
+                      > 0);
+    } finally {
+      shared.set(HeaderWord.WITHDRAWN, shared.get(HeaderWord.FINISH));
+    }
     if (hasFinished()) {
       return (int) shared.get(HeaderWord.CONSENSUS_SIZE);
     }

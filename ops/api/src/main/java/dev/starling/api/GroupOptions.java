@@ -86,7 +86,8 @@ public final class GroupOptions {
   }
 
   /**
-   * Admits only members with a certificate, and encrypts the models between machines.
+   * Admits only members with a certificate other than a submitter's, and encrypts the models
+   * between machines.
    *
    * @param key this member's private key, in PEM
    * @param certificate the certificate of that key, then any intermediates

@@ -95,12 +95,14 @@ class GroupMemberTest {
           .contains(a.address(), b.address(), "test: 2 learners, training");
     }
 
-    assertThatThrownBy(() -> a.finish(Duration.ofMillis(50)))
-        .isInstanceOf(StarlingException.class)
-        .hasMessageContaining("not all of the 2 members have called finish");
     CompletableFuture<Integer> other = async(() -> b.finish(LONG));
     assertThat(List.of(a.finish(LONG), other.join())).containsOnly(2);
     assertThat(first).isEqualTo(second);
+
+    assertThatThrownBy(() -> a.finish(Duration.ZERO))
+        .isInstanceOf(StarlingException.class)
+        .hasMessageContaining("not all of the 2 members have called finish");
+    assertThat(b.finish(LONG)).as("b does not wait for a member that gave up").isBetween(1, 2);
 
     a.close();
     await(() -> b.size() == 1);

@@ -18,6 +18,7 @@ import dev.starling.version.Origins;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
 import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * Push gossip for a model that an external trainer updates. Frames are validated as for any
@@ -50,8 +51,8 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   private final ParameterView block = new ParameterView();
   private final int[] incarnations = new int[SLOTS];
 
-  /** By source: the mixing weight of its current push; 0 if that push is ignored. */
-  private final float[] weights = new float[SLOTS];
+  /** By source: whether its current push is mixed. */
+  private final boolean[] isMixed = new boolean[SLOTS];
 
   /** By source: the block that its frames are filling; allocated on first use. */
   private final ParameterVector[] partialBlocks = new ParameterVector[SLOTS];
@@ -69,7 +70,8 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   private boolean mixesPushes;
   private boolean mixesAfterStep;
   private long awaitedRequest;
-  private float awaitedWeight;
+  private IntToDoubleFunction awaitedWeights;
+  private int awaitedBlocks;
   private boolean hasAwaited;
 
   /** Creates a learner that ignores pushes and has not claimed a slot. */
@@ -138,7 +140,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
     mixesAfterStep = false;
     awaitedRequest = 0;
     hasAwaited = false;
-    Arrays.fill(weights, 0);
+    Arrays.fill(isMixed, false);
   }
 
   /** Ignores all pushes until the trainer makes its next step. */
@@ -151,12 +153,19 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
    * Mixes only the model that is sent in answer to {@code request}.
    *
    * @param request at least {@link #FIRST_REQUEST}
-   * @param weight its mixing weight, in (0, 1]
+   * @param firstBlock the blocks before this one are skipped
+   * @param weights returns the mixing weight of a block, in (0, 1]
    */
-  public void awaitModel(long request, float weight) {
+  public void awaitModel(long request, int firstBlock, IntToDoubleFunction weights) {
     ignorePushes();
     awaitedRequest = request;
-    awaitedWeight = weight;
+    awaitedBlocks = firstBlock;
+    awaitedWeights = weights;
+  }
+
+  /** Returns the first block of the model awaited last that has not reached the inbox. */
+  public int awaitedBlocks() {
+    return awaitedBlocks;
   }
 
   /** Whether the awaited model has arrived complete; the trainer may not have applied it yet. */
@@ -185,25 +194,25 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
       return;
     }
     if (frame.kind() == FrameKind.PUSH_VERSIONS) {
-      weights[source] = weightOf(frame);
+      isMixed[source] = isWanted(frame);
       return;
     }
     push.advanceParameters(frame.length());
-    if (weights[source] > 0) {
+    if (isMixed[source]) {
       mix(frame, push);
     } else if (push.isComplete()) {
       incoming.finish();
     }
   }
 
-  private float weightOf(FrameView frame) {
+  private boolean isWanted(FrameView frame) {
     if (Version.incarnation(frame.sourceVersion()) != incarnations[frame.source()]) {
-      return 0;
+      return false;
     }
     if (frame.pushSequence() >= FIRST_REQUEST) {
-      return frame.pushSequence() == awaitedRequest && !hasAwaited ? awaitedWeight : 0;
+      return frame.pushSequence() == awaitedRequest && !hasAwaited;
     }
-    return mixesPushes ? PUSH_WEIGHT : 0;
+    return mixesPushes;
   }
 
   private void mix(FrameView frame, IncomingPush push) {
@@ -251,10 +260,22 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
         block.wrap(partialBlocks[source], 0, BLOCK);
       }
       if ((at + count) % BLOCK == 0) {
-        box = inbox.add(at / BLOCK, block, weights[source]);
+        box =
+            frame.pushSequence() < FIRST_REQUEST
+                ? inbox.add(at / BLOCK, block, PUSH_WEIGHT)
+                : addAwaited(at / BLOCK);
       }
       done += count;
     }
+    return box;
+  }
+
+  private int addAwaited(int index) {
+    if (index < awaitedBlocks) {
+      return 0;
+    }
+    int box = inbox.add(index, block, (float) awaitedWeights.applyAsDouble(index));
+    awaitedBlocks = box < 0 ? index : index + 1;
     return box;
   }
 

@@ -31,6 +31,8 @@ public enum HeaderWord {
   FINISH(12),
   /** Trainer: the inbox that the node should fill, 0 or 1. */
   ACTIVE(13),
+  /** Trainer: set to {@link #FINISH} when the trainer stops waiting for that consensus. */
+  WITHDRAWN(14),
 
   /** Nonzero while inbox 0 holds something; written under that inbox's lock. */
   FILLED_0(16),

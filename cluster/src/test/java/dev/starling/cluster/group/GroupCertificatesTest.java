@@ -1,0 +1,100 @@
+package dev.starling.cluster.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.starling.cluster.HostPort;
+import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.client.ClusterClient;
+import dev.starling.cluster.tls.Role;
+import dev.starling.cluster.tls.SiteCertificates;
+import dev.starling.cluster.tls.TlsSettings;
+import dev.starling.learning.external.HeaderWord;
+import dev.starling.learning.external.InboxReader;
+import dev.starling.learning.external.SharedModel;
+import dev.starling.learning.external.TensorLayout;
+import java.nio.FloatBuffer;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes in this JVM, with certificates that carry roles. */
+@Timeout(300)
+class GroupCertificatesTest {
+  private static final TensorLayout LAYOUT = TensorLayout.ofVector(1);
+
+  /** An address of this test alone, so that the search for members finds no other test's. */
+  private final String host =
+      "127.%d.%d.1"
+          .formatted(200 + new SecureRandom().nextInt(50), new SecureRandom().nextInt(256));
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldNotStartWithTheCertificateOfASubmitter() throws Exception {
+    GroupSettings alice = settings(new SiteCertificates(folder).issue("alice", Role.SUBMITTER));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> GroupNode.start(alice, LAYOUT, SharedModel.allocate(LAYOUT)))
+        .withMessageContainingAll("tls.pem is a submitter's", "with the role site");
+  }
+
+  @Test
+  @Tag("system")
+  void shouldAdmitASiteAndAnswerNoSubmitter() throws Exception {
+    SiteCertificates authority = new SiteCertificates(folder);
+    TlsSettings north = authority.issue("north", Role.SITE);
+    TlsSettings south = authority.issue("south", Role.SITE);
+    TlsSettings alice = authority.issue("alice", Role.SUBMITTER);
+    float[] late = {0};
+    try (GroupNode first = join(north, new float[] {7});
+        GroupNode second = join(south, late);
+        ClusterClient site = connect(first, south)) {
+      assertThat(late).containsOnly(7);
+      assertThat(site.status().nodes()).isNotEmpty();
+      assertThatThrownBy(() -> connect(second, alice).close()).isInstanceOf(NodeException.class);
+    }
+  }
+
+  private static ClusterClient connect(GroupNode node, TlsSettings tls) {
+    return ClusterClient.connect(
+        "starling", HostPort.parse(node.address(), 0), Optional.of(tls), ConfigFactory.empty());
+  }
+
+  private GroupNode join(TlsSettings tls, float[] parameters) {
+    SharedModel shared = SharedModel.allocate(LAYOUT);
+    InboxReader reader = new InboxReader(shared, FloatBuffer.wrap(parameters));
+    reader.publish();
+    shared.set(HeaderWord.LOADED, 1);
+    GroupNode node = GroupNode.start(settings(tls), LAYOUT, shared);
+    while (!node.joined().isDone()) {
+      reader.apply();
+      new SleepingMillisIdleStrategy(5).idle();
+    }
+    return node;
+  }
+
+  private GroupSettings settings(TlsSettings tls) {
+    return new GroupSettings(
+        "test",
+        new HostPort(host, GroupSettings.DEFAULT_PORT),
+        List.of(),
+        1,
+        Duration.ofMinutes(2),
+        1,
+        GroupSettings.AUTO_BITS,
+        0,
+        Optional.of(tls),
+        EmbeddedDriver.defaultParent());
+  }
+}
