@@ -49,6 +49,7 @@ def main() -> None:
     parser.add_argument("--epochs", type=int, default=4)
     options = parser.parse_args()
     torch.set_num_threads(1)
+    torch.manual_seed(0)
     images, labels = stripes(4096, seed=1)
     test_images, test_labels = stripes(512, seed=2)
     model = nn.Sequential(

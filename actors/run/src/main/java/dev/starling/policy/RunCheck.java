@@ -57,15 +57,6 @@ public final class RunCheck {
     }
   }
 
-  /**
-   * Checks the steps behind a final model: a time limit or a stop can end a run before its plan.
-   */
-  public void requireStepsMade(long steps) {
-    if (steps < policy.minSteps()) {
-      throw tooFew(Rule.MIN_STEPS, "the steps made in the run are " + steps, policy.minSteps());
-    }
-  }
-
   private void requireModel(String model) {
     String kind = model.split(":", 2)[0];
     if (!policy.models().contains(model) && !policy.models().contains(kind)) {

@@ -100,11 +100,9 @@ class RunCheckTest {
         .withMessage(
             "refused by rule min-batch: steps.batch is 1, and this site requires at least 8");
     assertRefused(Rule.MIN_STEPS, () -> DEFAULT.requireTraining(run("run.updates=9")));
-    assertRefused(Rule.MIN_STEPS, () -> DEFAULT.requireStepsMade(9));
 
     DEFAULT.requireTraining(run("steps.batch=8", "run.updates=5", "steps.tau=2"));
     DEFAULT.requireTraining(run("run.updates=0", "run.seconds=5"));
-    DEFAULT.requireStepsMade(10);
   }
 
   @Test

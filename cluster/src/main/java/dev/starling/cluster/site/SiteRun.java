@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,6 +136,7 @@ final class SiteRun {
                 "columns", schema.columnNames(),
                 "model", rules.run().model(),
                 "sites", request.siteNames(),
+                "joiners", request.joiners(),
                 "rows", rows,
                 "sha256", dataHash.lines().toList()));
     warnings.forEach(warning -> LOG.warn("run {}: {}", id(), warning));
@@ -158,11 +160,15 @@ final class SiteRun {
 
   /** Returns the ticket, if the request admits the peer that has this certified name. */
   Optional<SiteMessage.Ticket> ticketFor(String peer) {
+    requireCallerAdmitted(peer);
+    return ticket();
+  }
+
+  private void requireCallerAdmitted(String peer) {
     // Without certificates a caller has no name, and checks its own.
     if (site.credentials().name().isPresent()) {
       requireAdmitted(peer);
     }
-    return ticket();
   }
 
   private void requireAdmitted(String siteName) {
@@ -183,7 +189,11 @@ final class SiteRun {
     } else {
       results.write(hashFile, dataHash);
     }
-    List<String> peers = request.siteNames().stream().filter(peer -> !peer.equals(name)).toList();
+    List<String> peers =
+        Stream.concat(request.siteNames().stream(), request.joiners().stream())
+            .distinct()
+            .filter(peer -> !peer.equals(name))
+            .toList();
     PrivacySettings privacy = rules.run().privacy();
     Map<String, Double> budget =
         privacy.isEnabled()
@@ -229,16 +239,22 @@ final class SiteRun {
             && IntStream.range(0, theta.length).allMatch(i -> Float.isFinite(theta[i]));
     SiteMessage.FinalModel model =
         new SiteMessage.FinalModel(
-            isUsable ? theta : new float[0],
-            training.steps() >= site.policy().minSteps(),
-            site.policy().minSites());
+            isUsable ? theta : new float[0], hasMinSteps(), site.policy().minSites());
     return ending.compareAndSet(null, new Ending(sites, model))
         ? Optional.of(model)
         : Optional.empty();
   }
 
-  /** Returns the final model for a peer that mixes the same sites; empty before the end. */
-  Optional<SiteMessage.FinalModel> finalModel(List<String> sites) {
+  /** A time limit, a stop or a late start can end a site's training before its plan. */
+  private boolean hasMinSteps() {
+    return training.steps() >= site.policy().minSteps();
+  }
+
+  /**
+   * Returns the final model for a peer of the run that mixes the same sites; empty before the end.
+   */
+  Optional<SiteMessage.FinalModel> finalModelFor(String peer, List<String> sites) {
+    requireCallerAdmitted(peer);
     return Optional.ofNullable(ending.get())
         .filter(end -> end.sites.equals(sites))
         .map(Ending::model);
@@ -269,7 +285,7 @@ final class SiteRun {
     boolean isReleased = mix.withheld().isEmpty();
     outcome.complete(
         new SiteMessage.Outcome(
-            rules.released(report, isReleased),
+            rules.released(report, isReleased && hasMinSteps()),
             isReleased ? mix.theta() : new float[0],
             isReleased ? mix.sites() : List.of(),
             mix.withheld(),

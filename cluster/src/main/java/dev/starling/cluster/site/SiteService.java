@@ -147,7 +147,7 @@ public final class SiteService implements SiteControl {
     }
     if (question instanceof SiteMessage.GetFinalModel asked) {
       Optional<SiteMessage.FinalModel> model =
-          known(started, runId).flatMap(run -> run.finalModel(asked.sites()));
+          known(started, runId).flatMap(run -> run.finalModelFor(who, asked.sites()));
       model.ifPresent(given -> site.audit().released(runId, "site-model", List.of(who), Map.of()));
       return orUnavailable(model);
     }

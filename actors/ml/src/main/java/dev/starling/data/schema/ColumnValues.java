@@ -142,6 +142,7 @@ final class ColumnValues implements MappedTable.CellSink {
         .sorted(byFrequency())
         .limit(ColumnStatistics.MAX_CATEGORIES)
         .forEach(entry -> frequent.put(entry.getKey(), entry.getValue()));
+    Moments released = releasedMoments(frequent, minRows);
     return new ColumnStatistics(
         column.name(),
         column.isCategorical()
@@ -149,11 +150,33 @@ final class ColumnValues implements MappedTable.CellSink {
             : column.isTime() ? ColumnType.TIME : ColumnType.NUMERIC,
         count,
         missing,
-        hasMoments ? moments.mean() : null,
-        hasMoments ? moments.squaredDeviations() : null,
+        hasMoments ? released.mean() : null,
+        hasMoments ? released.squaredDeviations() : null,
         frequent,
         column.isCategorical() || (!counts.isEmpty() && 2L * counts.size() <= count),
         column.time());
+  }
+
+  /**
+   * Leaves out the rows with a rare integer if there are fewer than {@code minRows}. The exact
+   * moments, less those of the counted integers, would give their values away.
+   *
+   * @param frequent the released count of each integer
+   */
+  private Moments releasedMoments(Map<String, Long> frequent, int minRows) {
+    long rare = size - frequent.values().stream().mapToLong(Long::longValue).sum();
+    if (frequent.isEmpty() || rare <= 0 || rare >= minRows) {
+      return moments;
+    }
+    Moments ofFrequent = new Moments();
+    Arrays.stream(numbers, 0, size)
+        .filter(number -> frequent.containsKey(label(number)))
+        .forEach(ofFrequent::add);
+    return ofFrequent;
+  }
+
+  private static String label(double number) {
+    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
   }
 
   /** Orders categories from the most frequent, and ties by name. */
@@ -167,8 +190,7 @@ final class ColumnValues implements MappedTable.CellSink {
   Map<String, Long> integerCounts() {
     Map<String, Long> counts = new HashMap<>();
     for (int i = 0; i < size; i++) {
-      String label = BigDecimal.valueOf(numbers[i]).stripTrailingZeros().toPlainString();
-      counts.merge(label, 1L, Long::sum);
+      counts.merge(label(numbers[i]), 1L, Long::sum);
       if (numbers[i] != Math.rint(numbers[i]) || counts.size() > MAX_INTEGER_CLASSES) {
         return Map.of();
       }

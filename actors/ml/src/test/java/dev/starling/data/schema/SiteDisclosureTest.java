@@ -2,11 +2,14 @@ package dev.starling.data.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.data.ShareableText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +44,23 @@ class SiteDisclosureTest {
 
     assertThat(tables.statistics("chol", "age"::equals, Set.of(), 5).features())
         .isEqualTo(tables.statistics("ill", "age"::equals, Set.of(), 5).features());
+  }
+
+  @Test
+  void shouldGiveTheSameStatisticsOfAnIntegerTargetWhateverItsOneRareValue() throws IOException {
+    List<ColumnStatistics> released = new ArrayList<>();
+    for (int rare : new int[] {7, 93}) {
+      Files.writeString(
+          folder.resolve("train.csv"),
+          "age,visits\n" + "40,1\n50,2\n".repeat(10) + "45," + rare + "\n");
+      released.add(
+          SiteTables.in(folder, SiteMapping.NONE)
+              .statistics("visits", "age"::equals, Set.of(), 5)
+              .target());
+    }
+
+    assertThat(released.get(0)).isEqualTo(released.get(1));
+    assertThat(released.get(0).mean()).isCloseTo(1.5, within(1e-12));
   }
 
   @Test
