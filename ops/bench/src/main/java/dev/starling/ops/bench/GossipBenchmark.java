@@ -31,7 +31,7 @@ final class GossipBenchmark implements Benchmark {
             String.format("MLP of %,d parameters", parameters),
             "steps/s of both, each with a push mixed",
             () -> contenders(data, hidden, pace),
-            new Target.Both(new Target.ShareOf(GlooGroup.NAME, 3), new Target.ShareOf(SILENT, 0.8)),
+            new Target.Both(new Target.ShareOf(GlooGroup.NAME, 5), new Target.ShareOf(SILENT, 0.8)),
             "the SGD step, plus two finiteness checks, a copy and a mix of the whole" + " model"));
   }
 

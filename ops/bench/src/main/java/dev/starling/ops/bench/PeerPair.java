@@ -1,5 +1,6 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.child.SocketChild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -9,9 +10,7 @@ import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
- * Baseline: model transfer between two child JVMs, written as one would without Starling. Only the
- * Maven profile {@code bench} builds its classes, into a separate jar that is not on this JVM's
- * class path.
+ * Baseline: model transfer between two child JVMs, written as one would without Starling.
  */
 final class PeerPair implements Contender {
   static final String ARTERY = "Artery TCP + Kryo";
@@ -25,18 +24,17 @@ final class PeerPair implements Contender {
   }
 
   /**
-   * Starts the baselines and waits until they are ready. If they are not built, prints a notice on
-   * standard error and returns an empty list.
+   * Starts the baseline on Akka remoting, which only the Maven profile {@code bench} builds.
+   *
+   * @return empty, after a notice on standard error, if the baseline is not built
    */
-  static List<Contender> start(int parameters) {
-    Optional<String> built = PeerClasses.classPath(ARTERY + ", " + SOCKETS);
-    if (built.isEmpty()) {
-      return List.of();
-    }
-    List<Contender> all = new ArrayList<>();
-    all.add(start(ARTERY, "dev.starling.peers.ArteryPeer", built.get(), parameters));
-    all.add(start(SOCKETS, "dev.starling.peers.SocketPeer", built.get(), parameters));
-    return all;
+  static Optional<PeerPair> overArtery(int parameters) {
+    return PeerClasses.classPath(ARTERY).map(classPath -> start(ARTERY, "dev.starling.peers.ArteryPeer", classPath, parameters));
+  }
+
+  /** Starts the baseline on one plain TCP connection. */
+  static PeerPair overTcp(int parameters) {
+    return start(SOCKETS, SocketChild.class.getName(), System.getProperty("java.class.path"), parameters);
   }
 
   private static PeerPair start(String name, String main, String classPath, int parameters) {

@@ -15,6 +15,8 @@ final class SgdBenchmark implements Benchmark {
   private static final int DL4J_BATCH = 32;
 
   private static final double DL4J_SHARE = 5;
+private static final double TORCH_SHARE_SMALL_BATCH = 2.8;
+private static final double TORCH_SHARE_LARGE_BATCH = 1.9;
 
   @Override
   public String name() {
@@ -42,12 +44,13 @@ final class SgdBenchmark implements Benchmark {
         (hidden == 0 ? "softmax" : "MLP, " + hidden + " hidden") + ", batch " + batch,
         "samples/s",
         () -> contenders(hidden, batch, pace),
-        target(batch),
+        target(hidden, batch),
         "matrix multiplications in OpenBLAS, and gathering the mini-batch");
   }
 
-  private static Target target(int batch) {
-    Target torch = new Target.ShareOf(TorchSteps.NAME, 1);
+  private static Target target(int hidden, int batch) {
+    double mlpShare = batch == BATCHES[0] ? TORCH_SHARE_SMALL_BATCH : TORCH_SHARE_LARGE_BATCH;
+    Target torch = new Target.ShareOf(TorchSteps.NAME, hidden == 0 ? 1 : mlpShare);
     return batch == DL4J_BATCH
         ? new Target.Both(torch, new Target.ShareOf(Dl4jSteps.NAME, DL4J_SHARE))
         : torch;

@@ -47,7 +47,8 @@ final class TransferBenchmark implements Benchmark {
     all.add(new BareMixing("memcpy, one thread", which.parameters(), false));
     all.add(new BareMixing("sscal + saxpy, one thread", which.parameters(), true));
     if (!pace.small()) {
-      all.addAll(PeerPair.start(which.parameters()));
+      PeerPair.overArtery(which.parameters()).ifPresent(all::add);
+all.add(PeerPair.overTcp(which.parameters()));
     }
     return all;
   }

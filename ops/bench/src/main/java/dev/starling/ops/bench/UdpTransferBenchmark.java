@@ -5,7 +5,9 @@ import java.util.List;
 
 /** The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. */
 final class UdpTransferBenchmark implements Benchmark {
-  private static final int[] MTUS = {1408, 8192, 65_504};
+  /** The packet sizes that a node chooses on Ethernet and with jumbo frames, and the largest one. */
+  private static final int[] MTUS = {1472, 8960, 65_504};
+
   private static final String RAW = "raw Aeron";
 
   @Override
@@ -16,7 +18,7 @@ final class UdpTransferBenchmark implements Benchmark {
   @Override
   public String title() {
     return "model throughput between two JVMs over loopback UDP, including mixing, in both"
-        + " directions";
+        + " directions, beside plain TCP";
   }
 
   @Override
@@ -44,6 +46,7 @@ final class UdpTransferBenchmark implements Benchmark {
     all.add(bare.as(RAW, "both-raw", "both-raw"));
     all.add(bare.as("raw Aeron, one way", "publish", "poll"));
     all.add(bare.as("bare loop", "both", "both"));
+    all.add(PeerPair.overTcp(which.parameters()));
     return all;
   }
 }

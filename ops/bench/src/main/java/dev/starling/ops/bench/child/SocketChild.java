@@ -1,4 +1,4 @@
-package dev.starling.peers;
+package dev.starling.ops.bench.child;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +12,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One thread with a TCP connection to the same in another JVM: writes its model, reads the other's
+ * Baseline for model transfer: one thread with a TCP connection to another JVM. Writes its model, reads the other's
  * and mixes it, in pieces of 64 KiB. Models follow each other without a header.
  */
-public final class SocketPeer {
+public final class SocketChild {
   private static final int PIECE = 16_384;
   private static final int SOCKET_BYTES = 2 << 20;
   private static final long PARK_NS = 1_000;
@@ -32,7 +32,7 @@ public final class SocketPeer {
   private int mixed;
   private long receivedBytes;
 
-  private SocketPeer(SocketChannel channel, int parameters) {
+  private SocketChild(SocketChannel channel, int parameters) {
     this.channel = channel;
     model = new FloatModel(parameters);
     out.flip();
@@ -40,11 +40,11 @@ public final class SocketPeer {
   }
 
   /**
-   * Runs until standard input ends.
+   * Answers each line {@code go peer SECONDS} with the model bytes received per second, until standard input ends.
    *
    * @param arguments parameters, own port, port of the other: the lower one is listened to
    */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws Exception {
     int own = Integer.parseInt(arguments[1]);
     int other = Integer.parseInt(arguments[2]);
     try (SocketChannel channel = own < other ? accept(own) : connect(other)) {
@@ -52,7 +52,8 @@ public final class SocketPeer {
       channel.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BYTES);
       channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BYTES);
       channel.configureBlocking(false);
-      PeerOrders.take(new SocketPeer(channel, Integer.parseInt(arguments[0]))::work);
+      SocketChild child = new SocketChild(channel, Integer.parseInt(arguments[0]));
+Orders.take("ready", words -> Double.toString(child.work(Double.parseDouble(words.get(2)))));
     }
   }
 

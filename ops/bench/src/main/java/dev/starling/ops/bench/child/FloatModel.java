@@ -1,29 +1,29 @@
-package dev.starling.peers;
+package dev.starling.ops.bench.child;
 
 import java.util.Arrays;
 
 /** A model on the heap, into which parts of another are mixed after a check. */
-final class FloatModel {
+public final class FloatModel {
   private static final float WEIGHT = 0.5f;
   private static final float BOUND = 1e30f;
 
   private final float[] theta;
 
-  FloatModel(int parameters) {
+  public FloatModel(int parameters) {
     theta = new float[parameters];
     Arrays.fill(theta, WEIGHT);
   }
 
-  int length() {
+  public int length() {
     return theta.length;
   }
 
-  float[] theta() {
+  public float[] theta() {
     return theta;
   }
 
   /** Two loops that C2 vectorizes. */
-  void mix(int offset, float[] received, int count) {
+  public void mix(int offset, float[] received, int count) {
     float largest = 0;
     for (int i = 0; i < count; i++) {
       largest = Math.max(largest, Math.abs(received[i]));
