@@ -1,0 +1,288 @@
+"""The measurements: which commands each one runs, and which of their results it keeps."""
+from __future__ import annotations
+
+import contextlib
+import csv
+import json
+import os
+import shlex
+import signal
+import socket
+import tempfile
+import time
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Iterator, Protocol
+
+from processes import Failure, Program, Session
+
+# One record per case of a benchmark, or per seed of a run. Keys are paths such as `accuracy.min`.
+Record = dict[str, Any]
+
+SUMMARY_KEYS = (
+    "run.seconds", "accuracy.min", "accuracy.median", "bounds.centralised", "bounds.isolated.median", "gossip.mixed",
+    "staleness.mean", "memory.heapBytesPerLearner", "memory.offHeapBytesPerLearner", "memory.logBytesPerLearner",
+    "checkpoints.bytes", "checkpoints.laneMicros", "departures.0.detectionSeconds", "departures.0.decisionSeconds",
+    "departures.0.recoverySeconds")
+
+
+class Measurement(Protocol):
+    def describe(self) -> str:
+        """Returns the command for the page, in Markdown."""
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        """Measures; with `quick`, in a tiny form that only checks the commands and the parsing."""
+
+
+def read_csv(file: Path) -> list[dict[str, str]]:
+    with file.open(encoding="utf-8", newline="") as lines:
+        return list(csv.DictReader(lines))
+
+
+def read_summary(run: Path) -> Record:
+    summary = json.loads((run / "summary.json").read_text(encoding="utf-8"))
+    record = {}
+    for key in SUMMARY_KEYS:
+        with contextlib.suppress(LookupError):
+            value = summary
+            for part in key.split("."):
+                value = value[int(part) if part.isdigit() else part]
+            record[key] = value
+    return record
+
+
+def read_bench(folder: Path) -> list[Record]:
+    """Reads each contender's median under its name, and Starling's ratio to it under `NAME.ratio`."""
+    cases: dict[str, Record] = {}
+    for row in read_csv(folder / "bench.csv"):
+        name = row["contender"]
+        cases.setdefault(row["case"], {"case": row["case"]}).update({
+            name: float(row["median"]), f"{name}.ratio": float(row["ratioMedian"]),
+            f"{name}.ratioMin": float(row["ratioMin"]), f"{name}.ratioMax": float(row["ratioMax"])})
+    lines = (folder / "bench.txt").read_text(encoding="utf-8").splitlines()
+    blas = next(line.removeprefix("blas").strip() for line in lines if line.startswith("blas"))
+    records = [{**record, "blas": blas} for record in cases.values()]
+    # A run of `bench lan` that reaches its time limit counts with that limit. Only the note below it says so.
+    for line, note in zip(lines, lines[1:]):
+        if note.lstrip().startswith("seed ") and "more than " in note:
+            records[0][line.strip().split("  ")[0] + ".timedOut"] = True
+    return records
+
+
+@dataclass(frozen=True)
+class Bench:
+    """The cases of a benchmark whose names contain `case`."""
+
+    benchmark: str
+    case: str = ""
+    options: str = ""
+
+    def _arguments(self, options: str) -> str:
+        case = self.case and f"--case {shlex.quote(self.case)}"
+        return " ".join(filter(None, ["bench", self.benchmark, case, options]))
+
+    def describe(self) -> str:
+        return f"`{self._arguments(self.options)}`"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        session.run(self._arguments("--rounds 1 --seconds 0.2" if quick else self.options) + " --out bench")
+        return read_bench(session.folder / "bench")
+
+
+@dataclass(frozen=True)
+class Run:
+    """One run of `train`, `simulate` or `local` per seed. `size` holds the options that `tiny` replaces."""
+
+    arguments: str
+    size: str = ""
+    tiny: str = ""
+    seeds: tuple[int, ...] = (1,)
+    java_options: str = ""
+
+    def describe(self) -> str:
+        command = f"{self.arguments} {self.size}".strip()
+        more = f", and seeds up to {self.seeds[-1]}" if len(self.seeds) > 1 else ""
+        options = self.java_options and f", with `STARLING_JAVA_OPTS={self.java_options}`"
+        return f"`{command} --seed {self.seeds[0]}`{more}{options}"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        records = []
+        for seed in self.seeds[:1] if quick else self.seeds:
+            arguments = f"{self.arguments} {self.tiny if quick else self.size} --seed {seed} --out run-{seed}"
+            usage = session.run(arguments, self.java_options)
+            records.append({**usage, **read_summary(session.folder / f"run-{seed}")})
+        return records
+
+
+class MillionLearners:
+    """One run of the staleness-only simulator."""
+
+    @staticmethod
+    def _arguments(learners: int) -> str:
+        return (f"experiment staleness-law --seeds 1 --jobs 1 --set sweep.learners={learners} --set sweep.burn-in=5"
+                """ --set 'arms=[{label="λ = ln n", gossip-rate="ln n"}]'"""
+                f" --set 'from=[{{learners={learners}, duration=20}}]'")
+
+    def describe(self) -> str:
+        return f"`{self._arguments(1_000_000)}`"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        usage = session.run(self._arguments(1000 if quick else 1_000_000) + " --out sweep")
+        return [{**usage, "events": float(read_csv(session.folder / "sweep" / "rows.csv")[0]["gossip_events"])}]
+
+
+class Prediction:
+    """Five starts of `predict` for one row."""
+
+    def describe(self) -> str:
+        return "`predict` of one row with a model of two features, five times"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        rows = "".join(f"{row % 7},{row % 5},{'oak' if row % 7 > 3 else 'fir'}\n" for row in range(200))
+        (session.folder / "plants.csv").write_text("height,width,kind\n" + rows)
+        (session.folder / "new.csv").write_text("height,width\n3,1\n")
+        session.run("simulate --data plants.csv --learners 2 --updates 20 --no-bounds --set output.report=false"
+                    " --out run")
+        return [session.run("predict run new.csv") for _ in range(1 if quick else 5)]
+
+
+class Archive:
+    """The size of the archive for x86-64 that the build has left."""
+
+    def describe(self) -> str:
+        return "the size of the archive for Linux on x86-64 that `mvn package` writes"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        target = session.launcher.parent.parent / "target"
+        archives = sorted(target.glob("*linux-x86_64.tar.*"), key=lambda file: file.stat().st_mtime)
+        if not archives:
+            raise Failure(f"{target} has no archive for linux-x86_64: run mvn -P bench package")
+        return [{"bytes": archives[-1].stat().st_size}]
+
+
+def free_port(host: str, kind: socket.SocketKind) -> int:
+    with socket.socket(type=kind) as probe:
+        probe.bind((host, 0))
+        return int(probe.getsockname()[1])
+
+
+@contextlib.contextmanager
+def cluster(session: Session, size: int) -> Iterator[tuple[list[Program], str]]:
+    """Yields ready nodes and the options that reach them. A loopback address each makes them talk over UDP."""
+    hosts = [f"127.0.0.{number}" for number in range(1, size + 1)]
+    ports = [free_port(host, socket.SOCK_STREAM) for host in hosts]
+    first = f"{hosts[0]}:{ports[0]} --cluster-name figures-{os.getpid()}"
+    # A killed media driver cannot remove its own directory.
+    with tempfile.TemporaryDirectory(prefix="starling-figures-", dir="/dev/shm") as drivers:
+        try:
+            nodes = [
+                session.start(f"node --bind {host} --port {port} --data-port {free_port(host, socket.SOCK_DGRAM)}"
+                              f" --name n{index} --lanes 1 --mtu 1472 --aeron-directory {drivers} --join {first}")
+                for index, (host, port) in enumerate(zip(hosts, ports))]
+
+            def are_ready() -> bool:
+                status = session.start(f"status --format json --cluster {first}")
+                try:
+                    session.finish(status)
+                except Failure:
+                    return False
+                return [node["state"] for node in json.loads(status.output.read_text())["nodes"]] == ["ready"] * size
+
+            session.pause(2)
+            session.wait_until(are_ready, nodes)
+            yield nodes, f"--cluster {first}"
+        finally:
+            session.close()
+
+
+@dataclass(frozen=True)
+class ClusterRun:
+    """A run on three nodes, of which the last one gets `fault`, together with its media driver."""
+
+    run: Run
+    fault: signal.Signals | None = None
+    fault_seconds: float = 8
+
+    def describe(self) -> str:
+        fault = f"; one node gets {self.fault.name} after {self.fault_seconds:g} s" if self.fault else ""
+        return f"{self.run.describe()} with `--cluster`, on three of `node --lanes 1 --mtu 1472`{fault}"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        metrics = session.folder / "run" / "metrics.csv"
+
+        def is_due() -> bool:
+            rows = read_csv(metrics) if metrics.exists() else []
+            return any(float(row["seconds"] or 0) >= (1 if quick else self.fault_seconds) for row in rows)
+
+        with cluster(session, 3) as (nodes, options):
+            size = self.run.tiny if quick else self.run.size
+            train = session.start(f"{self.run.arguments} {size} --seed {self.run.seeds[0]} {options} --out run")
+            if self.fault:
+                session.wait_until(is_due, [train, *nodes])
+                nodes[-1].signal(self.fault)
+            session.finish(train)
+            # An orderly exit would take each node's timeout for leaving the cluster.
+            for node in nodes:
+                node.signal(signal.SIGKILL)
+        return [read_summary(session.folder / "run")]
+
+
+class IdleNode:
+    """The CPU time of a node without a run, and of its media driver."""
+
+    def describe(self) -> str:
+        return "`node --lanes 1`, for 5 s from 5 s after it is ready"
+
+    def take(self, session: Session, quick: bool) -> list[Record]:
+        seconds = 0.5 if quick else 5
+        with cluster(session, 1) as ([node], _):
+            session.pause(seconds)
+            begun, before = time.monotonic(), node.cpu_seconds()
+            session.pause(seconds)
+            return [{"coreShare": (node.cpu_seconds() - before) / (time.monotonic() - begun)}]
+
+
+SHORT = "--seconds 0.6"
+LAN = "--rounds 1 --seconds 40"
+FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --update-rate 2 --updates 10")
+BURSTS = "simulate --learners 4 --no-bounds --set 'virtual.bursts=[0.5,0.5]'"
+
+# Each measurement with its timeout in seconds. The most important come first, in case the time runs out.
+MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
+    "archive": (Archive(), 10),
+    "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
+    "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
+    "lenet": (Bench("lenet"), 90),
+    "gossip": (Bench("gossip"), 120),
+    "udp": (Bench("transfer-udp", "MTU 1472", SHORT), 120),
+    "ipc": (Bench("transfer", "79,510", SHORT), 120),
+    "killed": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGKILL), 120),
+    "million": (MillionLearners(), 120),
+    "udp-jumbo": (Bench("transfer-udp", "MTU 8960", SHORT), 120),
+    "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 240),
+    "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 200),
+    "default-run": (Run("train", "", "--learners 2 --updates 20", seeds=(7, 8, 9)), 120),
+    "three-nodes": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT)), 120),
+    "start": (Bench("start"), 90),
+    "simulated-48": (Run("simulate --no-bounds", *FORTY_EIGHT), 60),
+    "lan-straggler": (Bench("lan", "straggler", LAN), 200),
+    "softmax": (Bench("sgd", "softmax, batch 32", SHORT), 90),
+    "rounds": (Bench("rounds", "dsgd, 2 JVMs", SHORT), 90),
+    "thousand": (Run("train --model softmax --split iid --update-rate 1 --no-bounds --set versions.full-up-to=512"
+                     " --set measuring.evaluation=10s --set measuring.grid=100ms",
+                     "--learners 1000 --seconds 15", "--learners 4 --seconds 2", java_options="-Xmx1g"), 90),
+    "node": (Bench("node", "SGD and gossip", SHORT), 60),
+    "virtual-time": (Bench("virtual-time", "an SGD step per push", SHORT), 60),
+    "version-engine": (Bench("version-engine", "", SHORT), 60),
+    "simulated-1000": (Run("simulate --model softmax --gossip-rate 1000 --no-bounds",
+                           "--learners 1000 --updates 200", "--learners 4 --updates 5"), 60),
+    "predict": (Prediction(), 60),
+    "allocation": (Bench("node", "all threads", SHORT), 60),
+    "checkpoint": (Run("train --model mlp:384 --split iid --update-rate 10 --no-bounds --set checkpoint.dir=saved"
+                       " --set checkpoint.interval=100ms", "--learners 8 --seconds 6", "--learners 2 --seconds 1"), 60),
+    "idle": (IdleNode(), 60),
+    "lead-8": (Run(f"{BURSTS} --set clock.lead=8", "", "--updates 20", seeds=(1, 2, 3)), 60),
+    "lead-2": (Run(f"{BURSTS} --set clock.lead=2", "", "--updates 20", seeds=(1, 2, 3)), 60),
+    "paused": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGSTOP), 120),
+    "growth": (Bench("growth", "an update per push", SHORT), 90),
+}
