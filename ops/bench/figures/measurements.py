@@ -61,7 +61,7 @@ def read_bench(folder: Path) -> list[Record]:
             f"{name}.ratioMin": float(row["ratioMin"]), f"{name}.ratioMax": float(row["ratioMax"])})
     lines = (folder / "bench.txt").read_text(encoding="utf-8").splitlines()
     blas = next(line.removeprefix("blas").strip() for line in lines if line.startswith("blas"))
-    records = [{**record, "blas": blas} for record in cases.values()]
+    records: list[Record] = [{**record, "blas": blas} for record in cases.values()]
     # A run of `bench lan` that reaches its time limit counts with that limit. Only the note below it says so.
     for line, note in zip(lines, lines[1:]):
         if note.lstrip().startswith("seed ") and "more than " in note:

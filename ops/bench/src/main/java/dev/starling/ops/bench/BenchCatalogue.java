@@ -1,5 +1,17 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.lan.LanBenchmark;
+import dev.starling.ops.bench.nodes.GossipBenchmark;
+import dev.starling.ops.bench.nodes.RoundsBenchmark;
+import dev.starling.ops.bench.nodes.TransferBenchmark;
+import dev.starling.ops.bench.nodes.UdpTransferBenchmark;
+import dev.starling.ops.bench.simulation.GrowthBenchmark;
+import dev.starling.ops.bench.simulation.VersionEngineBenchmark;
+import dev.starling.ops.bench.simulation.VirtualTimeBenchmark;
+import dev.starling.ops.bench.training.LeNetBenchmark;
+import dev.starling.ops.bench.training.NodeBenchmark;
+import dev.starling.ops.bench.training.SgdBenchmark;
 import java.util.List;
 import java.util.stream.Collectors;
 

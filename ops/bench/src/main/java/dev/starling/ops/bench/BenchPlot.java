@@ -1,5 +1,8 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Samples;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,5 +1,10 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.comparison.Interleaving;
+import dev.starling.ops.bench.comparison.Pace;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,9 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.comparison.Samples;
+import dev.starling.ops.bench.comparison.Target;
 import java.util.Locale;
 
 /** Formats results as text and CSV. Stateless. */

@@ -1,6 +1,13 @@
 package dev.starling.ops.bench;
 
 import dev.starling.ops.bench.child.Orders;
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.comparison.Interleaving;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.TemporaryFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

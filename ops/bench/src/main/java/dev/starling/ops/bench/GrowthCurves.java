@@ -1,5 +1,7 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.simulation.GrowthBenchmark;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;

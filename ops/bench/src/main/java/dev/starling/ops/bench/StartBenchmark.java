@@ -1,5 +1,10 @@
 package dev.starling.ops.bench;
 
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Target;
+import dev.starling.ops.bench.process.ChildStart;
 import java.util.List;
 
 /** Measures start-up latency, of a short command and until the first training update. */

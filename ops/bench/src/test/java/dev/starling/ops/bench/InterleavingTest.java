@@ -3,6 +3,14 @@ package dev.starling.ops.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.ops.bench.comparison.Amount;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.ComparisonResult;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Interleaving;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Samples;
+import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.starling.ops.bench.child;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -12,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Baseline for model transfer: one thread with a TCP connection to another JVM. Writes its model, reads the other's
- * and mixes it, in pieces of 64 KiB. Models follow each other without a header.
+ * Baseline for model transfer: one thread with a TCP connection to another JVM. Writes its model,
+ * reads the other's and mixes it, in pieces of 64 KiB. Models follow each other without a header.
  */
 public final class SocketChild {
   private static final int PIECE = 16_384;
@@ -40,7 +41,8 @@ public final class SocketChild {
   }
 
   /**
-   * Answers each line {@code go peer SECONDS} with the model bytes received per second, until standard input ends.
+   * Answers each line {@code go peer SECONDS} with the model bytes received per second, until
+   * standard input ends.
    *
    * @param arguments parameters, own port, port of the other: the lower one is listened to
    */
@@ -53,13 +55,13 @@ public final class SocketChild {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BYTES);
       channel.configureBlocking(false);
       SocketChild child = new SocketChild(channel, Integer.parseInt(arguments[0]));
-Orders.take("ready", words -> Double.toString(child.work(Double.parseDouble(words.get(2)))));
+      Orders.take("ready", words -> Double.toString(child.work(Double.parseDouble(words.get(2)))));
     }
   }
 
   private static SocketChannel accept(int port) throws IOException {
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
-      server.bind(new InetSocketAddress("127.0.0.1", port));
+      server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       server.socket().setSoTimeout((int) (MAX_START_NS / 1_000_000));
       return server.socket().accept().getChannel();
     }
@@ -69,7 +71,7 @@ Orders.take("ready", words -> Double.toString(child.work(Double.parseDouble(word
     long untilNs = SystemNanoClock.INSTANCE.nanoTime() + MAX_START_NS;
     while (true) {
       try {
-        return SocketChannel.open(new InetSocketAddress("127.0.0.1", port));
+        return SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       } catch (IOException notThereYet) {
         if (SystemNanoClock.INSTANCE.nanoTime() > untilNs) {
           throw notThereYet;

@@ -1,0 +1,32 @@
+package dev.starling.ops.bench.comparison;
+
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/** Measures throughput by repeating a workload for a given time. */
+public final class Stopwatch {
+  public static final double NS_PER_SECOND = 1e9;
+  private static final NanoClock CLOCK = SystemNanoClock.INSTANCE;
+
+  private Stopwatch() {}
+
+  /** A batch of work that takes much longer than reading the clock. */
+  @FunctionalInterface
+  public interface Work {
+    /** Runs the batch and returns the number of units processed. */
+    double run();
+  }
+
+  /** Returns units per second, measured over {@code seconds} or one batch, whichever is longer. */
+  public static double rate(double seconds, Work work) {
+    long begun = CLOCK.nanoTime();
+    long enough = begun + (long) (seconds * NS_PER_SECOND);
+    double done = 0;
+    long now;
+    do {
+      done += work.run();
+      now = CLOCK.nanoTime();
+    } while (now < enough);
+    return done * NS_PER_SECOND / (now - begun);
+  }
+}

@@ -1,0 +1,146 @@
+package dev.starling.ops.bench.lan;
+
+import dev.starling.ops.bench.comparison.Amount;
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Target;
+import dev.starling.ops.bench.lan.LanContender.Figure;
+import dev.starling.ops.bench.lan.TorchLanTrainer.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measures the time to a target accuracy on three machines with rate-limited links, beside
+ * PyTorch's data-parallel methods. All use plain SGD at a constant, tuned learning rate;
+ * docs/performance.md gives the grid.
+ */
+public final class LanBenchmark implements Benchmark {
+  private static final int DEFAULT_ROUNDS = 3;
+  private static final double DEFAULT_LIMIT_SECONDS = 120;
+  private static final int UNLIMITED = 0;
+  private static final int TARGET_MEGABITS = 100;
+  private static final List<Integer> MEGABITS = List.of(UNLIMITED, 1000, TARGET_MEGABITS, 20);
+  private static final LanWorkload IID = new LanWorkload("fashion-mnist", false, 0.85);
+  private static final LanWorkload SKEWED = new LanWorkload("fashion-mnist", true, 0.80);
+  private static final String DDP = "DDP";
+
+  @Override
+  public String name() {
+    return "lan";
+  }
+
+  @Override
+  public String title() {
+    return "time to a target accuracy over shaped links, beside PyTorch (only if named; needs root)";
+  }
+
+  @Override
+  public boolean runsByDefault() {
+    return false;
+  }
+
+  @Override
+  public void requireEnvironment() {
+    new ShapedLan(1, TARGET_MEGABITS).close();
+  }
+
+  @Override
+  public Pace pace(Optional<Integer> rounds, Optional<Double> seconds) {
+    return new Pace(rounds.orElse(DEFAULT_ROUNDS), 0, seconds.orElse(DEFAULT_LIMIT_SECONDS), false);
+  }
+
+  @Override
+  public String describe(Pace pace) {
+    return "median (min to max), one seed per round, rounds: %d; a run stops after %s s, and then counts with that time"
+        .formatted(pace.rounds(), Amount.text(pace.seconds()));
+  }
+
+  @Override
+  public List<Comparison> comparisons(Pace pace) {
+    if (pace.small()) {
+      return List.of(times(new LanWorkload("fashion-mini", false, 0.3), TARGET_MEGABITS, pace));
+    }
+    List<Comparison> all = new ArrayList<>();
+    for (int megabits : MEGABITS) {
+      all.add(times(IID, megabits, pace));
+      all.add(times(SKEWED, megabits, pace));
+    }
+    all.add(
+        new Comparison(
+            "straggler at a quarter of the speed, unlimited links, IID",
+            "slowdown",
+            () -> contenders(IID, UNLIMITED, methods(IID).subList(0, 1), Figure.SLOWDOWN, pace),
+            new Target.WithoutTimeout(new Target.AtMostShareOf(DDP, 0.5)),
+            "the staleness target and bound, for which fast learners wait"));
+    return all;
+  }
+
+  private static Comparison times(LanWorkload workload, int megabits, Pace pace) {
+    List<Method> methods = methods(workload);
+    return new Comparison(
+        "%s, %s, to %d %%"
+            .formatted(
+                megabits == UNLIMITED ? "no rate limit" : megabits + " Mbit/s",
+                workload.isSkewed() ? "label skew" : "IID",
+                Math.round(100 * workload.accuracy())),
+        "seconds",
+        () -> contenders(workload, megabits, methods, Figure.SECONDS, pace),
+        megabits == TARGET_MEGABITS
+            ? new Target.WithoutTimeout(target(methods))
+            : new Target.None(),
+        "the staleness target, for which the nodes slow their learners down");
+  }
+
+  /** Three times as fast as plain DDP, and no slower than any other method. */
+  private static Target target(List<Method> methods) {
+    return methods.stream()
+        .<Target>map(
+            method ->
+                new Target.AtMostShareOf(method.label(), method.label().equals(DDP) ? 1 / 3.0 : 1))
+        .reduce(Target.Both::new)
+        .orElseThrow();
+  }
+
+  /** Returns PyTorch's methods with their tuned hyperparameters, plain DDP first. */
+  private static List<Method> methods(LanWorkload workload) {
+    // The same learning rate was the best for every method and both partitionings.
+    double learningRate = 0.2;
+    return List.of(
+        new Method(DDP, "ddp", 0, learningRate),
+        new Method("DDP fp16", "fp16", 0, learningRate),
+        new Method("DDP PowerSGD", "powersgd", 1, learningRate),
+        new Method("post-local SGD", "post-local", workload.isSkewed() ? 32 : 128, learningRate));
+  }
+
+  private static double starlingLearningRate(LanWorkload workload) {
+    return workload.isSkewed() ? 0.05 : 0.2;
+  }
+
+  private static List<Contender> contenders(
+      LanWorkload workload, int megabits, List<Method> methods, Figure figure, Pace pace) {
+    LanData data = new LanData(workload);
+    List<Contender> all = new ArrayList<>();
+    all.add(
+        new LanContender(
+            Contender.STARLING,
+            () -> new StarlingLanTrainer(workload, megabits, starlingLearningRate(workload)),
+            figure,
+            pace.rounds(),
+            data));
+    if (TorchLanTrainer.isInstalled()) {
+      for (Method method : methods) {
+        all.add(
+            new LanContender(
+                method.label(),
+                () -> new TorchLanTrainer(workload, megabits, method, data),
+                figure,
+                pace.rounds(),
+                data));
+      }
+    }
+    return all;
+  }
+}

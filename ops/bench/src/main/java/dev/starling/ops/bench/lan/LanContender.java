@@ -1,0 +1,96 @@
+package dev.starling.ops.bench.lan;
+
+import dev.starling.ops.bench.comparison.Amount;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+
+/**
+ * Measures a {@link LanTrainer} with one seed per round. All rounds run at the first call, and the
+ * trainer is then closed, because idle Starling nodes would take CPU time from PyTorch.
+ */
+final class LanContender implements Contender {
+  private final String name;
+  private final Supplier<LanTrainer> trainers;
+  private final Figure figure;
+  private final int rounds;
+  private final AutoCloseable shared;
+  private final List<Double> figures = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private int round;
+
+  /** The quantity that a round yields. */
+  enum Figure {
+    /** The time to the target accuracy. */
+    SECONDS,
+    /** That time with a straggler, divided by the time without one. */
+    SLOWDOWN
+  }
+
+  /**
+   * Creates a contender.
+   *
+   * @param shared closed with this contender, after all contenders have been measured
+   */
+  LanContender(
+      String name, Supplier<LanTrainer> trainers, Figure figure, int rounds, AutoCloseable shared) {
+    this.name = name;
+    this.trainers = trainers;
+    this.figure = figure;
+    this.rounds = rounds;
+    this.shared = shared;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  /** Returns the next seed's figure; {@code seconds} is the time limit of a run. */
+  @Override
+  public double measure(double seconds) {
+    if (figures.isEmpty()) {
+      try (LanTrainer trainer = trainers.get()) {
+        for (int seed = 1; seed <= rounds; seed++) {
+          figures.add(
+              figure == Figure.SECONDS
+                  ? time(trainer, seed, seconds)
+                  : slowdown(trainer, seed, seconds));
+        }
+      }
+    }
+    return figures.get(round++);
+  }
+
+  private double time(LanTrainer trainer, int seed, double limitSeconds) {
+    double seconds = trainer.secondsToTarget(seed, false, limitSeconds);
+    notes.add("seed " + seed + ": " + text(seconds, limitSeconds));
+    return seconds;
+  }
+
+  private double slowdown(LanTrainer trainer, int seed, double limitSeconds) {
+    double even = trainer.secondsToTarget(seed, false, limitSeconds);
+    double slowed = trainer.secondsToTarget(seed, true, limitSeconds);
+    notes.add(
+        "seed %d: %s, then %s"
+            .formatted(seed, text(even, limitSeconds), text(slowed, limitSeconds)));
+    return slowed / even;
+  }
+
+  private static String text(double seconds, double limitSeconds) {
+    return (seconds >= limitSeconds ? Target.TIMED_OUT : "") + Amount.text(seconds) + " s";
+  }
+
+  @Override
+  public String note() {
+    return String.join("; ", notes);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.close(shared);
+  }
+}

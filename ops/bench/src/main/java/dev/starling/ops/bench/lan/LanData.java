@@ -1,0 +1,75 @@
+package dev.starling.ops.bench.lan;
+
+import dev.starling.config.RunConfig;
+import dev.starling.data.DataSet;
+import dev.starling.ops.bench.process.TemporaryFiles;
+import dev.starling.run.RunAssembly;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Exports the partitions and the validation samples of Starling's run for {@code lan_torch.py}, so
+ * that both sides see the same data. Used by one thread.
+ */
+final class LanData implements AutoCloseable {
+  private final LanWorkload workload;
+  private final Map<Integer, Path> folders = new HashMap<>();
+
+  LanData(LanWorkload workload) {
+    this.workload = workload;
+  }
+
+  /** Returns the folder with the data of {@code seed}. */
+  Path folder(int seed) {
+    return folders.computeIfAbsent(seed, this::export);
+  }
+
+  private Path export(int seed) {
+    RunAssembly run =
+        RunAssembly.open(RunConfig.load(Optional.empty(), workload.keys(seed)).describe());
+    try {
+      Path folder = TemporaryFiles.folder("starling-bench-data");
+      for (int rank = 0; rank < LanWorkload.NODES; rank++) {
+        write(
+            folder.resolve("train-" + rank + ".f32"),
+            run.data().train(),
+            run.partitions().rows(rank));
+      }
+      write(
+          folder.resolve("validation.f32"),
+          run.curvePart(),
+          IntStream.range(0, run.curvePart().size()).toArray());
+      return folder;
+    } catch (IOException fault) {
+      throw new UncheckedIOException("cannot export the data for PyTorch: " + fault, fault);
+    }
+  }
+
+  /** Writes little-endian floats: the width of a row, then each row's features and label. */
+  private static void write(Path file, DataSet data, int[] rows) throws IOException {
+    int features = data.features();
+    ByteBuffer bytes =
+        ByteBuffer.allocate(Float.BYTES * (1 + rows.length * (features + 1)))
+            .order(ByteOrder.LITTLE_ENDIAN);
+    FloatBuffer floats = bytes.asFloatBuffer().put(features + 1f);
+    for (int row : rows) {
+      floats.put(data.featureArray(), row * features, features).put(data.target(row));
+    }
+    Files.write(file, bytes.array());
+  }
+
+  @Override
+  public void close() {
+    folders.values().forEach(TemporaryFiles::remove);
+    folders.clear();
+  }
+}

@@ -1,0 +1,154 @@
+package dev.starling.ops.bench.lan;
+
+import dev.starling.metrics.MetricsColumn;
+import dev.starling.metrics.MetricsCsv;
+import dev.starling.metrics.MetricsRow;
+import dev.starling.ops.bench.process.ChildStart;
+import dev.starling.ops.bench.process.TemporaryFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Starling's side of {@link LanBenchmark}: {@code starling node} on three machines, and {@code
+ * starling train --cluster} on a fourth. Algorithm, gossip and compression keep their defaults.
+ */
+final class StarlingLanTrainer implements LanTrainer {
+  private static final int SUBMITTER = LanWorkload.NODES;
+  private static final int MAX_STATUS_TRIES = 30;
+  private static final long MAX_END_SECONDS = 10;
+
+  /** An unmeasured first run lets the JIT compile the code, as on a long-running node. */
+  private static final double WARM_UP_SECONDS = 15;
+
+  private final LanWorkload workload;
+  private final double learningRate;
+  private final String cluster = "bench-" + ProcessHandle.current().pid();
+  private final List<Process> nodes = new ArrayList<>();
+  private final ShapedLan lan;
+  private Path folder;
+  private int runs;
+
+  /** Starts the nodes and warms them up. */
+  StarlingLanTrainer(LanWorkload workload, int megabitsPerSecond, double learningRate) {
+    this.workload = workload;
+    this.learningRate = learningRate;
+    lan = new ShapedLan(LanWorkload.NODES + 1, megabitsPerSecond);
+    try {
+      folder = TemporaryFiles.folder("starling-bench-lan");
+      for (int machine = 0; machine < LanWorkload.NODES; machine++) {
+        nodes.add(startNode(machine));
+      }
+      awaitNodes();
+      train(0, WARM_UP_SECONDS, List.of());
+    } catch (IOException fault) {
+      close();
+      throw new UncheckedIOException(fault.getMessage(), fault);
+    }
+  }
+
+  private Process startNode(int machine) throws IOException {
+    String seeds =
+        IntStream.range(0, LanWorkload.NODES)
+            .mapToObj(ShapedLan::address)
+            .collect(Collectors.joining(","));
+    List<String> words = new ArrayList<>(List.of("node", "--ends-with-input", "--lanes", "1"));
+    words.addAll(List.of("--bind", ShapedLan.address(machine), "--join", seeds));
+    return start(machine, words, folder.resolve("node-" + machine + ".log"));
+  }
+
+  private void awaitNodes() throws IOException {
+    Path log = folder.resolve("status.log");
+    for (int tries = 0;
+        tries < MAX_STATUS_TRIES && nodes.stream().allMatch(Process::isAlive);
+        tries++) {
+      List<String> words = List.of("status", "--cluster", ShapedLan.address(0), "--format", "json");
+      start(SUBMITTER, words, log).onExit().join();
+      String status = Files.readString(log, StandardCharsets.UTF_8);
+      if (status.split("\"ready\"", -1).length - 1 == LanWorkload.NODES) {
+        return;
+      }
+    }
+    throw new IOException("the nodes did not form a cluster: see " + keepLogs());
+  }
+
+  @Override
+  public double secondsToTarget(int seed, boolean hasStraggler, double limitSeconds) {
+    ProcessHandle last = nodes.get(LanWorkload.NODES - 1).toHandle();
+    List<String> until = List.of("--until", "accuracy:" + workload.accuracy());
+    try (Throttle unused = hasStraggler ? Throttle.of(last) : null) {
+      return MetricsCsv.read(train(seed, limitSeconds, until).resolve("metrics.csv")).stream()
+          .filter(this::isAtTarget)
+          .mapToDouble(row -> Math.min(row.seconds(), limitSeconds))
+          .findFirst()
+          .orElse(limitSeconds);
+    } catch (IOException fault) {
+      throw new UncheckedIOException(fault.getMessage(), fault);
+    }
+  }
+
+  private boolean isAtTarget(MetricsRow row) {
+    Double worst = row.number(MetricsColumn.ACCURACY_MIN);
+    return worst != null && worst >= workload.accuracy();
+  }
+
+  /** Returns the run directory. */
+  private Path train(int seed, double seconds, List<String> options) throws IOException {
+    Path run = folder.resolve("run-" + runs++);
+    List<String> words = new ArrayList<>(List.of("train", "--cluster", ShapedLan.address(0)));
+    words.addAll(List.of("--no-bounds", "--out", run.toString(), "--seconds", "" + seconds));
+    words.addAll(options);
+    List<String> keys = new ArrayList<>(workload.keys(seed));
+    keys.addAll(
+        List.of(
+            "steps.size=" + learningRate,
+            "steps.schedule=constant",
+            "measuring.evaluation=" + LanWorkload.EVALUATION_MILLIS + "ms",
+            "clock.spare-slow-nodes=false",
+            "output.report=false"));
+    keys.forEach(key -> words.addAll(List.of("--set", key)));
+    int code = start(SUBMITTER, words, Path.of(run + ".log")).onExit().join().exitValue();
+    if (!Files.exists(run.resolve("summary.json"))) {
+      throw new IOException("starling train exited with code " + code + ": see " + keepLogs());
+    }
+    return run;
+  }
+
+  private Process start(int machine, List<String> arguments, Path log) throws IOException {
+    List<String> command = new ArrayList<>(lan.prefix(machine));
+    command.addAll(ChildStart.starling(arguments));
+    command.addAll(List.of("--cluster-name", cluster));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile())
+        .start();
+  }
+
+  private Path keepLogs() {
+    Path kept = TemporaryFiles.keep(folder);
+    folder = null;
+    return kept;
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(Process::destroy);
+    for (Process node : nodes) {
+      node.onExit()
+          .completeOnTimeout(node, MAX_END_SECONDS, TimeUnit.SECONDS)
+          .join()
+          .destroyForcibly();
+    }
+    lan.close();
+    if (folder != null) {
+      TemporaryFiles.remove(folder);
+    }
+  }
+}

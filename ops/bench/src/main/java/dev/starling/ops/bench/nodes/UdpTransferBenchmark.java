@@ -1,0 +1,59 @@
+package dev.starling.ops.bench.nodes;
+
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Target;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. */
+public final class UdpTransferBenchmark implements Benchmark {
+  /**
+   * The packet sizes that a node chooses on Ethernet and with jumbo frames, and the largest one.
+   */
+  private static final int[] MTUS = {1472, 8960, 65_504};
+
+  private static final String RAW = "raw Aeron";
+
+  @Override
+  public String name() {
+    return "transfer-udp";
+  }
+
+  @Override
+  public String title() {
+    return "model throughput between two JVMs over loopback UDP, including mixing, in both"
+        + " directions, beside plain TCP";
+  }
+
+  @Override
+  public List<Comparison> comparisons(Pace pace) {
+    TransferCase which = TransferCase.all(pace).get(0);
+    List<Comparison> comparisons = new ArrayList<>();
+    for (int mtu : pace.small() ? new int[] {MTUS[0]} : MTUS) {
+      comparisons.add(
+          new Comparison(
+              which.name() + ", MTU " + mtu,
+              "bytes of model/s",
+              () -> contenders(which, mtu),
+              new Target.ShareOf(RAW, 0.7),
+              "the media drivers and the system calls, one for each packet"));
+    }
+    return comparisons;
+  }
+
+  private static List<Contender> contenders(TransferCase which, int mtu) {
+    List<Contender> all = new ArrayList<>();
+    SaturatedPair pair = new SaturatedPair(NodeGroup.overUdp(which.images(), mtu), which);
+    all.add(pair);
+    all.add(pair.sealed());
+    BarePair bare = BarePair.overUdp(which.parameters(), mtu);
+    all.add(bare.as(RAW, "both-raw", "both-raw"));
+    all.add(bare.as("raw Aeron, one way", "publish", "poll"));
+    all.add(bare.as("bare loop", "both", "both"));
+    all.add(PeerPair.overTcp(which.parameters()));
+    return all;
+  }
+}

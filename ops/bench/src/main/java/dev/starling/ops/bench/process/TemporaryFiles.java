@@ -1,0 +1,67 @@
+package dev.starling.ops.bench.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Tracks the benchmarks' temporary files, so that they are deleted even after Ctrl-C. Thread-safe.
+ */
+public final class TemporaryFiles {
+  private static final Set<Path> THERE = ConcurrentHashMap.newKeySet();
+
+  private TemporaryFiles() {}
+
+  /** Creates a folder, which the caller must {@link #remove}. */
+  public static Path folder(String prefix) throws IOException {
+    return noted(Files.createTempDirectory(prefix));
+  }
+
+  /** Creates an empty file, which the caller must {@link #remove}. */
+  public static Path file(String prefix, String suffix) throws IOException {
+    return noted(Files.createTempFile(prefix, suffix));
+  }
+
+  private static Path noted(Path file) {
+    THERE.add(file);
+    return file;
+  }
+
+  /** Exempts a file from cleanup, because a message refers the user to it. */
+  public static Path keep(Path file) {
+    THERE.remove(file);
+    return file;
+  }
+
+  /** Deletes a file, or a folder recursively. A missing file is not an error. */
+  public static void remove(Path file) {
+    THERE.remove(file);
+    if (!Files.exists(file)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(file)) {
+      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(each);
+      }
+    } catch (IOException fault) {
+      throw new UncheckedIOException(file + " cannot be removed", fault);
+    }
+  }
+
+  /** Deletes all tracked files when a benchmark is aborted, and ignores failures. */
+  public static void removeAll() {
+    for (Path file : List.copyOf(THERE)) {
+      try {
+        remove(file);
+      } catch (UncheckedIOException busy) {
+        // The process is about to exit, and one failure must not stop the cleanup.
+      }
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.starling.ops.bench.simulation;
+
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Stopwatch;
+
+/**
+ * Upper bound for the version engine: draws a sender and a receiver uniformly and merges their rows
+ * of one-byte counters by element-wise maximum. Has no time, clocks, graph or measurements. If the
+ * rows exceed the cache, they are prefetched a few pushes ahead to hide the cache misses.
+ */
+final class BareGossip implements Contender {
+  private static final int BLOCK = 32;
+  private static final int BLOCKS_PER_CALL = 300;
+  private static final int CACHE_LINE = 8;
+  private static final int WORDS_IN_CACHE = 1 << 17;
+  private static final long TOPS = 0x8080808080808080L;
+
+  /** Words between the header of a large array and the next cache-line boundary. */
+  private static final int ALIGNED = 6;
+
+  private final int learners;
+  private final int width;
+  private final boolean touches;
+  private final long[] rows;
+  private final int[] sources = new int[BLOCK];
+  private final int[] targets = new int[BLOCK];
+  private long random = 1;
+  private long touched;
+
+  BareGossip(int learners, int origins) {
+    this.learners = learners;
+    width = origins / Long.BYTES;
+    rows = new long[ALIGNED + learners * width];
+
+    touches = rows.length > WORDS_IN_CACHE;
+  }
+
+  @Override
+  public String name() {
+    return "bare loop";
+  }
+
+  @Override
+  public double measure(double seconds) {
+    double rate = Stopwatch.rate(seconds, this::pushBlocks);
+    if (touched != 0) {
+      throw new IllegalStateException("rows of zeros do not add up to " + touched);
+    }
+    return rate;
+  }
+
+  private double pushBlocks() {
+    for (int block = 0; block < BLOCKS_PER_CALL; block++) {
+      draw();
+      for (int i = 0; i < BLOCK; i++) {
+        push(ALIGNED + sources[i] * width, ALIGNED + targets[i] * width);
+      }
+    }
+    return (double) BLOCKS_PER_CALL * BLOCK;
+  }
+
+  private void draw() {
+    long read = 0;
+    for (int i = 0; i < BLOCK; i++) {
+      long bits = next();
+      sources[i] = (int) (((bits >>> 32) * learners) >>> 32);
+      targets[i] = (int) (((bits & 0xFFFFFFFFL) * learners) >>> 32);
+    }
+    for (int i = 0; touches && i < BLOCK; i++) {
+      for (int c = ALIGNED; c < ALIGNED + width; c += CACHE_LINE) {
+        read += rows[sources[i] * width + c] + rows[targets[i] * width + c];
+      }
+    }
+    touched += read;
+  }
+
+  private void push(int source, int target) {
+    for (int c = 0; c < width; c++) {
+      long ahead = (rows[source + c] | TOPS) - rows[target + c];
+      long unborrowed = ahead & TOPS;
+      rows[target + c] += ahead & (unborrowed - (unborrowed >>> (Byte.SIZE - 1)));
+    }
+  }
+
+  /** SplitMix64, the generator that the engine uses. */
+  private long next() {
+    random += 0x9E3779B97F4A7C15L;
+    long z = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;
+    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
+    return z ^ (z >>> 31);
+  }
+}

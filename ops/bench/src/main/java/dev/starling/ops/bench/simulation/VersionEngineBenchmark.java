@@ -1,0 +1,46 @@
+package dev.starling.ops.bench.simulation;
+
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Target;
+import dev.starling.sim.staleness.StalenessExperiment;
+import java.util.List;
+import java.util.Locale;
+
+/** Measures gossip events per second on one core, in virtual time without training, at λ = ln n. */
+public final class VersionEngineBenchmark implements Benchmark {
+  static final int ORIGINS = StalenessExperiment.DEFAULT_TRACKED;
+  private static final int FEW = 1_000;
+  private static final int MANY = 1_000_000;
+
+  @Override
+  public String name() {
+    return "version-engine";
+  }
+
+  @Override
+  public String title() {
+    return "gossip events of the version engine, " + ORIGINS + " origins, one core";
+  }
+
+  @Override
+  public List<Comparison> comparisons(Pace pace) {
+    return List.of(
+        comparison(
+            pace.size(FEW, 100),
+            20e6,
+            "sampling event times, senders and receivers; the rows fit in the cache"),
+        comparison(
+            pace.size(MANY, 1_000), 3.5e6, "cache misses: each event reads two rows of 64 bytes"));
+  }
+
+  private static Comparison comparison(int learners, double target, String limit) {
+    return new Comparison(
+        String.format(Locale.ROOT, "n = %,d", learners),
+        "events/s",
+        () -> List.of(new VersionEngine(learners), new BareGossip(learners, ORIGINS)),
+        new Target.AtLeast(target),
+        limit);
+  }
+}

@@ -1,0 +1,5 @@
+/**
+ * Benchmarks in virtual time: the simulator, the staleness-only simulator, and growth with the
+ * number of learners.
+ */
+package dev.starling.ops.bench.simulation;

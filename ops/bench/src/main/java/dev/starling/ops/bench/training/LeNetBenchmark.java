@@ -1,0 +1,46 @@
+package dev.starling.ops.bench.training;
+
+import dev.starling.data.DataSet;
+import dev.starling.ops.bench.comparison.Benchmark;
+import dev.starling.ops.bench.comparison.Comparison;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.comparison.Pace;
+import dev.starling.ops.bench.comparison.Target;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Single-threaded SGD throughput of a learner whose model is a DL4J network (LeNet). */
+public final class LeNetBenchmark implements Benchmark {
+  private static final int CLASSES = 10;
+  private static final int BATCH = 32;
+
+  @Override
+  public String name() {
+    return "lenet";
+  }
+
+  @Override
+  public String title() {
+    return "SGD of a learner, LeNet on images of 28 × 28, one thread";
+  }
+
+  @Override
+  public List<Comparison> comparisons(Pace pace) {
+    return List.of(
+        new Comparison(
+            "batch " + BATCH,
+            "samples/s",
+            () -> contenders(pace),
+            new Target.ShareOf(TorchSteps.NAME, 1),
+            "matrix multiplications; DL4J computes those of the forward pass twice"));
+  }
+
+  private static List<Contender> contenders(Pace pace) {
+    DataSet data = GeneratedData.of(pace.size(6_000, 300), pace.size(784, 16), CLASSES);
+    List<Contender> all = new ArrayList<>(List.of(new LearnerSteps(data, "lenet", BATCH)));
+    if (!pace.small()) {
+      TorchSteps.start(data, "lenet", BATCH).ifPresent(all::add);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.starling.ops.bench.training;
+
+import dev.starling.data.DataSet;
+import dev.starling.ops.bench.comparison.Contender;
+import dev.starling.ops.bench.process.TorchScript;
+import java.util.List;
+import java.util.Optional;
+
+/** Baseline: single-threaded PyTorch training in a child process, if PyTorch is installed. */
+final class TorchSteps implements Contender {
+  static final String NAME = "PyTorch";
+
+  private static final String SCRIPT = "sgd_torch.py";
+
+  private final TorchScript script;
+
+  private TorchSteps(TorchScript script) {
+    this.script = script;
+  }
+
+  /**
+   * Starts the process and waits until it is ready.
+   *
+   * @param model "lenet", or the width of the hidden layer, 0 for none
+   * @return empty, after a notice on standard error, if no Python has PyTorch
+   */
+  static Optional<TorchSteps> start(DataSet data, String model, int batch) {
+    List<String> arguments =
+        List.of(
+            String.valueOf(batch),
+            model,
+            String.valueOf(data.features()),
+            String.valueOf(data.classes()),
+            String.valueOf(data.size()));
+    return TorchScript.start(SCRIPT, List.of(arguments)).stream().findFirst().map(TorchSteps::new);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public double measure(double seconds) {
+    script.tell(seconds);
+    return script.answer();
+  }
+
+  @Override
+  public void close() {
+    script.close();
+  }
+}
