@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import re
 import shutil
 import signal
 import sys
@@ -26,6 +27,8 @@ RESULTS = ROOT / "ops/bench/figures/results.json"
 PAGES = (ROOT / "docs/performance.md", ROOT / "README.md")
 PREPARATION_SECONDS = 900
 LEAST_USEFUL_SECONDS = 15
+# A check of the commands need not wait for a quiet machine.
+QUICK_TIMEOUT_FACTOR = 4
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -110,12 +113,16 @@ def main() -> int:
     missing = []
     for name in arguments.names or MEASUREMENTS:
         measurement, timeout_seconds = MEASUREMENTS[name]
+        if arguments.quick:
+            timeout_seconds *= QUICK_TIMEOUT_FACTOR
         left_seconds = deadline - time.monotonic()
         if left_seconds < LEAST_USEFUL_SECONDS:
             result: dict[str, Any] = {"error": "no time was left", "seconds": 0}
         else:
             result = take(measurement, new_session(out / name, min(timeout_seconds, left_seconds)), arguments.quick)
         print(f"{name:15} {result['seconds']:4.0f} s  {result.get('error', 'measured')}", flush=True)
+        for errors in (out / name).glob("*-bench.err") if "records" in result else ():
+            print(*re.findall("^SKIPPED.*\n", errors.read_text(errors="replace"), re.MULTILINE), sep="", end="")
         if "error" in result:
             missing.append(name)
         else:

@@ -54,7 +54,7 @@ def step() -> None:
         vector_to_parameters(mixed, model.parameters())
 
 
-print("ready torch", torch.__version__, flush=True)
+print("= ready torch", torch.__version__, flush=True)
 for line in sys.stdin:
     dist.barrier()
     begun = time.perf_counter()
@@ -67,4 +67,4 @@ for line in sys.stdin:
         # All have to stop after the same step.
         goes_on[0] = time.perf_counter() - begun < float(line)
         dist.broadcast(goes_on, 0)
-    print(steps / (time.perf_counter() - begun), flush=True)
+    print("=", steps / (time.perf_counter() - begun), flush=True)

@@ -114,7 +114,7 @@ def exit_with_input() -> None:
 
 
 def main() -> None:
-    print("ready torch", torch.__version__, flush=True)
+    print("= ready torch", torch.__version__, flush=True)
     limit = sys.stdin.readline()
     if not limit:
         return
@@ -123,7 +123,7 @@ def main() -> None:
     torch.set_num_threads(1)
     os.environ["GLOO_SOCKET_IFNAME"] = "eth0"
     dist.init_process_group("gloo", f"tcp://{options.master}", rank=options.rank, world_size=options.ranks)
-    print(train(options, float(limit)), flush=True)
+    print("=", train(options, float(limit)), flush=True)
 
 
 if __name__ == "__main__":

@@ -29,7 +29,7 @@ else:
     model = nn.Linear(features, classes)
 optimizer = torch.optim.SGD(model.parameters(), 0.1)
 
-print("ready torch", torch.__version__, flush=True)
+print("= ready torch", torch.__version__, flush=True)
 order, at = torch.randperm(samples), 0
 for line in sys.stdin:
     begun = time.perf_counter()
@@ -44,4 +44,4 @@ for line in sys.stdin:
         F.cross_entropy(model(x[rows]), y[rows]).backward()
         optimizer.step()
         done += batch
-    print(done / (time.perf_counter() - begun), flush=True)
+    print("=", done / (time.perf_counter() - begun), flush=True)

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.process;
 
+import dev.starling.ops.bench.child.Orders;
 import dev.starling.params.KernelSet;
 import dev.starling.params.OpenBlas;
 import java.io.BufferedReader;
@@ -119,8 +120,20 @@ public final class TorchScript implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the next line that begins with {@link Orders#ANSWER}, without that prefix, or null at
+   * EOF. Other lines are skipped, because the Gloo of PyTorch 2.10 logs to standard output.
+   */
+  static String nextReply(BufferedReader lines) throws IOException {
+    String line = lines.readLine();
+    while (line != null && !line.startsWith(Orders.ANSWER)) {
+      line = lines.readLine();
+    }
+    return line == null ? null : line.substring(Orders.ANSWER.length());
+  }
+
   private boolean awaitReady() throws IOException {
-    String ready = answers.readLine();
+    String ready = nextReply(answers);
     if (ready == null || !ready.startsWith(READY)) {
       return false;
     }
@@ -145,7 +158,7 @@ public final class TorchScript implements AutoCloseable {
 
   public double answer() {
     try {
-      String answer = answers.readLine();
+      String answer = nextReply(answers);
       if (answer == null) {
         throw new IllegalStateException(version + " exited before it responded");
       }
