@@ -33,6 +33,7 @@
          over. Long computations need the slower compiler. -->
     <short.lived.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived.jvm.flags>
     <test.jvm.flags />
+    <test.blas.kernels>Haswell</test.blas.kernels>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
@@ -62,6 +63,7 @@
     <commons-codec.version>1.19.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
+    <zstd.version>1.5.7-6</zstd.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-math3.version>3.5</commons-math3.version>
@@ -74,8 +76,14 @@
     <errorprone.version>2.42.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <nd4j.platform>linux-x86_64</nd4j.platform>
-    <nd4j.platform.cpu>linux-x86_64-avx2</nd4j.platform.cpu>
+    <!-- The platform of the native libraries and the archive, in JavaCPP's terms; see the profiles. -->
+    <platform.os>linux</platform.os>
+    <platform.arch>x86_64</platform.arch>
+    <platform.name>${platform.os}-${platform.arch}</platform.name>
+    <!-- The build of ND4J that goes beside the generic one; empty for none. -->
+    <nd4j.extension>-avx2</nd4j.extension>
+    <archive.format>tar.gz</archive.format>
+    <zstd.platform>linux_amd64</zstd.platform>
 
     <!-- Aeron and Akka reach into the JDK; every JVM that runs Starling, tests included, gets these. -->
     <starling.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -Dorg.bytedeco.javacpp.maxphysicalbytes=0</starling.jvm.flags>
@@ -147,6 +155,13 @@
         <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId>
         <version>${akka.version}</version>
+        <!-- Only Akka's durable store loads LMDB, for remembered entities, which Starling does not use. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.lmdbjava</groupId>
+            <artifactId>lmdbjava</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
@@ -183,7 +198,7 @@
         <groupId>org.nd4j</groupId>
         <artifactId>nd4j-native</artifactId>
         <version>${nd4j.version}</version>
-        <classifier>${nd4j.platform.cpu}</classifier>
+        <classifier>${platform.name}${nd4j.extension}</classifier>
       </dependency>
       <!-- ND4J asks for versions of these five that have known vulnerabilities or do not fit the fixed ones. -->
       <dependency>
@@ -225,6 +240,17 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+        <classifier>${zstd.platform}</classifier>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>
@@ -452,7 +478,7 @@
             <runOrder>reversealphabetical</runOrder>
             <environmentVariables>
               <!-- One BLAS kernel everywhere, so that parameter hashes can be compared between runs. -->
-              <OPENBLAS_CORETYPE>Haswell</OPENBLAS_CORETYPE>
+              <OPENBLAS_CORETYPE>${test.blas.kernels}</OPENBLAS_CORETYPE>
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
               <OPENBLAS_NUM_THREADS>1</OPENBLAS_NUM_THREADS>
             </environmentVariables>
@@ -537,6 +563,11 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions />
+                <requireProperty>
+                  <property>platform.name</property>
+                  <regex>(linux|macosx)-(x86_64|arm64)|windows-x86_64</regex>
+                  <regexMessage>There are no native libraries for ${platform.name}: set -Djavacpp.platform to linux-x86_64, linux-arm64, macosx-x86_64, macosx-arm64 or windows-x86_64.</regexMessage>
+                </requireProperty>
                 <bannedDependencies>
                   <excludes>
                     <exclude>org.nd4j:nd4j-aeron</exclude>
@@ -627,6 +658,87 @@
   </build>
 
   <profiles>
+    <!-- The platform is that of the machine that builds Starling, or a program that depends on it, unless
+         -Djavacpp.platform names another. ND4J's POMs follow the same rule for the natives that they bring.
+         Later profiles override earlier ones. -->
+    <profile>
+      <id>on-arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <platform.arch>arm64</platform.arch>
+        <nd4j.extension />
+        <test.blas.kernels>ARMV8</test.blas.kernels>
+      </properties>
+    </profile>
+    <profile>
+      <id>on-macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <platform.os>macosx</platform.os>
+        <nd4j.extension />
+      </properties>
+    </profile>
+    <profile>
+      <id>on-windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <platform.os>windows</platform.os>
+        <nd4j.extension />
+        <archive.format>zip</archive.format>
+        <zstd.platform>win_amd64</zstd.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>for-named-platform</id>
+      <activation>
+        <property>
+          <name>javacpp.platform</name>
+        </property>
+      </activation>
+      <properties>
+        <platform.name>${javacpp.platform}</platform.name>
+        <nd4j.extension />
+        <archive.format>tar.gz</archive.format>
+        <zstd.platform>linux_amd64</zstd.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>for-linux-x86_64</id>
+      <activation>
+        <property>
+          <name>javacpp.platform</name>
+          <value>linux-x86_64</value>
+        </property>
+      </activation>
+      <properties>
+        <nd4j.extension>-avx2</nd4j.extension>
+      </properties>
+    </profile>
+    <profile>
+      <id>for-windows</id>
+      <activation>
+        <property>
+          <name>javacpp.platform</name>
+          <value>windows-x86_64</value>
+        </property>
+      </activation>
+      <properties>
+        <archive.format>zip</archive.format>
+        <zstd.platform>win_amd64</zstd.platform>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn verify -Dtest=NAME: runs the named tests, whatever their module and tier. -->
       <id>named-tests</id>

@@ -12,6 +12,9 @@
 
   <properties>
     <test.jvm.flags>${short.lived.jvm.flags}</test.jvm.flags>
+    <!-- Holds starling-ops.jar and lib, from which the archive is made. -->
+    <dist.directory>${project.build.directory}</dist.directory>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
   </properties>
 
   <dependencies>
@@ -22,6 +25,14 @@
     <dependency>
       <groupId>dev.starling</groupId>
       <artifactId>starling-api</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Decompresses ND4J's libraries in the archives for Linux and Windows on x86-64; left out of the others. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <classifier>${zstd.platform}</classifier>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.starling</groupId>
@@ -58,6 +69,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <outputDirectory>${dist.directory}</outputDirectory>
           <archive>
             <manifest>
               <mainClass>dev.starling.ops.Starling</mainClass>
@@ -86,12 +98,12 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.build.directory}/lib</directory>
+                  <directory>${dist.directory}/lib</directory>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}</directory>
                   <includes>
-                    <include>*.tar.gz</include>
+                    <include>*-${platform.name}.${archive.format}</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -112,7 +124,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <overWriteSnapshots>true</overWriteSnapshots>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <outputDirectory>${dist.directory}/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -131,11 +143,36 @@
             <configuration>
               <mainClass>dev.starling.ops.HelpPages</mainClass>
               <arguments>
-                <argument>${project.build.directory}/lib/help</argument>
+                <argument>${dist.directory}/lib/help</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Halves ND4J's jars for Linux and Windows on x86-64, which would be most of the archive. -->
+            <id>compressed-natives</id>
+            <phase>package</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <mainClass>dev.starling.ops.CompressedNatives</mainClass>
+              <includePluginDependencies>true</includePluginDependencies>
+              <arguments>
+                <argument>${dist.directory}/lib</argument>
+                <argument>${dist.directory}/compressed</argument>
               </arguments>
             </configuration>
           </execution>
         </executions>
+        <dependencies>
+          <dependency>
+            <!-- With the native code for whichever machine builds. -->
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+            <version>${zstd.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -162,6 +199,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Another platform's libraries must not replace those that bin/starling runs in the source tree. -->
+      <id>for-named-platform</id>
+      <activation>
+        <property>
+          <name>javacpp.platform</name>
+        </property>
+      </activation>
+      <properties>
+        <dist.directory>${project.build.directory}/${javacpp.platform}</dist.directory>
+      </properties>
+    </profile>
     <profile>
       <id>system</id>
       <properties>

@@ -19,7 +19,7 @@
     <dependency>
       <groupId>org.nd4j</groupId>
       <artifactId>nd4j-native</artifactId>
-      <classifier>${nd4j.platform.cpu}</classifier>
+      <classifier>${platform.name}${nd4j.extension}</classifier>
       <scope>runtime</scope>
     </dependency>
     <!-- Used by ND4J alone. Named here so that a program that embeds Starling gets the fixed versions too. -->
@@ -47,6 +47,12 @@
     <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only the archive holds compressed libraries. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <id>linux-x86_64</id>
+  <id>${platform.name}</id>
   <formats>
-    <format>tar.gz</format>
+    <format>${archive.format}</format>
   </formats>
   <baseDirectory>starling-${project.version}</baseDirectory>
   <fileSets>
@@ -13,8 +13,24 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/lib</directory>
+      <directory>${dist.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>nd4j-native-${nd4j.version}-linux-x86_64*.jar</exclude>
+        <exclude>nd4j-native-${nd4j.version}-windows-x86_64.jar</exclude>
+        <exclude>zstd-jni-*.jar</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- In place of the jars excluded above; empty for other platforms. -->
+      <directory>${dist.directory}/compressed</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>nd4j-native-${nd4j.version}-*.jar</include>
+        <include>zstd-jni-${zstd.version}-*.jar</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -64,7 +80,7 @@
   </fileSets>
   <files>
     <file>
-      <source>${project.build.directory}/${project.build.finalName}.jar</source>
+      <source>${dist.directory}/${project.build.finalName}.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

@@ -1,13 +1,14 @@
 # An image of Starling from its release archive. With both in one folder: docker build -t starling .
+# The archive must be that of the image's architecture: linux-x86_64 for amd64, linux-arm64 for arm64.
 FROM debian:bookworm-slim
 
-# The fonts are for the plots of a run.
+# The fonts are for the plots of a run. ND4J needs libgomp, and brings it only for x86-64.
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends default-jre-headless fontconfig fonts-dejavu-core \
+  && apt-get install -y --no-install-recommends default-jre-headless fontconfig fonts-dejavu-core libgomp1 \
   && rm -rf /var/lib/apt/lists/*
 
 # ADD unpacks the archive.
-ADD starling-*-linux-x86_64.tar.gz /opt/
+ADD starling-*-linux-*.tar.gz /opt/
 # The first run writes the class data archive that shortens later starts. It also unpacks native
 # libraries into root's home, where a node cannot use them.
 RUN ln -s /opt/starling-* /opt/starling \

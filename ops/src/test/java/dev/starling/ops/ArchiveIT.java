@@ -1,18 +1,27 @@
 package dev.starling.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.bytedeco.javacpp.Loader;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unpacks the archive where its path has a space, and uses nothing but it and Java. */
 @Tag("system")
@@ -52,7 +61,7 @@ class ArchiveIT {
     try (Stream<Path> jars = Files.list(installation.home().resolve("lib"))) {
       assertThat(jars.map(jar -> jar.getFileName().toString()))
           .anyMatch(jar -> jar.startsWith("starling-cluster-"))
-          .noneMatch(jar -> jar.matches("(junit|assertj|archunit|jmh).*"));
+          .noneMatch(jar -> jar.matches("(junit|assertj|archunit|jmh|lmdb|pdfbox).*"));
     }
   }
 
@@ -80,6 +89,7 @@ class ArchiveIT {
         .isEmpty();
     assertThat(
             globs.stream()
+                .filter(glob -> isLinuxX86() || !glob.equals("zstd-jni"))
                 .filter(glob -> libraries.stream().noneMatch(name -> matches(glob, name))))
         .as("libraries in NOTICE that the archive does not hold")
         .isEmpty();
@@ -113,6 +123,57 @@ class ArchiveIT {
     assertThat(answer.code()).as(answer.text()).isZero();
     assertThat(answer.text()).contains("updates     50 by the slowest learner");
     assertThat(run.resolve("summary.json")).isNotEmptyFile();
+  }
+
+  @Test
+  void shouldBeAtMost180Megabytes() throws IOException {
+    assertThat(Files.size(Installation.archive(Loader.getPlatform())))
+        .isLessThanOrEqualTo(180_000_000);
+  }
+
+  /** With {@code UseAVX=1} HotSpot reports a processor without AVX2. */
+  @ParameterizedTest
+  @CsvSource({"2, linux-x86_64-avx2", "1, linux-x86_64"})
+  void shouldRunLeNetOnTheUnchangedBuildOfNd4jThatSuitsTheProcessor(
+      int avx, String build, @TempDir Path own) throws IOException, InterruptedException {
+    assumeTrue(
+        isLinuxX86() && Files.readString(Path.of("/proc/cpuinfo")).contains(" avx2 "),
+        "needs Linux on x86-64 with AVX2");
+    Path cache = own.resolve("natives");
+    List<String> command = new ArrayList<>(List.of(installation.command().toString()));
+    command.addAll(ShellLine.words("simulate --data fashion-mini --model lenet --learners 2"));
+    command.addAll(ShellLine.words("--updates 2 --no-bounds --quiet --set output.report=false"));
+    command.addAll(List.of("--out", own.resolve("run").toString()));
+    String options =
+        "-XX:TieredStopAtLevel=1 -XX:UseAVX=" + avx + " -Dorg.bytedeco.javacpp.cachedir=" + cache;
+
+    Installation.Answer answer =
+        installation.run(Map.of("STARLING_JAVA_OPTS", options), 600, command);
+
+    assertThat(answer.code()).as(answer.text()).isZero();
+    List<Path> unpacked;
+    try (Stream<Path> files = Files.walk(cache)) {
+      unpacked =
+          files
+              .filter(file -> file.endsWith("libnd4jcpu.so") && !Files.isSymbolicLink(file))
+              .toList();
+    }
+    assertThat(unpacked).hasSize(1);
+    String resource = "/org/nd4j/linalg/cpu/nativecpu/bindings/" + build + "/libnd4jcpu.so";
+    JarURLConnection original =
+        (JarURLConnection) ArchiveIT.class.getResource(resource).openConnection();
+    assertThat(crc32(unpacked.get(0))).isEqualTo(original.getJarEntry().getCrc());
+  }
+
+  private static long crc32(Path file) throws IOException {
+    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return in.getChecksum().getValue();
+    }
+  }
+
+  private static boolean isLinuxX86() {
+    return Loader.getPlatform().equals("linux-x86_64");
   }
 
   @Test

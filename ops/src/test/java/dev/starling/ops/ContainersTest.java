@@ -44,9 +44,9 @@ class ContainersTest {
   }
 
   @Test
-  void shouldTakeTheArchiveUnderItsName() throws IOException {
+  void shouldTakeTheArchiveOfEitherArchitectureAndInstallLibgomp() throws IOException {
     assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
-        .contains("ADD starling-*-linux-x86_64.tar.gz /opt/");
+        .contains("ADD starling-*-linux-*.tar.gz /opt/", " libgomp1 ");
   }
 
   @Test

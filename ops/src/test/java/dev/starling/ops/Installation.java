@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.bytedeco.javacpp.Loader;
 
 /** The archive as a user unpacks it, in a folder whose name has a space; it uses only Java. */
 public final class Installation {
@@ -28,21 +29,32 @@ public final class Installation {
 
   /** Unpacks what {@code mvn package} made into a folder that is deleted by its owner. */
   public static Installation in(Path folder) throws IOException, InterruptedException {
+    return in(folder, Loader.getPlatform());
+  }
+
+  /** Unpacks the archive for a platform, such as {@code linux-arm64}. */
+  static Installation in(Path folder, String platform) throws IOException, InterruptedException {
     Path place = Files.createDirectory(folder.resolve("a place"));
     Answer answer =
-        run(folder, Map.of(), 60, List.of("tar", "-xzf", archive(), "-C", place.toString()));
+        run(
+            folder,
+            Map.of(),
+            60,
+            List.of("tar", "-xzf", archive(platform).toString(), "-C", place.toString()));
     assertThat(answer.code()).as(answer.text()).isZero();
     try (Stream<Path> entries = Files.list(place)) {
       return new Installation(folder, entries.findFirst().orElseThrow());
     }
   }
 
-  private static String archive() throws IOException {
+  static Path archive(String platform) throws IOException {
     try (Stream<Path> files = Files.list(Path.of("target"))) {
       List<Path> archives =
-          files.filter(file -> file.toString().endsWith("-linux-x86_64.tar.gz")).toList();
-      assertThat(archives).as("archives in target: made by mvn package, one at a time").hasSize(1);
-      return archives.get(0).toAbsolutePath().toString();
+          files.filter(file -> file.toString().endsWith("-" + platform + ".tar.gz")).toList();
+      assertThat(archives)
+          .as("archives for %s in target, made by mvn package", platform)
+          .hasSize(1);
+      return archives.get(0).toAbsolutePath();
     }
   }
 
