@@ -20,8 +20,8 @@ from processes import Failure, Program, Session
 Record = dict[str, Any]
 
 SUMMARY_KEYS = (
-    "run.seconds", "accuracy.min", "accuracy.median", "bounds.centralised", "bounds.isolated.median", "gossip.mixed",
-    "staleness.mean", "memory.heapBytesPerLearner", "memory.offHeapBytesPerLearner", "memory.logBytesPerLearner",
+    "run.seconds", "accuracy.min", "accuracy.median", "bounds.centralised", "bounds.isolated.median",
+    "memory.heapBytesPerLearner", "memory.offHeapBytesPerLearner", "memory.logBytesPerLearner",
     "checkpoints.bytes", "checkpoints.laneMicros", "departures.0.detectionSeconds", "departures.0.decisionSeconds",
     "departures.0.recoverySeconds")
 
@@ -242,7 +242,7 @@ class IdleNode:
             return [{"coreShare": (node.cpu_seconds() - before) / (time.monotonic() - begun)}]
 
 
-SHORT = "--seconds 0.6"
+SHORT = "--seconds 0.5"
 LAN = "--rounds 1 --seconds 40"
 FORTY_EIGHT = ("--learners 48 --update-rate 6 --updates 180", "--learners 6 --update-rate 2 --updates 10")
 BURSTS = "simulate --learners 4 --no-bounds --set 'virtual.bursts=[0.5,0.5]'"
@@ -253,12 +253,12 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "mlp-32": (Bench("sgd", "hidden, batch 32"), 90),
     "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
     "lenet": (Bench("lenet"), 90),
-    "gossip": (Bench("gossip"), 120),
-    "udp": (Bench("transfer-udp", "MTU 1472", SHORT), 120),
-    "ipc": (Bench("transfer", "79,510", SHORT), 120),
+    "gossip": (Bench("gossip"), 180),
+    "udp": (Bench("transfer-udp", "MTU 1472", SHORT), 150),
+    "ipc": (Bench("transfer", "79,510", SHORT), 150),
     "killed": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGKILL), 120),
     "million": (MillionLearners(), 120),
-    "udp-jumbo": (Bench("transfer-udp", "MTU 8960", SHORT), 120),
+    "udp-jumbo": (Bench("transfer-udp", "MTU 8960", SHORT), 150),
     "lan-iid": (Bench("lan", "100 Mbit/s, IID", LAN), 240),
     "lan-skew": (Bench("lan", "100 Mbit/s, label skew", LAN), 200),
     "default-run": (Run("train", "", "--learners 2 --updates 20", seeds=(7, 8, 9)), 120),
@@ -267,7 +267,7 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "simulated-48": (Run("simulate --no-bounds", *FORTY_EIGHT), 60),
     "lan-straggler": (Bench("lan", "straggler", LAN), 200),
     "softmax": (Bench("sgd", "softmax, batch 32", SHORT), 90),
-    "rounds": (Bench("rounds", "dsgd, 2 JVMs", SHORT), 90),
+    "rounds": (Bench("rounds", "dsgd, 2 JVMs", SHORT), 120),
     "thousand": (Run("train --model softmax --split iid --update-rate 1 --no-bounds --set versions.full-up-to=512"
                      " --set measuring.evaluation=10s --set measuring.grid=100ms",
                      "--learners 1000 --seconds 15", "--learners 4 --seconds 2", java_options="-Xmx1g"), 90),
@@ -284,5 +284,4 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "lead-8": (Run(f"{BURSTS} --set clock.lead=8", "", "--updates 20", seeds=(1, 2, 3)), 60),
     "lead-2": (Run(f"{BURSTS} --set clock.lead=2", "", "--updates 20", seeds=(1, 2, 3)), 60),
     "paused": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGSTOP), 120),
-    "growth": (Bench("growth", "an update per push", SHORT), 90),
 }

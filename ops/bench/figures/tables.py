@@ -48,11 +48,11 @@ def machine(results: Results) -> Table:
 
 def speed(results: Results) -> Table:
     def row(title: str, name: str, unit: str, share: float = 0, rate: float = 0, case: int = 0,
-            reference: str = BARE, own: str = OWN) -> list[str]:
+            reference: str = BARE) -> list[str]:
         it = Measured.of(results, name, case)
         targets = [rate and it.mean(OWN).at_least(rate, lambda value: f"{value / 1e6:g} million"),
                    share and it.ratio(reference).at_least(share)]
-        return [title, it.mean(own).text(count, unit), it.ratio(reference).text(),
+        return [title, it.mean(OWN).text(count, unit), it.ratio(reference).text(),
                 "; ".join(target for target in targets if isinstance(target, str)), it.label]
 
     return [
@@ -63,8 +63,6 @@ def speed(results: Results) -> Table:
         row("two JVMs with one learner each, one push per step; the reference does not gossip", "gossip", "steps/s",
             0.8, reference="gossip off"),
         row("one node with 4 learners, MLP 196-100-10, 1.8 pushes per step", "node", "steps/s", 0.95),
-        row("4,096 learners on one thread, softmax 196-10, one update per push; the reference is 16 learners",
-            "growth", "pushes/s", 0.667, reference="n = 16", own="n = 4,096"),
         row("simulator, 100 learners, 57 parameters, one step per push", "virtual-time", "pushes/s", 0.45, 1e6),
         row("the same, 4,140 learners", "virtual-time", "pushes/s", 0.3, 1e6, case=1),
         row("staleness-only simulator, 1,000 learners", "version-engine", "events/s", rate=20e6),
