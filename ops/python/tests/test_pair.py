@@ -77,10 +77,11 @@ def test_finish_gives_up_after_its_timeout_and_is_not_waited_for(pair, caplog):
 
 
 def test_a_step_mixes_even_after_a_parameter_was_given_other_memory(pair):
-    model = pair.second.model
-    model.lora_up.weight.data = model.lora_up.weight.data + 100
-    until(lambda: model.lora_up.weight.mean() < 75 and pair.first.model.lora_up.weight.mean() > 10,
-          pair.first.step, pair.second.step)
+    kept, moved = pair.first.model.lora_up.weight, pair.second.model.lora_up.weight
+    moved.data = moved.data.clone()
+    # The source is refilled before each step, so that it does not matter how many pushes dilute it.
+    until(lambda: kept.mean() > 10, lambda: moved.data.fill_(100), pair.second.step, pair.first.step)
+    until(lambda: moved.mean() < -10, lambda: kept.data.fill_(-100), pair.first.step, pair.second.step)
 
 
 def test_weights_swapped_in_during_a_pause_are_neither_mixed_nor_sent(pair):

@@ -2,6 +2,7 @@ package dev.starling.cluster.group;
 
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
+import dev.starling.cluster.aeron.SendStream;
 import dev.starling.cluster.frames.FrameReceiver;
 import dev.starling.cluster.frames.FrameSender;
 import dev.starling.cluster.measure.LaneLog;
@@ -86,6 +87,7 @@ final class MemberLane implements Agent {
                 settings.pushesPerStep(), RandomStream.named(random.nextLong(), "peers", 0)),
             settings.bits(),
             this::newSender,
+            this::isConnected,
             lifecycle);
     state = lifecycle.state();
     // The limit of a node that was killed would hold the trainer during this node's search.
@@ -181,6 +183,11 @@ final class MemberLane implements Agent {
     gauges.writeCounts(totals);
     shared.add(HeaderWord.BYTES_RECEIVED, links.takeBytesReceived());
     shared.set(HeaderWord.BITS, peers.remote() == 0 ? Float.SIZE : sender.bits());
+  }
+
+  private boolean isConnected(int slot) {
+    SendStream stream = plane.streamTo(directory.nodeOf(slot), slot, LANE);
+    return stream != null && stream.isConnected();
   }
 
   private FrameSender newSender() {

@@ -10,6 +10,7 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.message.Offer;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +27,7 @@ final class MemberSender {
   private final PushSchedule schedule;
   private final int fixedBits;
   private final Supplier<FrameSender> newSender;
+  private final IntPredicate isConnected;
   private final MemberLifecycle lifecycle;
   private final BitsController controller = new BitsController();
   private final FrameSender[] senders = new FrameSender[ExternalLearner.SLOTS];
@@ -39,6 +41,7 @@ final class MemberSender {
   /**
    * @param self this member's id
    * @param fixedBits as {@link GroupSettings#bits()}
+   * @param isConnected tells whether the stream to a slot can take a push
    */
   MemberSender(
       long self,
@@ -47,6 +50,7 @@ final class MemberSender {
       PushSchedule schedule,
       int fixedBits,
       Supplier<FrameSender> newSender,
+      IntPredicate isConnected,
       MemberLifecycle lifecycle) {
     this.self = self;
     this.shared = shared;
@@ -54,6 +58,7 @@ final class MemberSender {
     this.schedule = schedule;
     this.fixedBits = fixedBits;
     this.newSender = newSender;
+    this.isConnected = isConnected;
     this.lifecycle = lifecycle;
   }
 
@@ -88,8 +93,9 @@ final class MemberSender {
       int slot = Long.numberOfTrailingZeros(rest);
       answer(slot, peers.at(slot).state().request());
     }
+    long connected = connectedOf(peers.joined());
     int target;
-    while ((target = schedule.next(peers.joined() & ~(pushing | answering))) >= 0
+    while ((target = schedule.next(connected & ~(pushing | answering))) >= 0
         && lifecycle.checkModel()) {
       learner.beginPush();
       senderTo(target).push(target, (peers.remote() & 1L << target) != 0 ? bits() : Float.SIZE);
@@ -100,6 +106,15 @@ final class MemberSender {
       frames += advance(Long.numberOfTrailingZeros(rest), peers);
     }
     return frames;
+  }
+
+  /** A push that is due thus waits for the stream to a new peer, instead of being lost. */
+  private long connectedOf(long slots) {
+    long connected = 0;
+    for (long rest = slots; rest != 0; rest &= rest - 1) {
+      connected |= isConnected.test(Long.numberOfTrailingZeros(rest)) ? Long.lowestOneBit(rest) : 0;
+    }
+    return connected;
   }
 
   private void answer(int slot, Request request) {

@@ -186,8 +186,8 @@ class GroupMemberTest {
 
     second.assign(3);
     await(() -> a.size() == 2 && b.size() == 2);
-    // The stream may not be connected for the first push.
-    await(() -> stepTimes(b, 1) > 0 && b.statistics().pushesSent() > 0);
+    step(b);
+    await(() -> b.statistics().pushesSent() > 0);
     await(() -> applied(a) > 0);
 
     assertThat(first[49_999]).isBetween(1.95f, 3.05f);
