@@ -36,6 +36,24 @@ class OlderBehaviourTest {
   }
 
   @Test
+  void shouldReplayLeNetInDl4jAsItsVersionDid() throws IOException {
+    Path out = folder.resolve("run");
+    String command =
+        "simulate --data digits --model lenet:dl4j --learners 2 --updates 2 --no-bounds";
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+    arguments.addAll(List.of("--set", "measuring.evaluation=1h", "--out", out.toString()));
+    Capture simulated = Capture.of(arguments.toArray(String[]::new));
+    assertThat(simulated.exit()).as(simulated.err()).isEqualTo(ExitCode.OK);
+    RunDirectory run = RunDirectory.open(out);
+    Files.writeString(run.config(), "\nrun.model = lenet\n", StandardOpenOption.APPEND);
+    assertThat(replay().err()).contains("the trace matches but the parameters differ");
+
+    removeVersion(run);
+    Capture asOlder = replay();
+    assertThat(asOlder.exit()).as(asOlder.err()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void shouldNameTheCorrectionWhenAReplayDiffers() throws IOException {
     RunDirectory run = simulate("age-aware");
     removeVersion(run);

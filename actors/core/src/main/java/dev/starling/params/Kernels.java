@@ -85,6 +85,12 @@ public final class Kernels {
     openblas.cblas_saxpy(length, a, x.cursorAt(0, length), 1, y.cursorAt(0, length), 1);
   }
 
+  /** y[to…] ← y[to…] + x[from…], over {@code length} values of two distinct vectors. */
+  public static void add(ParameterVector x, int from, ParameterVector y, int to, int length) {
+    requireTwo(x, y);
+    openblas.cblas_saxpy(length, 1, x.cursorAt(from, length), 1, y.cursorAt(to, length), 1);
+  }
+
   /** x ← a·x. */
   public static void scale(float a, ParameterVector x) {
     openblas.cblas_sscal(x.length(), a, x.cursorAt(0, x.length()), 1);
@@ -132,7 +138,7 @@ public final class Kernels {
       multiplyByColumn(a, b, c);
       return;
     }
-    gemm(openblas.CblasNoTrans, openblas.CblasNoTrans, a.columns(), a, b, c);
+    gemm(openblas.CblasNoTrans, openblas.CblasNoTrans, a.columns(), a, b, 0, c);
   }
 
   /** C ← Aᵀ·B. C must not overlap A or B. */
@@ -142,13 +148,19 @@ public final class Kernels {
       multiplyColumnByTransposed(a, b, c);
       return;
     }
-    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, c);
+    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, 0, c);
+  }
+
+  /** C ← C + Aᵀ·B. C must not overlap A or B. */
+  public static void addTransposedLeft(MatrixView a, MatrixView b, MatrixView c) {
+    requireShapes(a.rows() == b.rows() && c.is(a.columns(), b.columns()), "C + Aᵀ·B", a, b, c);
+    gemm(openblas.CblasTrans, openblas.CblasNoTrans, a.rows(), a, b, 1, c);
   }
 
   /** C ← A·Bᵀ. C must not overlap A or B. */
   public static void multiplyTransposedRight(MatrixView a, MatrixView b, MatrixView c) {
     requireShapes(a.columns() == b.columns() && c.is(a.rows(), b.rows()), "A·Bᵀ", a, b, c);
-    gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, c);
+    gemm(openblas.CblasNoTrans, openblas.CblasTrans, a.columns(), a, b, 0, c);
   }
 
   // A model with one output avoids GEMM, whose setup would take longer than the arithmetic.
@@ -188,7 +200,7 @@ public final class Kernels {
   }
 
   private static void gemm(
-      int transA, int transB, int inner, MatrixView a, MatrixView b, MatrixView c) {
+      int transA, int transB, int inner, MatrixView a, MatrixView b, float beta, MatrixView c) {
     OpenBlas.keepOneThread();
     openblas.cblas_sgemm(
         openblas.CblasRowMajor,
@@ -202,7 +214,7 @@ public final class Kernels {
         a.columns(),
         b.cursor(),
         b.columns(),
-        0,
+        beta,
         c.cursor(),
         c.columns());
   }

@@ -19,6 +19,9 @@ final class Dense implements AutoCloseable {
   private final int firstBias;
   private final Activation activation;
 
+  /** Whether θ holds W as outputs × inputs. */
+  private final boolean isTransposed;
+
   private final ParameterVector products;
   private final ParameterVector deltaProducts;
   private final float[] values;
@@ -34,6 +37,17 @@ final class Dense implements AutoCloseable {
    * @param maxRows maximum batch size
    */
   Dense(int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
+    this(inputs, outputs, activation, firstParameter, maxRows, false);
+  }
+
+  private Dense(
+      int inputs,
+      int outputs,
+      Activation activation,
+      int firstParameter,
+      int maxRows,
+      boolean isTransposed) {
+    this.isTransposed = isTransposed;
     this.inputs = inputs;
     this.outputs = outputs;
     this.activation = activation;
@@ -46,6 +60,12 @@ final class Dense implements AutoCloseable {
     deltas = new float[most];
     bias = new float[outputs];
     sparse = new SparseProducts(firstWeight, outputs);
+  }
+
+  /** Returns a layer whose W is outputs × inputs, as in DL4J. It cannot be a first layer. */
+  static Dense transposed(
+      int inputs, int outputs, Activation activation, int firstParameter, int maxRows) {
+    return new Dense(inputs, outputs, activation, firstParameter, maxRows, true);
   }
 
   /**
@@ -66,7 +86,7 @@ final class Dense implements AutoCloseable {
 
   /** Returns a layer of the same shape at another offset in θ, with its own buffers. */
   Dense movedTo(int firstParameter, int maxRows) {
-    return new Dense(inputs, outputs, activation, firstParameter, maxRows);
+    return new Dense(inputs, outputs, activation, firstParameter, maxRows, isTransposed);
   }
 
   /** Advances {@code random} past the values that {@link #initialise} would draw. */
@@ -121,10 +141,13 @@ final class Dense implements AutoCloseable {
       values[0] = Kernels.dot(input, theta, firstWeight, inputs) + theta.get(firstBias);
       return;
     }
-    Kernels.multiply(
-        left.wrap(input, 0, rows, inputs),
-        right.wrap(theta, firstWeight, inputs, outputs),
-        result.wrap(products, 0, rows, outputs));
+    left.wrap(input, 0, rows, inputs);
+    result.wrap(products, 0, rows, outputs);
+    if (isTransposed) {
+      Kernels.multiplyTransposedRight(left, weightsIn(theta, right), result);
+    } else {
+      Kernels.multiply(left, weightsIn(theta, right), result);
+    }
     products.copyTo(0, values, 0, rows * outputs);
     activate(theta, rows);
   }
@@ -160,10 +183,13 @@ final class Dense implements AutoCloseable {
       gradient.set(firstBias, deltas[0]);
       return;
     }
-    Kernels.multiplyTransposedLeft(
-        left.wrap(input, 0, rows, inputs),
-        right.wrap(deltaProducts, 0, rows, outputs),
-        result.wrap(gradient, firstWeight, inputs, outputs));
+    left.wrap(input, 0, rows, inputs);
+    right.wrap(deltaProducts, 0, rows, outputs);
+    if (isTransposed) {
+      Kernels.multiplyTransposedLeft(right, left, weightsIn(gradient, result));
+    } else {
+      Kernels.multiplyTransposedLeft(left, right, weightsIn(gradient, result));
+    }
     sumDeltas(rows);
     gradient.copyFrom(firstBias, bias, 0, outputs);
   }
@@ -193,10 +219,19 @@ final class Dense implements AutoCloseable {
 
   /** Writes the loss gradient with respect to the layer's inputs. Must follow {@link #gradient}. */
   void propagateTo(ParameterVector theta, int rows, ParameterVector derivatives) {
-    Kernels.multiplyTransposedRight(
-        left.wrap(deltaProducts, 0, rows, outputs),
-        right.wrap(theta, firstWeight, inputs, outputs),
-        result.wrap(derivatives, 0, rows, inputs));
+    left.wrap(deltaProducts, 0, rows, outputs);
+    result.wrap(derivatives, 0, rows, inputs);
+    if (isTransposed) {
+      Kernels.multiply(left, weightsIn(theta, right), result);
+    } else {
+      Kernels.multiplyTransposedRight(left, weightsIn(theta, right), result);
+    }
+  }
+
+  private MatrixView weightsIn(ParameterVector vector, MatrixView view) {
+    return isTransposed
+        ? view.wrap(vector, firstWeight, outputs, inputs)
+        : view.wrap(vector, firstWeight, inputs, outputs);
   }
 
   /** Computes the deltas from the loss gradient with respect to the layer's activations. */

@@ -11,6 +11,7 @@ public final class Models {
   private static final List<String> KINDS =
       List.of("linear", "logistic", "softmax", "mlp", "lenet", "dl4j", "class");
 
+  private static final List<String> LENETS = List.of("lenet", "lenet:dl4j");
   private static final int[] NONE = {};
 
   private Models() {}
@@ -49,6 +50,11 @@ public final class Models {
     return family(kind)
         .orElseThrow(() -> new IllegalArgumentException("unknown model type '" + kind + "'"))
         .restore(definition);
+  }
+
+  /** Returns whether two model names denote the same function of θ, whoever computes it. */
+  public static boolean areInterchangeable(String spec, String other) {
+    return spec.equals(other) || (LENETS.contains(spec) && LENETS.contains(other));
   }
 
   private static Optional<ModelFamily> family(String kind) {

@@ -85,7 +85,7 @@ final class Network implements Model {
    */
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
-    requireLength("θ", theta);
+    requireLength("θ", theta, parameters);
     if (layers.length == 1) {
       theta.fill(0);
       return;
@@ -97,7 +97,7 @@ final class Network implements Model {
 
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
-    requireLength("the gradient", gradient);
+    requireLength("the gradient", gradient, parameters);
     forward(theta, batch);
     int rows = batch.rows();
     double mean = loss.lossAndDeltas(last.values(), last.outputs(), batch, last.deltas());
@@ -149,22 +149,22 @@ final class Network implements Model {
   }
 
   private void forward(ParameterVector theta, Batch batch) {
-    requireLength("θ", theta);
-    requireFit(batch);
+    requireLength("θ", theta, parameters);
+    requireFit(batch, features, maxBatch);
     layers[0].forward(theta, batch);
     for (int i = 1; i < layers.length; i++) {
       layers[i].forward(theta, layers[i - 1].activated(), batch.rows());
     }
   }
 
-  private void requireLength(String what, ParameterVector vector) {
+  static void requireLength(String what, ParameterVector vector, int parameters) {
     if (vector.length() != parameters) {
       throw new IllegalArgumentException(
           what + " has " + vector.length() + " parameters, the model " + parameters);
     }
   }
 
-  private void requireFit(Batch batch) {
+  static void requireFit(Batch batch, int features, int maxBatch) {
     if (batch.width() != features) {
       throw new IllegalArgumentException(
           "the batch has " + batch.width() + " features, but the model expects " + features);
@@ -182,7 +182,10 @@ final class Network implements Model {
       sum += Dense.parameters(inputs, width);
       inputs = width;
     }
-    sum += Dense.parameters(inputs, outputs);
+    return requireFewEnough(sum + Dense.parameters(inputs, outputs));
+  }
+
+  static int requireFewEnough(long sum) {
     if (sum > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
           "the model would have " + sum + " parameters; at most " + Integer.MAX_VALUE + " fit");

@@ -42,7 +42,7 @@ final class ModelsTest {
         "mlp:0|'0' is not a valid hidden layer width",
         "mlp:ten|'ten' is not a valid hidden layer width",
         "mlp:10:gelu|unknown activation 'gelu'; known: relu, tanh",
-        "lenet:3|lenet takes no options, got '3'",
+        "lenet:3|lenet takes no option but dl4j, got '3'",
         "dl4j:|dl4j: needs a network file",
         "dl4j:no-such.zip|no-such.zip: there is no such network file",
         "class:no.such.Model|the model class 'no.such.Model' is not on the class path",

@@ -44,7 +44,7 @@ final class StartingModel {
     // Networks are compared by definition, since the same one may come from different files.
     boolean isSame =
         definition.isEmpty()
-            ? run.model().equals(saved.description().model())
+            ? Models.areInterchangeable(run.model(), saved.description().model())
             : Models.parse(run.model()).definition().equals(definition);
     if (!isSame) {
       throw new DataException(

@@ -1,5 +1,6 @@
 package dev.starling.model.dl4j;
 
+import dev.starling.model.ConvolutionalNetwork.Shape;
 import dev.starling.model.Model;
 import org.deeplearning4j.nn.conf.ConvolutionMode;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
@@ -37,13 +38,16 @@ final class LeNet {
 
   /** Implements {@link dev.starling.model.ModelSpec#create}. */
   static Model create(int features, int classes, int maxBatch) {
-    if (classes < 2) {
-      throw new IllegalArgumentException(
-          "the model lenet is a classifier, but the data have a regression target;"
-              + " use linear or mlp");
-    }
-    NetworkSpec network = NetworkSpec.of("lenet", layers(features, classes).toJson());
-    return network.create(features, classes, maxBatch);
+    return new LeNetModel(shape(features, classes), classes, maxBatch);
+  }
+
+  /** Creates the same model computed by DL4J, as earlier releases did. It rounds differently. */
+  static Model createInDl4j(int features, int classes, int maxBatch) {
+    return network(shape(features, classes), classes).create(features, classes, maxBatch);
+  }
+
+  static NetworkSpec network(Shape shape, int classes) {
+    return NetworkSpec.of("lenet", layers(shape, classes).toJson());
   }
 
   /**
@@ -53,6 +57,15 @@ final class LeNet {
    *     channels
    */
   static MultiLayerConfiguration layers(int features, int classes) {
+    return layers(shape(features, classes), classes);
+  }
+
+  private static Shape shape(int features, int classes) {
+    if (classes < 2) {
+      throw new IllegalArgumentException(
+          "the model lenet is a classifier, but the data have a regression target;"
+              + " use linear or mlp");
+    }
     int channels = isSquare(features) ? 1 : COLOURS;
     int side = (int) StrictMath.sqrt((double) features / channels);
     if (side * side * channels != features || side < SMALLEST) {
@@ -61,8 +74,12 @@ final class LeNet {
               + features
               + " features, which match neither; use softmax or mlp");
     }
-    ConvolutionMode mode =
-        side < SMALLEST_WITHOUT_MARGIN ? ConvolutionMode.Same : ConvolutionMode.Truncate;
+    boolean isPadded = side < SMALLEST_WITHOUT_MARGIN;
+    return new Shape(channels, side, isPadded, FIRST_MAPS, SECOND_MAPS, HIDDEN);
+  }
+
+  private static MultiLayerConfiguration layers(Shape shape, int classes) {
+    ConvolutionMode mode = shape.isPadded() ? ConvolutionMode.Same : ConvolutionMode.Truncate;
     return new NeuralNetConfiguration.Builder()
         .seed(0)
         .weightInit(WeightInit.XAVIER)
@@ -78,7 +95,7 @@ final class LeNet {
                 .nOut(classes)
                 .activation(Activation.SOFTMAX)
                 .build())
-        .setInputType(InputType.convolutionalFlat(side, side, channels))
+        .setInputType(InputType.convolutionalFlat(shape.side(), shape.side(), shape.channels()))
         .build();
   }
 

@@ -24,10 +24,13 @@ public final class NetworkFamily implements ModelFamily {
   @Override
   public ModelSpec parse(String kind, String rest) {
     if (kind.equals(LENET)) {
-      if (!rest.isEmpty()) {
-        throw new IllegalArgumentException("lenet takes no options, got '" + rest + "'");
-      }
-      return withLibrary(() -> LeNet::create);
+      return switch (rest) {
+        case "" -> withLibrary(() -> LeNet::create);
+        case FILE -> withLibrary(() -> LeNet::createInDl4j);
+        default ->
+            throw new IllegalArgumentException(
+                "lenet takes no option but dl4j, got '" + rest + "'");
+      };
     }
     if (rest.isEmpty()) {
       throw new IllegalArgumentException(

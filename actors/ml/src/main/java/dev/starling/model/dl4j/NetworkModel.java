@@ -97,13 +97,7 @@ final class NetworkModel implements LibraryModel {
 
   @Override
   public void initialise(ParameterVector theta, RandomStream random) {
-    if (spec.start().isPresent()) {
-      theta.copyFrom(spec.start().get());
-      return;
-    }
-    INDArray drawn = spec.make(random.nextLong()).network().params();
-    theta.array().assign(drawn);
-    drawn.close();
+    spec.initialise(theta, random);
   }
 
   @Override

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.starling.data.DataSchema;
 import dev.starling.model.Model;
 import dev.starling.model.ModelSpec;
+import dev.starling.params.ParameterVector;
+import dev.starling.random.RandomStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.graph.ComputationGraph;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.nd4j.linalg.api.buffer.DataType;
+import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
  * A DL4J network architecture, with optional pretrained parameters.
@@ -76,6 +79,17 @@ record NetworkSpec(
   public Optional<UnaryOperator<DataSchema>> scaling() {
     return normalizer.map(
         saved -> data -> saved.applyTo(data, InputShape.of(make(0), data.features())));
+  }
+
+  /** Sets θ to the pretrained parameters, or draws it as the configuration says. */
+  void initialise(ParameterVector theta, RandomStream random) {
+    if (start.isPresent()) {
+      theta.copyFrom(start.get());
+      return;
+    }
+    INDArray drawn = make(random.nextLong()).network().params();
+    theta.array().assign(drawn);
+    drawn.close();
   }
 
   /**

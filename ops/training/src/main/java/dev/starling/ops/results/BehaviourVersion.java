@@ -26,15 +26,24 @@ public final class BehaviourVersion {
 
   private BehaviourVersion() {}
 
-  /** Returns the configuration of a stored run, with the fixed timeouts that version 1 had. */
+  /**
+   * Returns the configuration of a stored run. Version 1 had fixed timeouts, and computed LeNet in
+   * DL4J.
+   */
   public static RunConfig configForReplay(RunDirectory directory, String runId) {
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
-    RunDescription.Gossip gossip = config.describe(runId).gossip();
-    if (!isFirst(directory) || gossip.timeoutSeconds() > 0) {
+    if (!isFirst(directory)) {
       return config;
     }
-    String timeout = gossip.isInRounds() ? "50ms" : "1s";
-    return RunConfig.load(Optional.of(directory.config()), List.of("gossip.timeout=" + timeout));
+    RunDescription run = config.describe(runId);
+    List<String> overrides = new ArrayList<>();
+    if (run.gossip().timeoutSeconds() <= 0) {
+      overrides.add("gossip.timeout=" + (run.gossip().isInRounds() ? "50ms" : "1s"));
+    }
+    if (run.model().equals("lenet")) {
+      overrides.add("run.model=lenet:dl4j");
+    }
+    return RunConfig.load(Optional.of(directory.config()), overrides);
   }
 
   /** Returns a sentence for each later correction that may make a replay of the run differ. */
@@ -82,7 +91,7 @@ public final class BehaviourVersion {
     return Optional.of(
         rows
             + " holds runs of another behaviour version, which are kept. Results with message loss,"
-            + " churn, gradient-tracking or age-aware may differ from those of new runs; to repeat"
+            + " churn, gradient-tracking, age-aware or lenet may differ from those of new runs; to repeat"
             + " all runs, choose another directory with --out");
   }
 

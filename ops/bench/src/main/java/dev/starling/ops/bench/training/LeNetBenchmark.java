@@ -9,7 +9,7 @@ import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Single-threaded SGD throughput of a learner whose model is a DL4J network (LeNet). */
+/** Single-threaded SGD throughput of a learner whose model is LeNet. */
 public final class LeNetBenchmark implements Benchmark {
   private static final int CLASSES = 10;
   private static final int BATCH = 32;
@@ -32,7 +32,7 @@ public final class LeNetBenchmark implements Benchmark {
             "samples/s",
             () -> contenders(pace),
             new Target.ShareOf(TorchSteps.NAME, 1),
-            "matrix multiplications; DL4J computes those of the forward pass twice"));
+            "matrix multiplications in OpenBLAS, and unfolding the images for them"));
   }
 
   private static List<Contender> contenders(Pace pace) {
