@@ -1,10 +1,14 @@
 """NumPy members, the staleness bound, and the death of a trainer."""
+import contextlib
+import http.client
 import os
+import re
 import signal
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import numpy as np
 import pytest
@@ -64,6 +68,20 @@ def test_a_diverged_model_is_logged_once_and_is_no_consensus(group, capfd):
     with starling.join(np.full(3, np.nan), **group) as gossip:
         assert [gossip.finish(), gossip.finish()] == [0, 0]
     assert capfd.readouterr().err.count("has diverged by step 0") == 1
+
+
+def test_the_live_page_and_the_metrics_show_a_member(group):
+    def get(path):
+        with contextlib.closing(http.client.HTTPConnection(urlsplit(gossip.web).netloc)) as connection:
+            connection.request("GET", path)
+            return connection.getresponse().read().decode()
+
+    with starling.join(np.zeros(3), web=0, **group) as gossip:
+        for _ in range(7):
+            with gossip.step():
+                pass
+        assert "<html" in get("/")
+        until(lambda: re.search(r"^starling_updates_total\S* 7(\.0)?$", get("/metrics"), re.MULTILINE))
 
 
 @pytest.mark.parametrize("array", [np.zeros(3, int), [1.0], np.broadcast_to(np.zeros(1), 3)])
