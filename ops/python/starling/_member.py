@@ -200,7 +200,7 @@ class Member:
         while self._words[header.FINISHED] != self._words[header.FINISH]:
             is_late = time.monotonic() > deadline
             if is_late or self._silent_seconds() > 2 * HUNG_SECONDS:
-                LOG.warning("starling: no final consensus, because %s; this member keeps its model",
+                LOG.warning("starling: no final consensus, because %s; this member is left out of it",
                             f"not all members finished within {timeout} s" if is_late else "the node is down")
                 return 0
             self._mix()

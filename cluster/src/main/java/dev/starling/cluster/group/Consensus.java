@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One member's part in one final consensus, a reduce followed by a broadcast. Once all live members
@@ -24,6 +25,9 @@ import java.util.Set;
  * Used by the lane's thread.
  */
 final class Consensus {
+  /** How long a peer that has given up is still awaited, because its trainer may ask again. */
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
+
   private final ExternalLearner learner;
   private final ModelFetch fetch;
   private final RandomStream random;
@@ -34,6 +38,9 @@ final class Consensus {
 
   /** By peer id: the number of leading blocks that ended transfers have mixed in. */
   private final Map<Long, Integer> blocksFrom = new HashMap<>();
+
+  /** By peer id: since when this member has seen the peer withdrawn. */
+  private final Map<Long, Long> withdrawnSinceNs = new HashMap<>();
 
   private boolean isGathering;
 
@@ -77,6 +84,8 @@ final class Consensus {
             .min(Comparator.comparing(Peer::isOverdue));
     if (holder.isPresent()) {
       take(holder.get(), nowNs);
+    } else if (mayPeerAskAgain(view, nowNs)) {
+      return Optional.empty();
     } else if (!offered.equals(Mean.NONE)) {
       return members.stream().anyMatch(this::lacksMean) ? Optional.empty() : Optional.of(offered);
     } else if (isGathering
@@ -84,6 +93,18 @@ final class Consensus {
       gather(members, isDiverged, nowNs);
     }
     return Optional.empty();
+  }
+
+  private boolean mayPeerAskAgain(GroupView view, long nowNs) {
+    boolean mayAsk = false;
+    for (Peer peer : view.members()) {
+      if (peer.state().phase() == Phase.WITHDRAWN) {
+        mayAsk |= nowNs - withdrawnSinceNs.computeIfAbsent(peer.id(), id -> nowNs) < RETRY_NS;
+      } else {
+        withdrawnSinceNs.remove(peer.id());
+      }
+    }
+    return mayAsk;
   }
 
   private void endTransfer(boolean isApplied) {

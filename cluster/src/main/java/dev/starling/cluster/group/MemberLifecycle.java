@@ -50,6 +50,9 @@ final class MemberLifecycle {
 
   private long stepsAtFinish;
 
+  /** The value of {@link HeaderWord#FINISH} that this node found at its start. */
+  private final long finishAtStart;
+
   /**
    * @param random must differ between members and between starts of a node
    */
@@ -60,6 +63,7 @@ final class MemberLifecycle {
     this.random = random;
     fetch = new ModelFetch(learner, random);
     finishSeen = shared.get(HeaderWord.FINISHED);
+    finishAtStart = shared.get(HeaderWord.FINISH);
   }
 
   State state() {
@@ -188,6 +192,14 @@ final class MemberLifecycle {
       phase = hasStepped() ? Phase.TRAINING : Phase.WITHDRAWN;
       return;
     }
+    if (hasMissedConsensus(view)) {
+      LOG.warn("The others finished while the node of member {} restarted", self.address());
+      beginTraining();
+      phase = Phase.WITHDRAWN;
+      shared.set(HeaderWord.CONSENSUS_SIZE, 0);
+      shared.set(HeaderWord.FINISHED, finishSeen);
+      return;
+    }
     Optional<Mean> mean = consensus.poll(view, isDiverged, nowNs);
     if (mean.isPresent()) {
       meanTaken = mean.get().id();
@@ -201,6 +213,15 @@ final class MemberLifecycle {
       shared.set(HeaderWord.CONSENSUS_SIZE, mean.get().size());
       shared.set(HeaderWord.FINISHED, finishSeen);
     }
+  }
+
+  /** Whether the request dates from before this node's start, and a peer has finished since. */
+  private boolean hasMissedConsensus(GroupView view) {
+    return finishSeen == finishAtStart
+        && consensus.offered().equals(Mean.NONE)
+        && view.members().stream()
+            .map(Peer::state)
+            .anyMatch(state -> state.phase() == Phase.TRAINING && state.meanTaken() != 0);
   }
 
   private void beginTraining() {

@@ -149,6 +149,49 @@ class MemberLifecycleTest {
   }
 
   @Test
+  void shouldAgreeWhenBothMembersGiveUpAndAskAgainOneAfterTheOther() {
+    List<SimulatedMember> group = finishing(1, 3);
+    group.forEach(SimulatedMember::giveUp);
+    run(group, 20);
+
+    group.get(0).finish();
+    run(group, ROUNDS_PER_TICK);
+    group.get(1).finish();
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertConsensus(group, 2, 2);
+  }
+
+  @Test
+  void shouldReportNoConsensusWhenThePeersFinishedWhileTheNodeWasDown() {
+    List<SimulatedMember> group = finishing(1, 3, 8);
+    List<SimulatedMember> rest = group.subList(0, 2);
+    run(rest, () -> rest.stream().allMatch(SimulatedMember::hasFinished));
+
+    SimulatedMember restarted = group.get(2);
+    restarted.startNode(0);
+    restarted.roster.onFound(rest.stream().map(SimulatedMember::address).toList());
+    run(group, restarted::hasFinished);
+
+    assertConsensus(rest, 2, 2);
+    assertThat(restarted.shared.get(HeaderWord.CONSENSUS_SIZE)).isZero();
+  }
+
+  @Test
+  void shouldFinishWithAModelThatHasOneHugeValue() {
+    List<SimulatedMember> group = group(1, 2);
+    for (SimulatedMember member : group) {
+      // Above the bound of 1e6 as the mean of a frame, and below it as the mean of the model.
+      member.parameters[0] = 4e9f;
+      member.reader.publish();
+      member.finish();
+    }
+    run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
+
+    assertThat(group).allSatisfy(m -> assertThat(m.shared.get(HeaderWord.CONSENSUS_SIZE)).isEqualTo(2));
+  }
+
+  @Test
   void shouldWaitAgainForAMemberThatStepsAfterGivingUp() {
     List<SimulatedMember> group = group(1, 2);
     group.get(0).finish();

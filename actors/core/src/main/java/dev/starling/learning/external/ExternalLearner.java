@@ -12,6 +12,7 @@ import dev.starling.learning.push.IncomingPush;
 import dev.starling.learning.push.IncomingPushes;
 import dev.starling.learning.push.PushBlocks;
 import dev.starling.learning.settings.DivergenceSettings;
+import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 import dev.starling.version.Origins;
@@ -216,7 +217,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   }
 
   private void mix(FrameView frame, IncomingPush push) {
-    if (!guard.isSane(frame.parameters())) {
+    if (!isAcceptable(frame)) {
       counters.increment(LearnerCounter.FRAMES_INSANE);
       incoming.abandon();
       return;
@@ -237,6 +238,16 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
       hasAwaited |= frame.pushSequence() == awaitedRequest;
       incoming.finish();
     }
+  }
+
+  /**
+   * The giver of a requested model has checked the mean magnitude of the whole. A single frame may
+   * exceed that bound, and refusing the frame would repeat the request forever.
+   */
+  private boolean isAcceptable(FrameView frame) {
+    return frame.pushSequence() >= FIRST_REQUEST
+        ? Kernels.isSane(frame.parameters(), Float.MAX_VALUE)
+        : guard.isSane(frame.parameters());
   }
 
   /**
