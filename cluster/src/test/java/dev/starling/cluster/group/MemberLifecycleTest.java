@@ -188,7 +188,8 @@ class MemberLifecycleTest {
     }
     run(group, () -> group.stream().allMatch(SimulatedMember::hasFinished));
 
-    assertThat(group).allSatisfy(m -> assertThat(m.shared.get(HeaderWord.CONSENSUS_SIZE)).isEqualTo(2));
+    assertThat(group)
+        .allSatisfy(m -> assertThat(m.shared.get(HeaderWord.CONSENSUS_SIZE)).isEqualTo(2));
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
@@ -33,6 +34,7 @@ final class NetworkModel implements LibraryModel {
   private final List<ParameterBlock> blocks;
   private final int[] frozen;
   private final Labels labels;
+  private final Optional<WeightedLoss> weightedLoss;
   private final List<QuickConvolution> convolutions;
   private final ParameterVector results;
 
@@ -65,6 +67,7 @@ final class NetworkModel implements LibraryModel {
             .flatMapToInt(ParameterBlock::indices)
             .toArray();
     labels = new Labels(maxBatch, outputs);
+    weightedLoss = WeightedLoss.in(layered.last());
     results = ParameterVector.allocate(Math.multiplyExact(maxBatch, outputs));
   }
 
@@ -117,7 +120,9 @@ final class NetworkModel implements LibraryModel {
   @Override
   public double lossAndGradient(ParameterVector theta, Batch batch, ParameterVector gradient) {
     parameters.assign(theta.array());
-    layered.take(shape.view(batch), labels.of(batch), labels.weightsOf(batch));
+    INDArray weights = labels.weightsOf(batch);
+    weightedLoss.ifPresent(loss -> loss.weigh(weights));
+    layered.take(shape.view(batch), labels.of(batch), weightedLoss.isPresent() ? null : weights);
     layered.network().computeGradientAndScore(LayerWorkspaceMgr.noWorkspaces());
     int iteration = layered.iteration();
     int epoch = layered.epoch();

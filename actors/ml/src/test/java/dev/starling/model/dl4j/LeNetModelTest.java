@@ -43,7 +43,7 @@ class LeNetModelTest {
       for (int rows : new int[] {MOST_ROWS, 1, 2}) {
         batch.clear();
         batch.addRange(samples(random, rows, features), 0, rows);
-        batch.weigh(rows == 1 ? WEIGHTS : null);
+        batch.weigh(rows == 2 ? null : WEIGHTS);
         double loss = theirs.lossAndGradient(theta, batch, gradient);
         float[] expected = gradient.toArray();
         gradient.fill(Float.NaN);
