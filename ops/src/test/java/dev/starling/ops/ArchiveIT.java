@@ -141,7 +141,7 @@ class ArchiveIT {
         "needs Linux on x86-64 with AVX2");
     Path cache = own.resolve("natives");
     List<String> command = new ArrayList<>(List.of(installation.command().toString()));
-    command.addAll(ShellLine.words("simulate --data fashion-mini --model lenet --learners 2"));
+    command.addAll(ShellLine.words("simulate --data fashion-mini --model lenet:dl4j --learners 2"));
     command.addAll(ShellLine.words("--updates 2 --no-bounds --quiet --set output.report=false"));
     command.addAll(List.of("--out", own.resolve("run").toString()));
     String options =

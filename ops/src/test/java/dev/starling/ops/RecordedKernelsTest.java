@@ -51,7 +51,7 @@ class RecordedKernelsTest {
         engine = learners
         measure = worst-accuracy
         seed = 1
-        sweep { run { learners = 2, model = softmax, updates = 20 }, data.source = digits }
+        sweep { run { learners = 2, model = lenet, updates = 2 }, data.source = digits }
         arms = [{ label = a }]
         """);
     starling(0, OLDER, "experiment tiny.conf --seeds 1");

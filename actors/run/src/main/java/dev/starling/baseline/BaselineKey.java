@@ -24,7 +24,7 @@ import java.util.StringJoiner;
  */
 public record BaselineKey(String hex) {
   /** Increment whenever a code change alters the baselines of the same run. */
-  private static final int METHOD = 1;
+  private static final int METHOD = 2;
 
   /** Prefixes of user-defined models, which can change without the key changing. */
   private static final List<String> USER_MODELS = List.of("class:", "dl4j:");

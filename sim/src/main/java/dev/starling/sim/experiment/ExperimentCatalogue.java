@@ -66,6 +66,11 @@ public final class ExperimentCatalogue {
     return NAMES.stream().filter(name -> !LONG.contains(name)).toList();
   }
 
+  /** Returns the name that {@link #open} gives an experiment, without reading it. */
+  public static String nameOf(String nameOrFile) {
+    return ExperimentFile.nameOf(Path.of(nameOrFile));
+  }
+
   /**
    * Loads an experiment.
    *

@@ -85,7 +85,7 @@ public final class ExperimentFile {
    */
   public static Experiment read(
       Path file, List<String> sets, OptionalInt seeds, Map<String, SweepEngine> engines) {
-    String base = String.valueOf(file.getFileName()).replaceFirst("\\.conf$", "");
+    String base = nameOf(file);
     try {
       Config parsed = ConfigFactory.parseFile(file.toFile(), options());
       return new ExperimentFile(base, new ExperimentText(with(parsed, sets), ""), seeds, engines)
@@ -93,6 +93,10 @@ public final class ExperimentFile {
     } catch (ConfigException e) {
       throw Place.unreadable(e, "");
     }
+  }
+
+  static String nameOf(Path file) {
+    return String.valueOf(file.getFileName()).replaceFirst("\\.conf$", "");
   }
 
   /** Reads a bundled experiment from the classpath. */

@@ -111,15 +111,16 @@ public final class ExperimentCommand implements Callable<Integer> {
     if (name.equals(ALL)) {
       runAll(out == null ? Path.of(RUNS) : out);
     } else {
-      Experiment experiment = open(name);
-      Path directory = out == null ? Path.of(RUNS, experiment.name()) : out;
-      run(asStartedIn(directory, experiment), name, directory);
+      Path directory = out == null ? Path.of(RUNS, ExperimentCatalogue.nameOf(name)) : out;
+      loadKernelsOf(directory);
+      run(asStartedIn(directory, open(name)), name, directory);
     }
     console.result().flush();
     return ExitCode.OK.number();
   }
 
   private void runAll(Path directory) throws InterruptedException {
+    ExperimentCatalogue.quickNames().forEach(each -> loadKernelsOf(directory.resolve(each)));
     List<Experiment> experiments =
         ExperimentCatalogue.quickNames().stream().map(this::open).toList();
     for (Experiment each : experiments) {
@@ -128,6 +129,14 @@ public final class ExperimentCommand implements Callable<Integer> {
     }
     Path page = ResultsPage.write(directory, ExperimentCatalogue.quickNames());
     console.result().println("combined report: " + page);
+  }
+
+  /**
+   * The first choice of BLAS kernels is final, and opening an experiment with a DL4J network makes
+   * one. {@link #run} warns if the stored rows need other kernels.
+   */
+  private static void loadKernelsOf(Path directory) {
+    KernelRecord.selectForExperiment(directory.resolve(SweepRows.FILE));
   }
 
   private Experiment open(String nameOrFile) {
