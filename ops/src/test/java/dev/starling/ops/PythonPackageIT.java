@@ -24,9 +24,10 @@ class PythonPackageIT {
 
   @Test
   void shouldPassItsPytestSuite() throws IOException, InterruptedException {
+    // Debian's setuptools fails to import after pip.
     assumeTrue(
         Files.isExecutable(Path.of(PYTHON))
-            && python("-c", "import numpy, pip, pytest, setuptools, torch").code() == 0,
+            && python("-c", "import numpy, pytest, setuptools, torch, pip").code() == 0,
         PYTHON + " needs numpy, pip, pytest, setuptools and torch");
 
     Installation.Answer answer = python("-m", "pytest", "-q", "-p", "no:cacheprovider");
