@@ -142,7 +142,8 @@ class LanFailureTest {
    * @param forgotten updates of a learner that nobody may know of but who was killed
    */
   private void killInMidRun(int victim, int forgotten) {
-    int updates = enoughUpdates(600);
+    // The test stops the run. A node can need half a minute to join at a killed node's address.
+    int updates = enoughUpdates(3_000);
     LanRun run = cluster.train(cluster.otherThan(victim), options(updates));
     run.awaitUpdates(MID_RUN, 30);
     cluster.kill(victim);
