@@ -3,6 +3,7 @@ package dev.starling.cluster.joining;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.tls.ShownCertificate;
+import dev.starling.cluster.tls.Subject;
 import dev.starling.cluster.tls.TlsIdentity;
 import dev.starling.cluster.tls.TlsSettings;
 import java.io.IOException;
@@ -170,6 +171,13 @@ public final class JoinProbe {
           + " validity period: add its authority to that file, or renew it";
     }
     identity.requireNameInCommon(shown.certificate().get(), node);
+    if (identity.subject().filter(Subject::isSubmitter).isPresent()) {
+      return "the node at "
+          + node
+          + " rejected this submitter's certificate: a member of a group accepts no submitter, so"
+          + " use a certificate with the role site; any other node needs the certificate's issuer"
+          + " in its cluster.tls.authority";
+    }
     return "the node at "
         + node
         + " rejected this node's certificate ("

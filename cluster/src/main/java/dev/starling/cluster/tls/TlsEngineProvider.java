@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
 import org.agrona.concurrent.SystemEpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,8 +91,10 @@ public final class TlsEngineProvider implements SSLEngineProvider {
   private SSLEngine engine(String hostname, int port) {
     TlsIdentity current = identity.current(now());
     try {
+      X509TrustManager trust =
+          refusesSubmitters ? new SubmitterFilter(current.trust()) : current.trust();
       // A context per connection resumes no session, so every handshake validates the peer's chain.
-      SSLEngine engine = current.context(protocol, current.trust()).createSSLEngine(hostname, port);
+      SSLEngine engine = current.context(protocol, trust).createSSLEngine(hostname, port);
       engine.setEnabledProtocols(new String[] {protocol});
       engine.setEnabledCipherSuites(cipherSuites);
       return engine;
@@ -104,9 +107,6 @@ public final class TlsEngineProvider implements SSLEngineProvider {
     try {
       X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
       identity.current(now()).requireNameInCommon(peer, hostname);
-      if (refusesSubmitters && Subject.of(peer).filter(Subject::isSubmitter).isPresent()) {
-        throw new NodeException("the certificate of " + hostname + " is a submitter's", null);
-      }
       return Option.empty();
     } catch (GeneralSecurityException | IOException | NodeException refused) {
       return Option.apply(refused);

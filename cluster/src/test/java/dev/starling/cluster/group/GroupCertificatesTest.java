@@ -51,7 +51,7 @@ class GroupCertificatesTest {
 
   @Test
   @Tag("system")
-  void shouldAdmitASiteAndAnswerNoSubmitter() throws Exception {
+  void shouldAdmitASiteAndTellASubmitterWhyItIsRefused() throws Exception {
     SiteCertificates authority = new SiteCertificates(folder);
     TlsSettings north = authority.issue("north", Role.SITE);
     TlsSettings south = authority.issue("south", Role.SITE);
@@ -62,7 +62,9 @@ class GroupCertificatesTest {
         ClusterClient site = connect(first, south)) {
       assertThat(late).containsOnly(7);
       assertThat(site.status().nodes()).isNotEmpty();
-      assertThatThrownBy(() -> connect(second, alice).close()).isInstanceOf(NodeException.class);
+      assertThatThrownBy(() -> connect(second, alice).close())
+          .isInstanceOf(NodeException.class)
+          .hasMessageContainingAll("rejected this submitter's certificate", "with the role site");
     }
   }
 
