@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.starling.ops.Capture;
 import dev.starling.ops.process.ExitCode;
+import dev.starling.params.OpenBlas;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,7 +25,8 @@ class DoctorCommandTest {
           .anyMatch(
               line -> line.matches("fault +control port +tcp .* is not available: .*; .*ss -.*"))
           .anyMatch(line -> line.matches("fault +address +127.0.0.1 cannot be reached .*"))
-          .anyMatch(line -> line.matches("ok +nd4j +native libraries load.*"));
+          .anyMatch(line -> line.matches("ok +nd4j +native libraries load.*"))
+          .anyMatch(line -> line.contains("OpenBLAS uses " + OpenBlas.kernels() + " kernels"));
     }
   }
 

@@ -109,13 +109,14 @@ final class Doctor {
           "nd4j", "the native libraries do not load: " + natives.fault(), natives.cache().remedy());
     }
     int threads = natives.blasThreads().getAsInt();
+    String blas = "OpenBLAS uses " + natives.kernels() + " kernels and ";
     return threads == 1
         ? Finding.ok(
             "nd4j",
-            "native libraries load from " + natives.cache().directory() + ", BLAS has 1 thread")
+            "native libraries load from " + natives.cache().directory() + ", " + blas + "1 thread")
         : Finding.warning(
             "nd4j",
-            "BLAS has " + threads + " threads, which compete with the lanes for CPU time",
+            blas + threads + " threads, which compete with the lanes for CPU time",
             "start it with bin/starling, which sets OPENBLAS_NUM_THREADS=1");
   }
 

@@ -31,10 +31,11 @@ record MachineFacts(
    * The native libraries.
    *
    * @param blasThreads number of BLAS threads; empty if the libraries failed to load
+   * @param kernels name of the OpenBLAS kernels in use; empty if the libraries failed to load
    * @param fault the reason why loading failed
    * @param cache where the libraries are unpacked
    */
-  record Natives(OptionalInt blasThreads, String fault, NativeCache cache) {}
+  record Natives(OptionalInt blasThreads, String kernels, String fault, NativeCache cache) {}
 
   /**
    * The CPU resources.

@@ -12,6 +12,7 @@ import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Processors;
 import dev.starling.ops.process.NativeCache;
 import dev.starling.params.Kernels;
+import dev.starling.params.OpenBlas;
 import dev.starling.params.ParameterVector;
 import dev.starling.platform.Platform;
 import java.io.IOException;
@@ -81,16 +82,18 @@ public final class MachineReader {
 
   private static Natives natives() {
     try (ParameterVector vector = ParameterVector.allocate(1)) {
+      // Comes first, since ND4J would load OpenBLAS without a choice of kernels.
+      String kernels = OpenBlas.kernels();
       // Forces ND4J to initialize, which otherwise only DL4J networks do.
       vector.array();
-      return new Natives(OptionalInt.of(Kernels.blasThreads()), "", NativeCache.read());
+      return new Natives(OptionalInt.of(Kernels.blasThreads()), kernels, "", NativeCache.read());
     } catch (LinkageError | RuntimeException fault) {
       Throwable root = fault;
       while (root.getCause() != null) {
         root = root.getCause();
       }
       return new Natives(
-          OptionalInt.empty(), String.valueOf(root.getMessage()), NativeCache.read());
+          OptionalInt.empty(), "", String.valueOf(root.getMessage()), NativeCache.read());
     }
   }
 

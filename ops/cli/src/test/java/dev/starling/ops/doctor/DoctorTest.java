@@ -30,7 +30,7 @@ class DoctorTest {
           new Address("wlan0", "198.51.100.7", false));
 
   private Java java = new Java(17, "17.0.15", List.of());
-  private Natives natives = new Natives(OptionalInt.of(1), "", CACHE);
+  private Natives natives = new Natives(OptionalInt.of(1), "Haswell", "", CACHE);
   private Processors processors = new Processors(4, OptionalDouble.empty());
   private Memory memory = new Memory(16_384 * MIB, 12_000 * MIB, 4096 * MIB);
   private Driver driver = driver(8192 * MIB, "", List.of(), OptionalLong.of(8192 * MIB));
@@ -60,15 +60,24 @@ class DoctorTest {
     natives =
         new Natives(
             OptionalInt.empty(),
+            "",
             "no jnind4jcpu",
             new NativeCache("/home/u/.javacpp/cache", true, 8192 * MIB));
     assertThat(found("nd4j").remedy())
         .contains("/home/u/.javacpp/cache", "noexec", "-Dorg.bytedeco.javacpp.cachedir");
     assertThat(found("nd4j").level()).isEqualTo(Level.FAULT);
     assertThat(found("nd4j").text()).contains("no jnind4jcpu");
-    natives = new Natives(OptionalInt.of(4), "", CACHE);
+    natives = new Natives(OptionalInt.of(4), "Haswell", "", CACHE);
     assertThat(found("nd4j").level()).isEqualTo(Level.WARNING);
     assertThat(found("nd4j").remedy()).contains("OPENBLAS_NUM_THREADS=1");
+  }
+
+  @Test
+  void shouldNameTheBlasKernels() {
+    assertThat(found("nd4j").text())
+        .isEqualTo("native libraries load from /cache, OpenBLAS uses Haswell kernels and 1 thread");
+    natives = new Natives(OptionalInt.of(4), "SkylakeX", "", CACHE);
+    assertThat(found("nd4j").text()).startsWith("OpenBLAS uses SkylakeX kernels and 4 threads");
   }
 
   @Test
