@@ -6,11 +6,15 @@ import dev.starling.config.RunConfig;
 import dev.starling.data.DataSet;
 import dev.starling.data.Scale;
 import dev.starling.data.Target;
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.report.SampleRun;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.AccuracySummary;
 import dev.starling.summary.BaselineSummary;
+import dev.starling.summary.ClassScore;
+import dev.starling.summary.ClassesSummary;
+import dev.starling.summary.ClassifierMetrics;
 import dev.starling.summary.DivergenceSummary;
 import dev.starling.summary.DivergenceSummary.Diverged;
 import dev.starling.summary.EvaluationSet;
@@ -128,6 +132,72 @@ class ProblemDetectorTest {
     BaselineSummary alone = BaselineSummary.of(true, 0.74, new Spread(0.8, 0.85, 0.9));
     assertThat(onlyOf(judge(bad.toBuilder().bounds(alone).build(), PETS)).cause())
         .endsWith(" made the loss worse than that of an untrained model");
+  }
+
+  @Test
+  void shouldBlameTheLearningRateIfTheModelWasFarBetterEarlier() {
+    List<MetricsRow> rows = List.of(row(100, 0.9, 0.3), row(1000, 0.6, 0.9), row(2000, 0.6, 0.69));
+
+    Problem problem = diagnose(ofAccuracy(0.6, 0.6), rows, PETS);
+
+    assertThat(problem.cause())
+        .endsWith("collapse: the validation loss was down to 0.300, and ended at 0.690");
+    assertThat(problem.remedy()).startsWith("lower --step-size");
+  }
+
+  @Test
+  void shouldBlameTheLearningRateIfARegressionWasFarBetterEarlier() {
+    // The variance is 1, so predicting the mean has a loss of 0.5.
+    RunSummary bad = ofR2(0, 0).toBuilder().loss(new Spread(0.5, 0.5, 0.5)).bounds(null).build();
+    List<MetricsRow> rows = List.of(row(100, null, 0.2), row(1000, null, 3), row(2000, null, 0.5));
+
+    assertThat(diagnose(bad, rows, numbers(-1, 1)).cause()).contains("made the model collapse");
+    assertThat(diagnose(bad, rows.subList(1, 3), numbers(-1, 1)).cause()).endsWith("too few");
+  }
+
+  @Test
+  void shouldBlameTheLearningRateForAConstantPredictionOnlyAfterALossSpike() {
+    List<MetricsRow> spike = List.of(row(1000, 0.5, 1.5), row(2000, 0.75, 0.6));
+    List<MetricsRow> steady = List.of(row(1000, 0.75, 0.68), row(2000, 0.75, 0.6));
+
+    Problem problem = diagnose(predictingOnlyDogs(0.5), spike, PETS);
+
+    assertThat(problem.cause())
+        .endsWith("collapse: the validation loss rose to 1.50, and the prediction is now constant");
+    assertThat(problem.remedy()).startsWith("lower --step-size");
+    assertThat(diagnose(predictingOnlyDogs(0.5), steady, PETS).cause()).endsWith("too few");
+    assertThat(diagnose(predictingOnlyDogs(0.6), spike, PETS).cause()).endsWith("too few");
+  }
+
+  @Test
+  void shouldNotTakeNoiseInTheValidationScoresForACollapse() {
+    List<MetricsRow> rows = List.of(row(100, 0.9, 0.65), row(1000, 0.8, 0.5), row(2000, 0.7, 0.69));
+
+    assertThat(diagnose(ofAccuracy(0.7, 0.7), rows, PETS).cause()).doesNotContain("collapse");
+  }
+
+  private static Problem diagnose(RunSummary summary, List<MetricsRow> rows, EvaluationSet set) {
+    return onlyOf(ProblemDetector.detect(summary, rows, describe(), set));
+  }
+
+  /** Returns a row in which all learners score the same; a regression has no accuracy. */
+  private static MetricsRow row(int updates, Double accuracy, double loss) {
+    return MetricsRow.at(updates, updates)
+        .with(MetricsColumn.ACCURACY_MIN, accuracy)
+        .with(MetricsColumn.ACCURACY_MEDIAN, accuracy)
+        .with(MetricsColumn.ACCURACY_MAX, accuracy)
+        .with(MetricsColumn.LOSS_MIN, loss)
+        .with(MetricsColumn.LOSS_MEDIAN, loss)
+        .with(MetricsColumn.LOSS_MAX, loss);
+  }
+
+  private static RunSummary predictingOnlyDogs(double rocAuc) {
+    List<ClassScore> scores =
+        List.of(new ClassScore("cat", 10, 0.0, null), new ClassScore("dog", 30, 1.0, 0.75));
+    return ofAccuracy(0.75, 0.75).toBuilder()
+        .classes(new ClassesSummary("dog", 0.75, 0.5, scores))
+        .metrics(new ClassifierMetrics("cat", rocAuc, 0.25, 0.0, 0.6, 0.56))
+        .build();
   }
 
   private static RunSummary ofAccuracy(double worst, double median) {

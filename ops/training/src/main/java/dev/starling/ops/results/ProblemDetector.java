@@ -13,6 +13,7 @@ import dev.starling.summary.RunSummary;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Detects unusable models in a finished run, and diagnoses the likely cause. Used by one thread.
@@ -31,6 +32,15 @@ public final class ProblemDetector {
 
   /** The margin, in accuracy or R², by which a baseline must beat the trivial predictor. */
   private static final double CLEARLY = 0.02;
+
+  /**
+   * The margin by which an earlier validation score must be better to show a collapse: absolute in
+   * accuracy or R², and relative in the loss. Wide, since the best of many noisy scores is taken.
+   */
+  private static final double FAR_BETTER = 0.1;
+
+  /** A model with the same output for all samples has a ROC AUC this close to 0.5. */
+  private static final double TIED_AUC = 0.001;
 
   private static final String SMALLER_STEPS =
       "lower --step-size, and scale the features to about [-1, 1]";
@@ -200,6 +210,14 @@ public final class ProblemDetector {
               .formatted(stepSize()),
           SMALLER_STEPS);
     }
+    // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
+    Optional<String> collapse = hasBegun && !worstAlone ? collapse() : Optional.empty();
+    if (collapse.isPresent()) {
+      return new Problem(
+          what,
+          "the learning rate %s made the model collapse: %s".formatted(stepSize(), collapse.get()),
+          SMALLER_STEPS);
+    }
     if (!hasBegun || isStillLearning()) {
       return new Problem(
           what,
@@ -218,7 +236,7 @@ public final class ProblemDetector {
         ("%s cannot predict the target from these features, or the learning rate %s is"
                 + " unsuitable")
             .formatted(run.model(), stepSize()),
-        "try another --step-size or --model, and check the target column");
+        "another --step-size or --model, and check the target column");
   }
 
   /** Returns whether the centralised baseline was computed and beats the trivial predictor. */
@@ -249,9 +267,58 @@ public final class ProblemDetector {
         && summary.loss().median() > LED_AWAY * evaluationSet.lossOfNothing();
   }
 
+  /**
+   * Returns the evidence that the model lost what it had learnt, or that it became constant after a
+   * loss spike, as a network with dead ReLU units does; empty if there is none.
+   */
+  private Optional<String> collapse() {
+    List<MetricsRow> scored = scoredRows();
+    if (scored.isEmpty()) {
+      return Optional.empty();
+    }
+    double last = scored.get(scored.size() - 1).loss().median();
+    double best =
+        scored.stream()
+            .filter(this::isFarBetterThanTrivial)
+            .mapToDouble(row -> row.loss().median())
+            .min()
+            .orElse(last);
+    if (best < (1 - FAR_BETTER) * last) {
+      return Optional.of(
+          "the validation loss was down to %s, and ended at %s"
+              .formatted(NumberFormats.precise(best), NumberFormats.precise(last)));
+    }
+    double peak = scored.stream().mapToDouble(row -> row.loss().max()).max().orElseThrow();
+    return isConstantClassifier() && peak > LED_AWAY * evaluationSet.lossOfNothing()
+        ? Optional.of(
+            "the validation loss rose to %s, and the prediction is now constant"
+                .formatted(NumberFormats.precise(peak)))
+        : Optional.empty();
+  }
+
+  private boolean isFarBetterThanTrivial(MetricsRow row) {
+    return evaluationSet.target().isNumber()
+        ? evaluationSet.r2(row.loss().median()) > FAR_BETTER
+        : row.accuracy() != null
+            && row.accuracy().median() > summary.classes().largestShare() + FAR_BETTER;
+  }
+
+  /** Returns whether the median learner predicts only one class, and cannot rank the samples. */
+  private boolean isConstantClassifier() {
+    ClassifierMetrics metrics = summary.metrics();
+    return metrics != null
+        && metrics.rocAuc() != null
+        && Math.abs(metrics.rocAuc() - 0.5) < TIED_AUC
+        && summary.classes().rows().stream().filter(row -> row.precision() != null).count() == 1;
+  }
+
+  private List<MetricsRow> scoredRows() {
+    return rows.stream().filter(row -> row.loss() != null).toList();
+  }
+
   /** Compares the median validation loss halfway through the run with that at its end. */
   private boolean isStillLearning() {
-    List<MetricsRow> scored = rows.stream().filter(row -> row.loss() != null).toList();
+    List<MetricsRow> scored = scoredRows();
     if (scored.size() < 2) {
       return false;
     }
