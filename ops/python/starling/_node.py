@@ -5,6 +5,7 @@ import contextlib
 import json
 import logging
 import os
+import re
 import select
 import subprocess
 import sys
@@ -39,6 +40,11 @@ def command_line(file: IO[bytes], options: Mapping[str, Any]) -> list[str]:
     return command
 
 
+def with_keywords(message: str) -> str:
+    """Replaces the options that the node's errors recommend with the keywords of `join` that set them."""
+    return re.sub(r"(?<!\S)--(aeron-directory|bind|tls[a-z-]*)\b", lambda match: match[1].replace("-", "_"), message)
+
+
 class NodeProcess:
     """One start of the node. The node ends when its standard input closes or the trainer ends."""
 
@@ -61,7 +67,7 @@ class NodeProcess:
             line = self._read_line(meanwhile)
             event: dict[str, Any] = json.loads(line) if line.startswith(b"{") else {}
             if event.get("event") == "error":
-                raise StarlingError(event["message"])
+                raise StarlingError(with_keywords(event["message"]))
             if event.get("event") == name:
                 return event
 

@@ -35,7 +35,15 @@ def test_a_missing_directory_is_named(tmp_path):
         starling.join(np.zeros(3), group="g", directory=tmp_path / "missing")
 
 
-@pytest.mark.parametrize("keyword, message", [("directory", "space"), ("aeron_directory", "has 0 MiB free")])
+def test_an_error_of_the_node_names_the_keyword_to_change(group, tmp_path):
+    with pytest.raises(starling.StarlingError, match="missing does not exist: create it, or set aeron_directory to"):
+        starling.join(np.zeros(3), aeron_directory=tmp_path / "missing", **group)
+
+
+@pytest.mark.parametrize("keyword, message", [
+    ("directory", "space"),
+    ("aeron_directory", "has 0 MiB free.*--shm-size.*set aeron_directory to"),
+])
 def test_a_full_directory_is_an_error_and_not_a_signal(group, tmp_path, keyword, message):
     mount = ["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", str(tmp_path)]
     if not shutil.which("mount") or subprocess.run(mount, capture_output=True).returncode:

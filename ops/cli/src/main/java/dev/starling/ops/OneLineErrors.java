@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.ops.options.OptionNames;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Failure;
 import java.io.PrintWriter;

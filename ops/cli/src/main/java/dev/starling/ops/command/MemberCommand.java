@@ -12,6 +12,7 @@ import dev.starling.ops.launch.VersionLines;
 import dev.starling.ops.member.AvailableMemory;
 import dev.starling.ops.member.LayoutJson;
 import dev.starling.ops.member.MemberEvents;
+import dev.starling.ops.options.OptionNames;
 import dev.starling.ops.options.TlsOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.ExitCode;
@@ -29,7 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code starling member}: the node of a training loop in another process. */
 @Command(
@@ -135,6 +138,7 @@ public final class MemberCommand implements Callable<Integer> {
       description = "Directory for the media driver's files. Default: /dev/shm.")
   private Path aeronDirectory = EmbeddedDriver.defaultParent();
 
+  @Spec private CommandSpec command;
   @Mixin private WebOption web;
   @Mixin private TlsOptions tls;
 
@@ -154,7 +158,7 @@ public final class MemberCommand implements Callable<Integer> {
       }
       // The trainer raises the error, so standard error does not repeat it.
       Failure failure = Failure.of(fault);
-      events.error(failure);
+      events.error(new Failure(failure.code(), OptionNames.in(failure.line(), command)));
       return failure.code().number();
     }
   }

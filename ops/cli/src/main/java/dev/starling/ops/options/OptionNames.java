@@ -1,4 +1,4 @@
-package dev.starling.ops;
+package dev.starling.ops.options;
 
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * Replaces configuration keys in error messages with the options that set them, for commands that
  * take only options. Stateless.
  */
-final class OptionNames {
+public final class OptionNames {
   private static final String ANY_KEY = "--set";
   private static final String TLS = "cluster.tls.";
 
@@ -27,7 +27,7 @@ final class OptionNames {
   private OptionNames() {}
 
   /** Returns {@code line} with each key replaced by the option of {@code command} that sets it. */
-  static String in(String line, CommandSpec command) {
+  public static String in(String line, CommandSpec command) {
     boolean takesKeys = command.findOption(ANY_KEY) != null;
     String said = line;
     for (Map.Entry<String, String> each : OPTIONS.entrySet()) {

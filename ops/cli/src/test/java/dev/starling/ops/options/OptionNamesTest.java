@@ -1,4 +1,4 @@
-package dev.starling.ops;
+package dev.starling.ops.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
