@@ -54,6 +54,22 @@ class OlderBehaviourTest {
   }
 
   @Test
+  void shouldReplayAnchoredGossipWithoutTheDriftLimitAsItsVersionDid() throws IOException {
+    // Short steps all point the same way, so the drift exceeds the default limit.
+    RunDirectory run =
+        simulate("anchored-gossip", "algorithm.max-drift=0", "steps.size=0.01", "data.split=iid");
+    Files.writeString(
+        run.config(), Files.readString(run.config()).replaceAll(" *max-drift.*\n", ""));
+    assertThat(replay().err()).contains("the trace matches but the parameters differ");
+
+    Files.writeString(
+        run.versions(),
+        Files.readString(run.versions()).replaceAll("behaviour-version .*", "behaviour-version 2"));
+    Capture asOlder = replay();
+    assertThat(asOlder.exit()).as(asOlder.err()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void shouldNameTheCorrectionWhenAReplayDiffers() throws IOException {
     RunDirectory run = simulate("age-aware");
     removeVersion(run);

@@ -80,6 +80,31 @@ class AnchoredGossipTest {
     assertThat(worstAccuracy(keys + "auto")).isGreaterThan(worstAccuracy(keys + "gossip"));
   }
 
+  /** Plain gossip is still a little better here, as docs/algorithms.md states. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run.learners=2 virtual.bursts=[0.5,0.5]",
+        "run.learners=3 virtual.bursts=[0.33,0.33,0.33]",
+        "run.learners=4 virtual.bursts=[0.5,0.5]",
+        "run.learners=4 virtual.bursts=[0.5,0.5] data.split=sorted",
+        "run.learners=16 virtual.bursts=[0.5,0.5] data.split=sorted clock.lead=8 run.updates=800"
+      })
+  void shouldLearnOnMachinesThatRunAlternately(String machines) {
+    String keys = "run.seed=1 measuring.evaluation=1h " + machines;
+    double plain = worstAccuracy(keys + " algorithm.name=gossip");
+    assertThat(worstAccuracy(keys)).isGreaterThan(plain - 0.05);
+    assertThat(worstAccuracy(keys + " algorithm.max-drift=0")).isLessThan(plain - 0.1);
+  }
+
+  /** With a low rate, all steps point the same way, and the drift is large but harmless. */
+  @Test
+  void shouldNotLowerARateThatSuitsPlainGossip() {
+    String keys = "run.seed=1 run.learners=4 run.updates=300 data.split=iid steps.size=0.05";
+    assertThat(worstAccuracy(keys))
+        .isGreaterThan(worstAccuracy(keys + " algorithm.name=gossip") - 0.015);
+  }
+
   @Test
   void shouldTrainWithAdamUnderLabelSkew() {
     String adam = SMALL + "data.split=sorted steps.optimizer=adam";

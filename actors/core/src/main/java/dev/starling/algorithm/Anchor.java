@@ -32,6 +32,8 @@ import java.util.function.Consumer;
  * <p>Between machines most models come from the learner's own machine. a is then multiplied by an
  * importance weight, so that every peer has the same share of z.
  *
+ * <p>The {@link DriftLimit} raises ν and releases p early while y is far from z.
+ *
  * <p>Owns z and p. Used by one thread.
  */
 public final class Anchor implements AutoCloseable {
@@ -71,6 +73,13 @@ public final class Anchor implements AutoCloseable {
   /** Fewer pending steps than this are applied at once, which spares later passes over p. */
   private static final double NEGLIGIBLE_STEPS = 1e-4;
 
+  /**
+   * Precedes the {@link DriftLimit} in a saved state. States without one begin with R, which is
+   * never negative.
+   */
+  private static final double HAS_DRIFT_LIMIT = -1;
+
+  private final DriftLimit limit;
   private final double minRate;
   private final double maxLag;
   private final float localWeight;
@@ -94,6 +103,12 @@ public final class Anchor implements AutoCloseable {
   /** Models received since a return with an outdated anchor; negative otherwise. */
   private double receiptsSinceReturn = -1;
 
+  /** ν of the step in progress. */
+  private float stepWeight;
+
+  /** The drift before the step in progress; negative if that step is not measured. */
+  private double stepDrift = -1;
+
   /**
    * @param learners n
    * @param momentum the optimizer's β, or β₁
@@ -106,10 +121,12 @@ public final class Anchor implements AutoCloseable {
       AlgorithmSettings settings,
       int learners,
       double momentum,
+      DriftLimit limit,
       int[] statistics,
       ParameterVector point,
       Consumer<ParameterVector> giveBack) {
     this.giveBack = giveBack;
+    this.limit = limit;
     minRate = settings.getDouble(ANCHOR_RATE);
     maxLag = settings.getDouble(MAX_LAG);
     // Among few learners, the own model is a large part of the consensus. Momentum adds its own lag
@@ -130,6 +147,7 @@ public final class Anchor implements AutoCloseable {
   /** Sets z = y and p = 0, at the start and after y has been replaced. */
   public void resetTo(ParameterVector y) {
     anchor.copyFrom(y);
+    limit.reset();
     discardPending();
   }
 
@@ -149,9 +167,27 @@ public final class Anchor implements AutoCloseable {
     return 1.5 * receiptsPerUpdate;
   }
 
+  /** Records the objective scale of the update that is starting. */
+  public void observeScale(double objectiveScale) {
+    limit.observeScale(objectiveScale);
+  }
+
+  /** Returns the factor of the {@link DriftLimit} on the learning rate, in (0, 1]. */
+  public double rateFactor() {
+    return limit.rateFactor();
+  }
+
   /** Returns x, at which the caller must take the gradient and the optimizer's step. */
   public ParameterVector beginStep(ParameterVector y) {
-    AnchorKernels.beginStep(y, anchor, pending, point, localWeight);
+    stepDrift = -1;
+    if (limit.countStep()) {
+      AnchorKernels.drift(y, anchor, pending, point, localWeight);
+      stepDrift = pointLength();
+    }
+    double excess = limit.excess();
+    stepWeight = (float) (localWeight + excess * (1 - localWeight));
+    pendingSteps *= 1 - excess;
+    AnchorKernels.beginStep(y, anchor, pending, point, stepWeight, (float) excess);
     // A moving average that is updated at the lagging anchor overshoots, and a variance could turn
     // negative.
     for (int index : statistics) {
@@ -167,6 +203,11 @@ public final class Anchor implements AutoCloseable {
    * @param endsUpdate whether this is the last step of an update
    */
   public void endStep(ParameterVector y, boolean endsUpdate) {
+    boolean isMeasured = stepDrift >= 0;
+    if (isMeasured) {
+      AnchorKernels.collectStep(y, anchor, pending, point, stepWeight);
+      limit.observe(stepDrift, pointLength());
+    }
     double ownWeight = 0;
     if (endsUpdate) {
       updates++;
@@ -176,7 +217,8 @@ public final class Anchor implements AutoCloseable {
       ownWeight = Math.max(0, 1 / lagBound() - MAX_ANCHOR_RATE * receiptsPerUpdate);
     }
     double share = releasedShare();
-    AnchorKernels.endStep(y, anchor, pending, point, (float) share, (float) ownWeight);
+    AnchorKernels.endStep(
+        y, anchor, pending, isMeasured ? null : point, (float) share, (float) ownWeight);
     pendingSteps = (pendingSteps + 1) * (1 - share);
   }
 
@@ -236,6 +278,8 @@ public final class Anchor implements AutoCloseable {
   }
 
   public void save(StateWriter out) {
+    out.putDouble(HAS_DRIFT_LIMIT);
+    limit.save(out);
     out.putDouble(receiptsPerUpdate);
     out.putDouble(receipts);
     out.putLong(updates);
@@ -247,6 +291,10 @@ public final class Anchor implements AutoCloseable {
 
   public void restore(StateReader in) {
     receiptsPerUpdate = in.getDouble();
+    if (receiptsPerUpdate == HAS_DRIFT_LIMIT) {
+      limit.restore(in);
+      receiptsPerUpdate = in.getDouble();
+    }
     receipts = in.getDouble();
     updates = in.getLong();
     pendingSteps = in.getDouble();
@@ -262,6 +310,14 @@ public final class Anchor implements AutoCloseable {
       pending.close();
       giveBack.accept(point);
     }
+  }
+
+  /** Returns the Euclidean norm of the scratch vector, without the running statistics. */
+  private double pointLength() {
+    for (int index : statistics) {
+      point.set(index, 0);
+    }
+    return AnchorKernels.norm(point);
   }
 
   /** Returns a. */

@@ -3,6 +3,7 @@ package dev.starling.learning;
 import dev.starling.algorithm.AdamOptimizer;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.algorithm.RoundSetup;
@@ -240,6 +241,8 @@ record LearnerParts(
         anchored.get(),
         topology.size(),
         settings.optimizer().momentum(),
+        new DriftLimit(
+            anchored.get(), settings.updates().stepsPerUpdate(), settings.plainRateFactor()),
         task.runningStatistics(),
         shared.borrowScratch(task.parameters()),
         shared::giveBack);

@@ -72,6 +72,9 @@ final class LocalTraining implements AutoCloseable {
             ? scale.next()
             : scale.next(Math.max(Objective.DEFAULT_SCALE_CAP, anchor.absorbableScale()));
     optimizer.observeScale(factor);
+    if (anchor != null) {
+      anchor.observeScale(factor);
+    }
     stepSize = schedule.rateAt(updates, elapsedNs) * factor * taper;
   }
 
@@ -97,8 +100,9 @@ final class LocalTraining implements AutoCloseable {
     lastLoss = loss;
     if (guard.isSane(loss)) {
       optimizer.observe(loss);
-      optimizer.step(point, task.gradient(), stepSize);
-      task.afterStep(point, stepSize);
+      double rate = anchor == null ? stepSize : stepSize * anchor.rateFactor();
+      optimizer.step(point, task.gradient(), rate);
+      task.afterStep(point, rate);
     }
     if (anchor != null) {
       anchor.endStep(theta, endsUpdate);

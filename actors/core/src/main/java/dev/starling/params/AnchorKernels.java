@@ -42,15 +42,26 @@ public final class AnchorKernels {
   }
 
   /**
-   * Begins a step: x ← (1−ν)·z + ν·y and p ← p + x. {@link #endStep} subtracts x again after the
-   * optimizer has moved it, which leaves the step in p. The round trip also rounds the negligible
-   * entries of p to zero, before they decay to subnormal numbers, which are slow on many CPUs.
+   * Begins a step: y ← y − q·p and p ← (1−q)·p, then x ← (1−ν)·z + ν·y and p ← p + x. {@link
+   * #endStep} subtracts x again after the optimizer has moved it, which leaves the step in p. The
+   * round trip also rounds the negligible entries of p to zero, before they decay to subnormal
+   * numbers, which are slow on many CPUs.
+   *
+   * @param q 0 leaves y unchanged
    */
   public static void beginStep(
-      ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
+      ParameterVector y,
+      ParameterVector z,
+      ParameterVector p,
+      ParameterVector x,
+      float nu,
+      float q) {
     int length = x.length();
     for (int from = 0; from < length; from += BLOCK) {
       int count = Math.min(BLOCK, length - from);
+      if (q > 0) {
+        release(count, q, p.cursorAt(from, count), y.cursorAt(from, count));
+      }
       FloatCursor point = x.cursorAt(from, count);
       openblas.cblas_scopy(count, z.cursorAt(from, count), 1, point, 1);
       blend(count, nu, y.cursorAt(from, count), point);
@@ -58,9 +69,39 @@ public final class AnchorKernels {
     }
   }
 
+  /** Writes the drift to x: x ← (1−ν)·z + ν·y − (y − p). */
+  public static void drift(
+      ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
+    int length = x.length();
+    for (int from = 0; from < length; from += BLOCK) {
+      int count = Math.min(BLOCK, length - from);
+      FloatCursor drift = x.cursorAt(from, count);
+      openblas.cblas_scopy(count, p.cursorAt(from, count), 1, drift, 1);
+      openblas.cblas_saxpy(count, nu - 1, y.cursorAt(from, count), 1, drift, 1);
+      openblas.cblas_saxpy(count, 1 - nu, z.cursorAt(from, count), 1, drift, 1);
+    }
+  }
+
+  /**
+   * Does the first part of {@link #endStep}, p ← p − x, and leaves the optimizer's step in x: x ← x
+   * − (1−ν)·z − ν·y.
+   */
+  public static void collectStep(
+      ParameterVector y, ParameterVector z, ParameterVector p, ParameterVector x, float nu) {
+    int length = x.length();
+    for (int from = 0; from < length; from += BLOCK) {
+      int count = Math.min(BLOCK, length - from);
+      FloatCursor point = x.cursorAt(from, count);
+      openblas.cblas_saxpy(count, -1, point, 1, p.cursorAt(from, count), 1);
+      openblas.cblas_saxpy(count, nu - 1, z.cursorAt(from, count), 1, point, 1);
+      openblas.cblas_saxpy(count, -nu, y.cursorAt(from, count), 1, point, 1);
+    }
+  }
+
   /**
    * Ends a step: p ← p − x, then y ← y − q·p and p ← (1−q)·p, then z ← (1−b)·z + b·y.
    *
+   * @param x null after {@link #collectStep}
    * @param b 0 leaves z unread
    */
   public static void endStep(
@@ -70,17 +111,28 @@ public final class AnchorKernels {
       ParameterVector x,
       float q,
       float b) {
-    int length = x.length();
+    int length = y.length();
     for (int from = 0; from < length; from += BLOCK) {
       int count = Math.min(BLOCK, length - from);
       FloatCursor pending = p.cursorAt(from, count);
       FloatCursor pushed = y.cursorAt(from, count);
-      openblas.cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
+      if (x != null) {
+        openblas.cblas_saxpy(count, -1, x.cursorAt(from, count), 1, pending, 1);
+      }
       release(count, q, pending, pushed);
       if (b > 0) {
         blend(count, b, pushed, z.cursorAt(from, count));
       }
     }
+  }
+
+  /**
+   * Returns the Euclidean norm in float arithmetic, which may overflow to infinity. {@link
+   * Kernels#norm} avoids that, at the cost of a slower kernel.
+   */
+  public static double norm(ParameterVector x) {
+    FloatCursor values = x.cursorAt(0, x.length());
+    return Math.sqrt(openblas.cblas_sdot(x.length(), values, 1, values, 1));
   }
 
   /** target ← (1−weight)·target + weight·source. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.algorithm.registry.AlgorithmRegistry;
+import dev.starling.learning.StateBuffer;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,17 +17,11 @@ class AnchorTest {
 
   private static final int LAST = LENGTH - 1;
   private static final int STATISTIC = 7;
+  private static final double MIN_RATE_FACTOR = 0.5;
 
   private final ParameterVector y = ParameterVector.allocate(LENGTH);
   private final ParameterVector received = ParameterVector.allocate(LENGTH);
-  private final Anchor anchor =
-      new Anchor(
-          AlgorithmRegistry.get("anchored-gossip").defaults(),
-          16,
-          0,
-          new int[] {STATISTIC},
-          ParameterVector.allocate(LENGTH),
-          ParameterVector::close);
+  private Anchor anchor = anchor(0);
 
   @AfterEach
   void close() {
@@ -84,6 +80,95 @@ class AnchorTest {
     receive(8, 0.5);
     assertThat(y.get(LAST)).isEqualTo(6);
     assertThat(anchor.model().get(LAST)).isEqualTo(6);
+  }
+
+  @Test
+  void shouldTakeTheGradientNearThePushedModelAndLowerTheRateWhileTheAnchorIsFar() {
+    limitTheDrift();
+    assertThat(anchor.rateFactor()).isEqualTo(MIN_RATE_FACTOR);
+    // Without the limit, x would trail y by 0.8·(y − z), which is more than 30 here.
+    assertThat(y.get(LAST) - anchor.model().get(LAST)).isGreaterThan(40);
+    assertThat(anchor.beginStep(y).get(LAST)).isCloseTo(y.get(LAST), within(3f));
+  }
+
+  @Test
+  void shouldReturnToTheFullRateOnceTheAnchorHasCaughtUp() {
+    limitTheDrift();
+    for (int update = 0; update < 300; update++) {
+      step(update % 2 == 0 ? 1 : -1);
+      for (int i = 0; i < 4; i++) {
+        receive(100, 0.5);
+      }
+    }
+    assertThat(anchor.rateFactor()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldGoOnFromASavedStateAsIfItHadNeverStopped() {
+    limitTheDrift();
+    StateBuffer state = new StateBuffer();
+    anchor.save(state);
+    float[] saved = y.toArray();
+    float[] expected = afterNineSteps();
+
+    anchor.close();
+    anchor = anchor(1.25);
+    anchor.restore(state.rewind());
+    y.copyFrom(saved);
+    assertThat(afterNineSteps()).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldRestoreAStateThatWasSavedWithoutADriftLimit() {
+    StateBuffer state = new StateBuffer();
+    state.putDouble(4);
+    state.putDouble(0);
+    state.putLong(100);
+    state.putDouble(0.5);
+    state.putDouble(-1);
+    received.fill(3);
+    state.putParameters(received);
+    state.putParameters(received);
+
+    anchor.restore(state.rewind());
+    assertThat(state.remaining()).isZero();
+    assertThat(anchor.model().get(LAST)).isEqualTo(3);
+    assertThat(anchor.pendingSteps()).isEqualTo(0.5);
+    assertThat(anchor.lagUpdates()).isCloseTo(1 / (0.02 * 4), within(1e-3));
+  }
+
+  /** Lets the peers run far ahead of the anchor while the learner takes steps of length 1. */
+  private void limitTheDrift() {
+    anchor.close();
+    anchor = anchor(1.25);
+    settleAtFourReceiptsPerUpdate();
+    for (int update = 0; update < 8; update++) {
+      for (int i = 0; i < 4; i++) {
+        receive(100, 0.5);
+      }
+      step(1);
+    }
+  }
+
+  private float[] afterNineSteps() {
+    for (int update = 0; update < 9; update++) {
+      step((float) anchor.rateFactor());
+      receive(100, 0.5);
+    }
+    return y.toArray();
+  }
+
+  private static Anchor anchor(double maxDrift) {
+    AlgorithmSettings settings =
+        AlgorithmRegistry.get("anchored-gossip").configure(Map.of("max-drift", "" + maxDrift));
+    return new Anchor(
+        settings,
+        16,
+        0,
+        new DriftLimit(settings, 1, MIN_RATE_FACTOR),
+        new int[] {STATISTIC},
+        ParameterVector.allocate(LENGTH),
+        ParameterVector::close);
   }
 
   private void settleAtFourReceiptsPerUpdate() {

@@ -20,6 +20,12 @@ public final class LearningRates {
     };
   }
 
+  /** Returns the baselines' learning rate divided by that of {@code own}, and at most 1. */
+  static double plainFactor(RunAssembly assembly, OptimizerSettings own) {
+    return Math.min(
+        1, ofBaselines(assembly).schedule().initialRate() / own.schedule().initialRate());
+  }
+
   /**
    * Like {@link #ofBaselines(RunDescription)}, but sparse data keep the run's rate: theirs is high
    * because of the data, not because of the anchor.

@@ -411,7 +411,9 @@ public final class RunAssembly {
   }
 
   public LearnerSettings settingsOf(int id) {
-    return LearnerPlan.of(description, meanSamples, id).withOptimizer(optimizer);
+    return LearnerPlan.of(description, meanSamples, id)
+        .withOptimizer(optimizer)
+        .withPlainRateFactor(LearningRates.plainFactor(this, optimizer));
   }
 
   private static DataSet sampleOf(DataSet part, int most) {

@@ -18,6 +18,7 @@ import dev.starling.algorithm.Anchor;
 import dev.starling.algorithm.ChocoSgd;
 import dev.starling.algorithm.CombineThenAdapt;
 import dev.starling.algorithm.DiLoCo;
+import dev.starling.algorithm.DriftLimit;
 import dev.starling.algorithm.Dsgd;
 import dev.starling.algorithm.EpidemicLearning;
 import dev.starling.algorithm.ExactDiffusion;
@@ -66,7 +67,8 @@ final class BuiltInAlgorithms {
             .ownRule("gossip, with an anchor and pending steps")
             .sends("log n", ON_AVERAGE)
             .with(COMPRESSION)
-            .withSettings(Anchor.ANCHOR_RATE, Anchor.MAX_LAG, Anchor.LOCAL_WEIGHT),
+            .withSettings(
+                Anchor.ANCHOR_RATE, Anchor.MAX_LAG, Anchor.LOCAL_WEIGHT, DriftLimit.MAX_DRIFT),
         gossip("exchange", "two random learners average their models")
             .from("randomized pairwise gossip, Boyd et al. 2006")
             .sends("3 log n", YES)

@@ -9,6 +9,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * learning rate of 0.1 and a staleness target of 1.
  *
  * @param updates size, number and timing of the updates
+ * @param plainRateFactor the learning rate that suits plain gossip, divided by that of {@code
+ *     optimizer}, in (0, 1]; read by anchored gossip only
  * @param objective weighting of the learners' losses
  * @param gossip the communication protocol
  * @param mixing decides the weight of a received model
@@ -22,6 +24,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 public record LearnerSettings(
     UpdateSettings updates,
     OptimizerSettings optimizer,
+    double plainRateFactor,
     Objective objective,
     GossipSettings gossip,
     GossipMixingRule mixing,
@@ -36,6 +39,10 @@ public record LearnerSettings(
 
   public LearnerSettings {
     requireAtLeast("slot count", slotCount, 1);
+    if (!(plainRateFactor > 0 && plainRateFactor <= 1)) {
+      throw new IllegalArgumentException(
+          "plain rate factor must be in (0, 1], was " + plainRateFactor);
+    }
     if (gossip.protocol() == GossipSettings.Protocol.EXCHANGE
         && !mixing.equals(GossipMixingRule.half())) {
       throw new IllegalArgumentException(
@@ -51,6 +58,7 @@ public record LearnerSettings(
     return new LearnerSettings(
         new UpdateSettings(1, 0, false, UpdatePace.NATURAL),
         new OptimizerSettings(StepSchedule.constant(0.1), 0, 0),
+        1,
         new Objective(true, 0, Objective.DEFAULT_SCALE_CAP),
         GossipSettings.PUSH,
         GossipMixingRule.half(),

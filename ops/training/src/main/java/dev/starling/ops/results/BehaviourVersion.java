@@ -20,7 +20,7 @@ public final class BehaviourVersion {
   private static final String PREFIX = "behaviour-version ";
 
   /** The line of {@code versions.txt}, with its line break. */
-  static final String LINE = PREFIX + "2\n";
+  static final String LINE = PREFIX + "3\n";
 
   private static final String EXPERIMENT_FILE = "behaviour-version.txt";
 
@@ -28,14 +28,20 @@ public final class BehaviourVersion {
 
   /**
    * Returns the configuration of a stored run. Version 1 had fixed timeouts, and computed LeNet in
-   * DL4J.
+   * DL4J. Version 2 had no drift limit in anchored gossip.
    */
   public static RunConfig configForReplay(RunDirectory directory, String runId) {
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
-    if (!isFirst(directory)) {
+    int version = versionOf(directory);
+    if (version > 2) {
       return config;
     }
     RunDescription run = config.describe(runId);
+    if (version == 2) {
+      return run.gossip().algorithm().isAnchored()
+          ? RunConfig.load(Optional.of(directory.config()), List.of("algorithm.max-drift=0"))
+          : config;
+    }
     List<String> overrides = new ArrayList<>();
     if (run.gossip().timeoutSeconds() <= 0) {
       overrides.add("gossip.timeout=" + (run.gossip().isInRounds() ? "50ms" : "1s"));
@@ -48,7 +54,7 @@ public final class BehaviourVersion {
 
   /** Returns a sentence for each later correction that may make a replay of the run differ. */
   public static List<String> corrections(RunDirectory directory, String runId) {
-    if (!isFirst(directory)) {
+    if (versionOf(directory) > 1) {
       return List.of();
     }
     RunDescription.Gossip gossip = configForReplay(directory, runId).describe(runId).gossip();
@@ -91,15 +97,20 @@ public final class BehaviourVersion {
     return Optional.of(
         rows
             + " holds runs of another behaviour version, which are kept. Results with message loss,"
-            + " churn, gradient-tracking, age-aware or lenet may differ from those of new runs; to repeat"
+            + " churn, anchored-gossip, gradient-tracking, age-aware or lenet may differ from those of new runs; to repeat"
             + " all runs, choose another directory with --out");
   }
 
-  private static boolean isFirst(RunDirectory directory) {
+  private static int versionOf(RunDirectory directory) {
     try {
-      return !Files.exists(directory.versions())
-          || Files.readAllLines(directory.versions()).stream()
-              .noneMatch(line -> line.startsWith(PREFIX));
+      if (!Files.exists(directory.versions())) {
+        return 1;
+      }
+      return Files.readAllLines(directory.versions()).stream()
+          .filter(line -> line.matches(PREFIX + "\\d{1,9}"))
+          .mapToInt(line -> Integer.parseInt(line.substring(PREFIX.length())))
+          .findFirst()
+          .orElse(1);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot read " + directory.versions() + ": " + e.getMessage(), e);
