@@ -49,7 +49,7 @@ public record TrainingResult(
     return summary.problems() == null
         ? List.of()
         : summary.problems().stream()
-            .map(problem -> problem.what() + ": " + problem.cause() + "; " + problem.remedy())
+            .map(problem -> problem.what() + ": " + problem.cause() + "; try " + problem.remedy())
             .toList();
   }
 }

@@ -176,6 +176,16 @@ class ProblemDetectorTest {
     assertThat(diagnose(ofAccuracy(0.7, 0.7), rows, PETS).cause()).doesNotContain("collapse");
   }
 
+  @Test
+  void shouldTellARateThatIsTooLowFromOneThatIsTooHigh() {
+    RunSummary bad = ofR2(-1, -1).toBuilder().loss(new Spread(1, 1, 1)).bounds(null).build();
+    List<MetricsRow> unchanged = List.of(row(100, null, 1.0001), row(2000, null, 1));
+    List<MetricsRow> rising = List.of(row(100, null, 0.6), row(2000, null, 1));
+
+    assertThat(diagnose(bad, unchanged, numbers(-1, 1)).remedy()).isEqualTo("a higher --step-size");
+    assertThat(diagnose(bad, rising, numbers(-1, 1)).remedy()).startsWith("lower --step-size");
+  }
+
   private static Problem diagnose(RunSummary summary, List<MetricsRow> rows, EvaluationSet set) {
     return onlyOf(ProblemDetector.detect(summary, rows, describe(), set));
   }

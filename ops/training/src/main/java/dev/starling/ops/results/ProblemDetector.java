@@ -42,6 +42,9 @@ public final class ProblemDetector {
   /** A model with the same output for all samples has a ROC AUC this close to 0.5. */
   private static final double TIED_AUC = 0.001;
 
+  /** Losses that differ by less than this share count as unchanged. */
+  private static final double UNCHANGED = 0.001;
+
   private static final String SMALLER_STEPS =
       "lower --step-size, and scale the features to about [-1, 1]";
 
@@ -194,6 +197,14 @@ public final class ProblemDetector {
           "set --gossip-rate above 0, or omit it for an automatic rate");
     }
     boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
+    // A randomly initialised model is itself worse than the trivial predictor.
+    if (hasBegun && isLedAway() && hasNotMoved()) {
+      return new Problem(
+          what,
+          "the learning rate %s is too low: the validation loss has not changed"
+              .formatted(stepSize()),
+          "a higher --step-size");
+    }
     if (hasBegun && !isStillLearning() && isGuessedByAll()) {
       return new Problem(
           what,
@@ -265,6 +276,15 @@ public final class ProblemDetector {
   private boolean isLedAway() {
     return summary.loss() != null
         && summary.loss().median() > LED_AWAY * evaluationSet.lossOfNothing();
+  }
+
+  /** Returns whether all learners had the same loss in all of at least two evaluations. */
+  private boolean hasNotMoved() {
+    List<MetricsRow> scored = scoredRows();
+    double least = scored.stream().mapToDouble(row -> row.loss().min()).min().orElse(0);
+    return scored.size() >= 2
+        && !isConstantClassifier()
+        && scored.stream().allMatch(row -> row.loss().max() < (1 + UNCHANGED) * least);
   }
 
   /**
