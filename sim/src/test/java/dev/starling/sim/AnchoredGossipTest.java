@@ -106,6 +106,14 @@ class AnchoredGossipTest {
   }
 
   @Test
+  void shouldNotSlowAdamDown() {
+    String keys =
+        "run.seed=1 run.model=softmax run.updates=400 data.split=sorted steps.optimizer=adam";
+    assertThat(worstAccuracy(keys))
+        .isGreaterThan(worstAccuracy(keys + " algorithm.max-drift=0") - 0.015);
+  }
+
+  @Test
   void shouldTrainWithAdamUnderLabelSkew() {
     String adam = SMALL + "data.split=sorted steps.optimizer=adam";
     assertThat(worstAccuracy(adam)).isGreaterThan(worstAccuracy(adam + " algorithm.name=gossip"));

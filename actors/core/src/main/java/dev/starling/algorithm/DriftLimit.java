@@ -10,10 +10,11 @@ import dev.starling.params.StateWriter;
  * between the two is the <em>drift</em>. While all learners train, their steps cancel and the drift
  * is about one step. While only some train, as on machines that run alternately, their steps add
  * up. The gradient at x does not shrink as y moves, so y overshoots, and training oscillates or
- * diverges. This class therefore keeps x within a trust region around y − p:
+ * diverges. This class therefore pulls x toward y − p, in the manner of a trust region:
  *
  * <pre>
- *  θ = max(0, 1 − κ·√τ·s/d)     x moves the share θ of the way to y − p
+ *  θ = max(0, 1 − κ·√τ·s/d)
+ *  before a step:  y ← y − θ·p;   p ← (1 − θ)·p;   ν + θ·(1 − ν) replaces ν
  *  learning rate × max(f, 1/(1 + 4·θ))
  * </pre>
  *
@@ -81,7 +82,7 @@ public final class DriftLimit {
   /** Returns θ, in [0, 1]. */
   double excess() {
     double allowed = maxDriftSteps * meanStepLength;
-    return meanDrift > allowed ? 1 - allowed / meanDrift : 0;
+    return maxDriftSteps > 0 && meanDrift > allowed ? 1 - allowed / meanDrift : 0;
   }
 
   /** Returns the factor on the learning rate, in [f, 1]. */

@@ -20,8 +20,14 @@ public final class LearningRates {
     };
   }
 
-  /** Returns the baselines' learning rate divided by that of {@code own}, and at most 1. */
+  /**
+   * Returns the baselines' learning rate divided by that of {@code own}, and at most 1. Returns 1
+   * for Adam, whose steps do not grow with the gradient, and so need no lower rate to stay stable.
+   */
   static double plainFactor(RunAssembly assembly, OptimizerSettings own) {
+    if (own.rule() == OptimizerSettings.Rule.ADAM) {
+      return 1;
+    }
     return Math.min(
         1, ofBaselines(assembly).schedule().initialRate() / own.schedule().initialRate());
   }

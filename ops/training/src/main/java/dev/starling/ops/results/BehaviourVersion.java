@@ -28,7 +28,7 @@ public final class BehaviourVersion {
 
   /**
    * Returns the configuration of a stored run. Version 1 had fixed timeouts, and computed LeNet in
-   * DL4J. Version 2 had no drift limit in anchored gossip.
+   * DL4J. Versions 1 and 2 had no drift limit in anchored gossip.
    */
   public static RunConfig configForReplay(RunDirectory directory, String runId) {
     RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
@@ -37,16 +37,14 @@ public final class BehaviourVersion {
       return config;
     }
     RunDescription run = config.describe(runId);
-    if (version == 2) {
-      return run.gossip().algorithm().isAnchored()
-          ? RunConfig.load(Optional.of(directory.config()), List.of("algorithm.max-drift=0"))
-          : config;
-    }
     List<String> overrides = new ArrayList<>();
-    if (run.gossip().timeoutSeconds() <= 0) {
+    if (run.gossip().algorithm().isAnchored()) {
+      overrides.add("algorithm.max-drift=0");
+    }
+    if (version == 1 && run.gossip().timeoutSeconds() <= 0) {
       overrides.add("gossip.timeout=" + (run.gossip().isInRounds() ? "50ms" : "1s"));
     }
-    if (run.model().equals("lenet")) {
+    if (version == 1 && run.model().equals("lenet")) {
       overrides.add("run.model=lenet:dl4j");
     }
     return RunConfig.load(Optional.of(directory.config()), overrides);
