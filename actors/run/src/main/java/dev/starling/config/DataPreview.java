@@ -145,7 +145,7 @@ final class DataPreview {
     if (!isRead) {
       isRead = true;
       try {
-        data = DataSources.open(TableKeys.source(settings), settings.get(Keys.SEED));
+        data = DataSources.preview(TableKeys.source(settings), settings.get(Keys.SEED));
       } catch (DataException reportedByTheRun) {
         data = null;
       }

@@ -80,6 +80,8 @@ public final class DataSources {
   private static final Set<String> BUILT_IN = Set.of(FashionMini.NAME, "digits", "fashion-mnist");
   private static final String SYNTHETIC = "synthetic";
 
+  private static final PreviewCache PREVIEWS = new PreviewCache();
+
   private DataSources() {}
 
   /** Returns the known names as a user types them; capitals stand for a path. */
@@ -93,7 +95,16 @@ public final class DataSources {
    * @throws DataException if the data do not exist or are unusable
    */
   public static DataSplit open(String spec, long seed) {
-    return open(located(SourceSpec.parse(spec), null), seed);
+    return open(spec, seed, null);
+  }
+
+  /**
+   * Like {@link #open(String, long)}, and keeps the result of reading files for the next call of
+   * {@code open}, so that a run and its defaults share one reading.
+   */
+  public static DataSplit preview(String spec, long seed) {
+    SourceSpec source = located(SourceSpec.parse(spec), null);
+    return PREVIEWS.preview(source, seed, () -> open(source, seed));
   }
 
   /**
@@ -102,7 +113,8 @@ public final class DataSources {
    * @param folder fallback directory for files that are not at the path in {@code spec}
    */
   public static DataSplit open(String spec, long seed, Path folder) {
-    return open(located(SourceSpec.parse(spec), folder), seed);
+    SourceSpec source = located(SourceSpec.parse(spec), folder);
+    return PREVIEWS.take(source, seed, () -> open(source, seed));
   }
 
   /**
@@ -249,6 +261,11 @@ public final class DataSources {
     return Stream.concat(Stream.of(isNamed(source) ? source.path() : source.place()), others)
         .filter(Pipes::isPipe)
         .toList();
+  }
+
+  /** Returns whether a {@link #located} source is a table or a LIBSVM file. */
+  static boolean isFile(SourceSpec source) {
+    return source.kind().equals("csv") || source.kind().equals("libsvm");
   }
 
   static boolean isBuiltIn(SourceSpec source) {
