@@ -76,13 +76,7 @@ public class NodePushBenchmark {
   public void start() throws InterruptedException {
     RunDescription run = describe();
     NodeSettings settings =
-        new NodeSettings(
-            "benchmark",
-            "127.0.0.1",
-            0,
-            lanes,
-            EmbeddedDriver.defaultParent(),
-            ConfigFactory.empty());
+        NodeSettings.singleNode("benchmark", "127.0.0.1").lanes(lanes).build();
     node = ClusterNode.start(settings, fault -> fault.printStackTrace());
     node.submit(run, events::add);
     RunEvent begun = events.poll(1, TimeUnit.MINUTES);

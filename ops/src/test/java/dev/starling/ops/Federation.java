@@ -160,21 +160,7 @@ final class Federation implements AutoCloseable {
 
   /** Returns the settings of a node with that name's certificate, which joins the sites. */
   NodeSettings settings(String site, Config overrides) {
-    return new NodeSettings(
-        cluster,
-        site,
-        "127.0.0.1",
-        0,
-        0,
-        1,
-        Optional.empty(),
-        folder,
-        DataPlane.DEFAULT_UDP_MTU_BYTES,
-        true,
-        nodes.isEmpty() ? List.of() : List.of(contact()),
-        OnSplit.STOP,
-        TlsSettings.in(of(site)),
-        overrides);
+    return NodeSettings.builder(cluster, site, "127.0.0.1").aeronDirectory(folder).joins(nodes.isEmpty() ? List.of() : List.of(contact())).tls(TlsSettings.in(of(site))).overrides(overrides).build();
   }
 
   void start(String site) {

@@ -177,21 +177,7 @@ class FollowAgainEndToEndTest {
 
   private ClusterNode start() {
     NodeSettings settings =
-        new NodeSettings(
-            cluster,
-            "only",
-            "127.0.0.1",
-            0,
-            0,
-            1,
-            Optional.empty(),
-            folder,
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
-            true,
-            List.of(),
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty());
+        NodeSettings.builder(cluster, "only", "127.0.0.1").aeronDirectory(folder).build();
     return ClusterNode.start(
         settings,
         fault -> {

@@ -322,21 +322,7 @@ class NodeErrorPrivacyTest {
     Path data = Files.createDirectory(shared.resolve(name));
     Files.writeString(data.resolve("own.csv"), TABLE);
     return ClusterNode.start(
-        new NodeSettings(
-            nodes.cluster(),
-            name,
-            "127.0.0.1",
-            0,
-            0,
-            1,
-            Optional.of(data),
-            shared,
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
-            true,
-            joins,
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty()),
+        NodeSettings.builder(nodes.cluster(), name, "127.0.0.1").data(Optional.of(data)).aeronDirectory(shared).joins(joins).build(),
         fault -> {
           throw new AssertionError("the node broke", fault);
         });

@@ -116,21 +116,7 @@ class RoundsOnNodesTest {
 
   private ClusterNode startHere() {
     NodeSettings settings =
-        new NodeSettings(
-            cluster,
-            "here",
-            "127.0.0.1",
-            0,
-            0,
-            1,
-            Optional.empty(),
-            folder,
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
-            true,
-            List.of(),
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty());
+        NodeSettings.builder(cluster, "here", "127.0.0.1").aeronDirectory(folder).build();
     return ClusterNode.start(
         settings,
         fault -> {

@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * The state of a whole run at one moment, aggregated from its {@link NodeReport}s. Accuracies and
  * losses are from the last evaluation on the validation set, over the learners that have not
@@ -26,6 +28,7 @@ package dev.starling.measure;
  * @param worst the worst model over the last evaluations
  * @param laneBusy {@link NodeReport#laneBusy} of all nodes, in no particular order
  */
+@RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RunProgress(
     CounterSnapshot counts,
@@ -55,6 +58,11 @@ public record RunProgress(
     LearnerDiagnosis slowest,
     WorstModel worst,
     double[] laneBusy) {
+
+  /** Returns a builder in which all optional measurements are unknown. */
+  public static RunProgressBuilder builder(CounterSnapshot counts, LearnerGauges gauges) {
+ return RunProgressBuilder.builder().counts(counts).gauges(gauges).gossipRateRequired(Double.NaN).accuracyMin(Double.NaN).accuracyMedian(Double.NaN).accuracyMax(Double.NaN).lossMin(Double.NaN).lossMedian(Double.NaN).lossMax(Double.NaN).consensusRms(Double.NaN).stalenessLaw(Double.NaN).stalenessLocal(Double.NaN).stalenessRecent(Double.NaN).stalenessSteps(Double.NaN).staleness(StalenessPart.NONE.summary()).updateLateness(Lateness.NONE).tickLateness(Lateness.NONE).memory(NodeMemory.NONE).stalest(LearnerDiagnosis.NONE).slowest(LearnerDiagnosis.NONE).worst(WorstModel.NONE).laneBusy(new double[0]);
+}
 
   public double elapsedSeconds() {
     return counts.seconds();

@@ -1,5 +1,6 @@
 package dev.starling.metrics;
 
+import dev.starling.measure.RunProgressBuilder;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -219,47 +220,32 @@ public final class ReportAggregator {
             .map(NodeReport::staleness)
             .reduce(goneStaleness, StalenessPart::plus)
             .byHolder();
-    List<LearnerScore> scored =
-        scores.values().stream().flatMap(node -> node.scores().stream()).toList();
-    Spread accuracy = Spread.of(scored, LearnerScore::accuracy);
-    Spread loss = Spread.of(scored, LearnerScore::loss);
-    latestProgress =
-        new RunProgress(
-            now,
-            reports.size(),
-            gauges,
-            updatesMin == Long.MAX_VALUE ? 0 : updatesMin,
-            updateRate,
-            gossipRate,
-            isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate),
-            accuracy == null ? Double.NaN : accuracy.min(),
-            accuracy == null ? Double.NaN : accuracy.median(),
-            accuracy == null ? Double.NaN : accuracy.max(),
-            loss == null ? Double.NaN : loss.min(),
-            loss == null ? Double.NaN : loss.median(),
-            loss == null ? Double.NaN : loss.max(),
-            scores.values().stream()
-                .map(ScoredModels::consensus)
-                .reduce(ConsensusMoments.NONE, ConsensusMoments::plus)
-                .rms(),
-            isBurnInOver(staleness),
-            staleness.summary(),
-            isControlled ? controlled : amongLive.staleness(updateRate, gossipRate),
-            now.localStalenessSince(before),
-            stalenessRecent,
-            stalenessSteps,
-            sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus),
-            sum(NodeReport::tickLateness, goneTickLateness, Lateness::plus),
-            sum(NodeReport::memory, NodeMemory.NONE, NodeMemory::plus),
-            LearnerDiagnosis.stalest(activities, byHolder),
-            LearnerDiagnosis.slowest(activities, byHolder),
-            ranking.worst(samples),
-            reports.values().stream()
+    RunProgressBuilder progress = RunProgress.builder(now, gauges).nodes(reports.size()).updatesMin(updatesMin == Long.MAX_VALUE ? 0 : updatesMin).updateRate(updateRate).gossipRate(gossipRate).gossipRateRequired(isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate)).burnInOver(isBurnInOver(staleness)).staleness(staleness.summary()).stalenessLaw(isControlled ? controlled : amongLive.staleness(updateRate, gossipRate)).stalenessLocal(now.localStalenessSince(before)).stalenessRecent(stalenessRecent).stalenessSteps(stalenessSteps).updateLateness(sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus)).tickLateness(sum(NodeReport::tickLateness, goneTickLateness, Lateness::plus)).memory(sum(NodeReport::memory, NodeMemory.NONE, NodeMemory::plus)).stalest(LearnerDiagnosis.stalest(activities, byHolder)).slowest(LearnerDiagnosis.slowest(activities, byHolder)).worst(ranking.worst(samples)).laneBusy(reports.values().stream()
                 .map(NodeReport::laneBusy)
                 .flatMapToDouble(DoubleStream::of)
                 .toArray());
+addScores(progress);
+latestProgress = progress.build();
     return latestProgress;
   }
+
+/** Sets the figures of the last evaluation. */
+private void addScores(RunProgressBuilder progress) {
+List<LearnerScore> scored =
+        scores.values().stream().flatMap(node -> node.scores().stream()).toList();
+    Spread accuracy = Spread.of(scored, LearnerScore::accuracy);
+    Spread loss = Spread.of(scored, LearnerScore::loss);
+if (accuracy != null) {
+progress.accuracyMin(accuracy.min()).accuracyMedian(accuracy.median()).accuracyMax(accuracy.max());
+}
+if (loss != null) {
+progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
+}
+progress.consensusRms(scores.values().stream()
+                .map(ScoredModels::consensus)
+                .reduce(ConsensusMoments.NONE, ConsensusMoments::plus)
+                .rms());
+}
 
   /**
    * Returns the reason to end a real-time run after this progress, if there is one. Besides early

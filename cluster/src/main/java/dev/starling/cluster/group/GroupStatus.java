@@ -1,5 +1,6 @@
 package dev.starling.cluster.group;
 
+import dev.starling.measure.RunProgressBuilder;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.GroupMessage.Heartbeat;
@@ -108,34 +109,11 @@ final class GroupStatus {
         Spread.of(
             statistics.stream().mapToDouble(Statistics::loss).filter(Double::isFinite).toArray());
     double staleness = statistics.stream().mapToDouble(Statistics::staleness).average().orElse(0);
-    return new RunProgress(
-        now,
-        members.size(),
-        gauges,
-        gauges.updatesMin(),
-        now.updateRateSince(before),
-        now.gossipRateSince(before),
-        Double.NaN,
-        Double.NaN,
-        Double.NaN,
-        Double.NaN,
-        loss == null ? Double.NaN : loss.min(),
-        loss == null ? Double.NaN : loss.median(),
-        loss == null ? Double.NaN : loss.max(),
-        Double.NaN,
-        false,
-        StalenessPart.NONE.summary(),
-        Double.NaN,
-        Double.NaN,
-        staleness,
-        Double.NaN,
-        Lateness.NONE,
-        Lateness.NONE,
-        NodeMemory.NONE,
-        LearnerDiagnosis.NONE,
-        LearnerDiagnosis.NONE,
-        WorstModel.NONE,
-        new double[0]);
+    RunProgressBuilder progress = RunProgress.builder(now, gauges).nodes(members.size()).updatesMin(gauges.updatesMin()).updateRate(now.updateRateSince(before)).gossipRate(now.gossipRateSince(before)).stalenessRecent(staleness);
+if (loss != null) {
+progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
+}
+return progress.build();
   }
 
   private NodeStatus node(Peer peer) {

@@ -1,5 +1,8 @@
 package dev.starling.cluster.node;
 
+import dev.starling.cluster.aeron.EmbeddedDriver;
+import com.typesafe.config.ConfigFactory;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import com.typesafe.config.Config;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
@@ -41,6 +44,7 @@ import java.util.Optional;
  * @param advertised the public address of a node behind port forwarding; empty for none
  * @param site makes the node a site, which trains on its own table under its own policy
  */
+@RecordBuilder
 public record NodeSettings(
     String cluster,
     String name,
@@ -58,7 +62,7 @@ public record NodeSettings(
     Config overrides,
     boolean redactsErrors,
     Optional<AdvertisedAddress> advertised,
-    Optional<Site> site) {
+    Optional<Site> site) implements NodeSettingsBuilder.With {
   public static final String DEFAULT_CLUSTER = "starling";
 
   public static final int MAX_LANES = 256;
@@ -81,63 +85,32 @@ public record NodeSettings(
     joins = List.copyOf(joins);
   }
 
-  /** Creates the settings of a node that redacts its errors. */
-  public NodeSettings(
-      String cluster,
-      String name,
-      String host,
-      int port,
-      int dataPort,
-      int lanes,
-      Optional<Path> data,
-      Path aeronDirectory,
-      int mtu,
-      boolean standing,
-      List<HostPort> joins,
-      OnSplit onSplit,
-      Optional<TlsSettings> tls,
-      Config overrides) {
-    this(
-        cluster,
-        name,
-        host,
-        port,
-        dataPort,
-        lanes,
-        data,
-        aeronDirectory,
-        mtu,
-        standing,
-        joins,
-        onSplit,
-        tls,
-        overrides,
-        true,
-        Optional.empty(),
-        Optional.empty());
+  /**
+   * Returns a builder for a long-running node that redacts its errors. The node has one lane, free
+   * ports, and no seed nodes, local data or TLS.
+   */
+  public static NodeSettingsBuilder builder(String cluster, String name, String host) {
+    return NodeSettingsBuilder.builder()
+        .cluster(cluster)
+        .name(name)
+        .host(host)
+        .lanes(1)
+        .data(Optional.empty())
+        .aeronDirectory(EmbeddedDriver.defaultParent())
+        .mtu(DataPlane.DEFAULT_UDP_MTU_BYTES)
+        .standing(true)
+        .joins(List.of())
+        .onSplit(OnSplit.STOP)
+        .tls(Optional.empty())
+        .overrides(ConfigFactory.empty())
+        .redactsErrors(true)
+        .advertised(Optional.empty())
+        .site(Optional.empty());
   }
 
-  /** Creates the settings of a single node for one run of its own user, who gets full errors. */
-  public NodeSettings(
-      String cluster, String host, int port, int lanes, Path aeronDirectory, Config overrides) {
-    this(
-        cluster,
-        NodeName.ALONE,
-        host,
-        port,
-        0,
-        lanes,
-        Optional.empty(),
-        aeronDirectory,
-        DataPlane.DEFAULT_UDP_MTU_BYTES,
-        false,
-        List.of(),
-        OnSplit.STOP,
-        Optional.empty(),
-        overrides,
-        false,
-        Optional.empty(),
-        Optional.empty());
+  /** Returns a builder for the only node of one run, whose user gets full errors. */
+  public static NodeSettingsBuilder singleNode(String cluster, String host) {
+    return builder(cluster, NodeName.ALONE, host).standing(false).redactsErrors(false);
   }
 
   /** Returns whether the node is in its own seed list, or may be once DNS has caught up. */
@@ -152,92 +125,9 @@ public record NodeSettings(
         .or(() -> port == 0 ? Optional.empty() : Optional.of(new HostPort(host, port)));
   }
 
-  /** Returns a copy with other seed nodes. */
-  public NodeSettings joining(List<HostPort> nodes) {
-    return new NodeSettings(
-        cluster,
-        name,
-        host,
-        port,
-        dataPort,
-        lanes,
-        data,
-        aeronDirectory,
-        mtu,
-        standing,
-        nodes,
-        onSplit,
-        tls,
-        overrides,
-        redactsErrors,
-        advertised,
-        site);
-  }
-
-  /** Returns a copy that sends full error messages to other machines if {@code isFull}. */
-  public NodeSettings withFullErrors(boolean isFull) {
-    return new NodeSettings(
-        cluster,
-        name,
-        host,
-        port,
-        dataPort,
-        lanes,
-        data,
-        aeronDirectory,
-        mtu,
-        standing,
-        joins,
-        onSplit,
-        tls,
-        overrides,
-        !isFull,
-        advertised,
-        site);
-  }
-
-  /** Returns a copy that other nodes reach at {@code address}, if present. */
-  public NodeSettings advertising(Optional<AdvertisedAddress> address) {
-    return new NodeSettings(
-        cluster,
-        name,
-        host,
-        port,
-        dataPort,
-        lanes,
-        data,
-        aeronDirectory,
-        mtu,
-        standing,
-        joins,
-        onSplit,
-        tls,
-        overrides,
-        redactsErrors,
-        address,
-        site);
-  }
-
   /** Returns a copy that runs as a site, and so redacts its errors. */
   public NodeSettings asSite(Site opened) {
-    return new NodeSettings(
-        cluster,
-        name,
-        host,
-        port,
-        dataPort,
-        lanes,
-        Optional.empty(),
-        aeronDirectory,
-        mtu,
-        standing,
-        joins,
-        onSplit,
-        tls,
-        overrides,
-        true,
-        advertised,
-        Optional.of(opened));
+    return with().data(Optional.empty()).redactsErrors(true).site(Optional.of(opened)).build();
   }
 
   /** Throws an {@link IllegalArgumentException} unless {@code cluster} is a valid name. */

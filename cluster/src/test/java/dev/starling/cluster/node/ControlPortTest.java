@@ -22,7 +22,7 @@ class ControlPortTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = other.getLocalPort();
       NodeSettings settings =
-          new NodeSettings("starling", HERE, port, 1, drivers, ConfigFactory.empty());
+          NodeSettings.singleNode("starling", HERE).port(port).aeronDirectory(drivers).build();
       assertThatExceptionOfType(NodeException.class)
           .isThrownBy(() -> ClusterNode.start(settings, fault -> {}).close())
           .withMessageStartingWith("port " + port + " of " + HERE + " is in use")

@@ -57,21 +57,7 @@ class DriverOutageTest {
   /** With a media driver in a directory of this test alone. */
   private ClusterNode start(String name, ClusterNode... known) {
     NodeSettings settings =
-        new NodeSettings(
-            cluster,
-            name,
-            "127.0.0.1",
-            0,
-            0,
-            1,
-            Optional.empty(),
-            drivers,
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
-            true,
-            Arrays.stream(known).map(TestRun::addressOf).toList(),
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty());
+        NodeSettings.builder(cluster, name, "127.0.0.1").aeronDirectory(drivers).joins(Arrays.stream(known).map(TestRun::addressOf).toList()).build();
     return ClusterNode.start(
         settings,
         fault -> {

@@ -26,7 +26,7 @@ class FullDriverDirectoryTest {
         succeeds("mount", "-t", "tmpfs", "-o", "size=64m", "starling-test", small.toString()),
         "a file system of 64 MiB can be mounted");
     NodeSettings settings =
-        new NodeSettings("starling", "127.0.0.1", 0, 1, small, ConfigFactory.empty());
+        NodeSettings.singleNode("starling", "127.0.0.1").aeronDirectory(small).build();
     try (ClusterNode node =
         ClusterNode.start(
             settings,

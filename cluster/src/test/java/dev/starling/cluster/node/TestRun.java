@@ -49,8 +49,7 @@ public final class TestRun {
 
   static ClusterNode startNode(int lanes, Config overrides) {
     NodeSettings settings =
-        new NodeSettings(
-            "starling", "127.0.0.1", 0, lanes, EmbeddedDriver.defaultParent(), overrides);
+        NodeSettings.singleNode("starling", "127.0.0.1").lanes(lanes).overrides(overrides).build();
     return ClusterNode.start(
         settings,
         fault -> {
@@ -67,21 +66,7 @@ public final class TestRun {
   static ClusterNode startStandingOver(
       Path data, String cluster, String name, ClusterNode... known) {
     NodeSettings settings =
-        new NodeSettings(
-            cluster,
-            name,
-            "127.0.0.1",
-            0,
-            0,
-            1,
-            Optional.ofNullable(data),
-            EmbeddedDriver.defaultParent(),
-            DataPlane.DEFAULT_UDP_MTU_BYTES,
-            true,
-            Arrays.stream(known).map(TestRun::addressOf).toList(),
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty());
+        NodeSettings.builder(cluster, name, "127.0.0.1").data(Optional.ofNullable(data)).joins(Arrays.stream(known).map(TestRun::addressOf).toList()).build();
     return ClusterNode.start(
         settings,
         fault -> {

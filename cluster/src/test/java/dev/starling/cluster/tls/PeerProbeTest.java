@@ -114,21 +114,7 @@ class PeerProbeTest {
   }
 
   private static NodeSettings node(Optional<TlsSettings> tls) {
-    return new NodeSettings(
-        CLUSTER,
-        "n1",
-        HERE,
-        0,
-        0,
-        1,
-        Optional.empty(),
-        EmbeddedDriver.defaultParent(),
-        1216,
-        true,
-        List.of(),
-        OnSplit.STOP,
-        tls,
-        ConfigFactory.empty());
+    return NodeSettings.builder(CLUSTER, "n1", HERE).mtu(1216).tls(tls).build();
   }
 
   private PeerProber prober(Optional<TlsSettings> tls) throws IOException {

@@ -135,22 +135,7 @@ public final class StarlingNode implements AutoCloseable {
   private static NodeSettings settings(NodeOptions options) {
     int port = options.port();
     List<HostPort> joins = JoinList.parse(options.joins(), options.host(), port);
-    return new NodeSettings(
-            options.cluster(),
-            new HostPort(options.host(), Math.max(1, port)).toString(),
-            options.host(),
-            port,
-            port == 0 ? 0 : NodePorts.data(port),
-            options.lanes(),
-            Optional.empty(),
-            EmbeddedDriver.defaultParent(),
-            UdpMtu.ofInterface(options.host()),
-            !joins.isEmpty(),
-            joins,
-            OnSplit.STOP,
-            Optional.empty(),
-            ConfigFactory.empty())
-        .withFullErrors(joins.isEmpty());
+    return NodeSettings.builder(options.cluster(), new HostPort(options.host(), Math.max(1, port)).toString(), options.host()).port(port).dataPort(port == 0 ? 0 : NodePorts.data(port)).lanes(options.lanes()).mtu(UdpMtu.ofInterface(options.host())).standing(!joins.isEmpty()).joins(joins).redactsErrors(!joins.isEmpty()).build();
   }
 
   /**

@@ -323,28 +323,12 @@ public final class NodeCommand implements Callable<Integer> {
     Optional<TlsSettings> identity =
         tls.settings().or(() -> Optional.ofNullable(site).flatMap(TlsSettings::in));
     Optional<Site> opened = openSite(identity, host, outside.map(HostPort::host).orElse(host));
-    NodeSettings settings =
-        new NodeSettings(
-                clusterName,
-                opened
+    String nodeName = opened
                     .map(this::nameOf)
                     .or(() -> Optional.ofNullable(name))
                     .orElseGet(
-                        () -> outside.orElse(new HostPort(host, Math.max(1, port))).toString()),
-                host,
-                port,
-                dataPort(),
-                lanes == null ? defaultLanes(clusterName, host) : lanes,
-                Optional.ofNullable(data),
-                driverParent(),
-                mtu == null ? UdpMtu.ofInterface(host) : mtu,
-                true,
-                ways,
-                onSplit,
-                identity,
-                ConfigFactory.empty())
-            .withFullErrors(fullErrors)
-            .advertising(advertised());
+                        () -> outside.orElse(new HostPort(host, Math.max(1, port))).toString());
+NodeSettings settings = NodeSettings.builder(clusterName, nodeName, host).port(port).dataPort(dataPort()).lanes(lanes == null ? defaultLanes(clusterName, host) : lanes).data(Optional.ofNullable(data)).aeronDirectory(driverParent()).mtu(mtu == null ? UdpMtu.ofInterface(host) : mtu).joins(ways).onSplit(onSplit).tls(identity).redactsErrors(!fullErrors).advertised(advertised()).build();
     return opened.map(settings::asSite).orElse(settings);
   }
 

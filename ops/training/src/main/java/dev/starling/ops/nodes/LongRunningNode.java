@@ -104,7 +104,7 @@ public final class LongRunningNode {
             + ": restarting"
             + (others.isEmpty() ? "" : ", joining " + ways));
     try {
-      return runOnce(settings.joining(ways));
+      return runOnce(settings.withJoins(ways));
     } catch (NodeException unreachable) {
       sayOnce("cannot rejoin yet, retrying: " + unreachable.getMessage());
       return new Event(NodeEnd.TAKEN_FOR_DEAD, null);

@@ -64,13 +64,7 @@ public final class ClusterTrainer implements Trainer {
 
   private NodeSettings nodeSettings() {
     Path directory = request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
-    return new NodeSettings(
-        request.config().clusterName(),
-        request.config().clusterHost(),
-        request.config().clusterPort(),
-        lanes(directory),
-        directory,
-        akka());
+    return NodeSettings.singleNode(request.config().clusterName(), request.config().clusterHost()).port(request.config().clusterPort()).lanes(lanes(directory)).aeronDirectory(directory).overrides(akka()).build();
   }
 
   /**

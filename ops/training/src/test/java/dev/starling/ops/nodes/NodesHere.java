@@ -49,21 +49,7 @@ public record NodesHere(String cluster, Path folder) {
 
   /** Returns the settings of a node with a port that is known before the node starts. */
   NodeSettings settings(String name, int port, List<HostPort> joins) {
-    return new NodeSettings(
-        cluster,
-        name,
-        "127.0.0.1",
-        port,
-        0,
-        1,
-        Optional.empty(),
-        folder,
-        DataPlane.DEFAULT_UDP_MTU_BYTES,
-        true,
-        joins,
-        OnSplit.STOP,
-        Optional.empty(),
-        ConfigFactory.empty());
+    return NodeSettings.builder(cluster, name, "127.0.0.1").port(port).aeronDirectory(folder).joins(joins).build();
   }
 
   /**

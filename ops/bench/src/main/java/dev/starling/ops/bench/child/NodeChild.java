@@ -62,21 +62,7 @@ public final class NodeChild {
 
   private static NodeSettings settings(String[] arguments) {
     String join = arguments[4];
-    return new NodeSettings(
-        arguments[0],
-        arguments[1],
-        arguments[2],
-        0,
-        0,
-        1,
-        Optional.empty(),
-        EmbeddedDriver.defaultParent(),
-        Integer.parseInt(arguments[3]),
-        true,
-        join.equals("-") ? List.of() : List.of(HostPort.parse(join, 0)),
-        OnSplit.STOP,
-        Optional.empty(),
-        ConfigFactory.empty());
+    return NodeSettings.builder(arguments[0], arguments[1], arguments[2]).mtu(Integer.parseInt(arguments[3])).joins(join.equals("-") ? List.of() : List.of(HostPort.parse(join, 0))).build();
   }
 
   private String obey(List<String> words) throws InterruptedException {

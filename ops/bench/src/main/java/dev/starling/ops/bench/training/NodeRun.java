@@ -52,8 +52,7 @@ final class NodeRun implements AutoCloseable {
   /** Starts a node and the run, and blocks until the learners' clocks are running. */
   static NodeRun start(RunDescription run, int lanes) {
     NodeSettings settings =
-        new NodeSettings(
-            "bench", "127.0.0.1", 0, lanes, EmbeddedDriver.defaultParent(), ConfigFactory.empty());
+        NodeSettings.singleNode("bench", "127.0.0.1").lanes(lanes).build();
     NodeRun started =
         new NodeRun(ClusterNode.start(settings, Throwable::printStackTrace), run.id());
     try {
