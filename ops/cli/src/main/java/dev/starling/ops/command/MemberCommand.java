@@ -9,7 +9,7 @@ import dev.starling.learning.external.HeaderWord;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.ops.launch.ParentWatch;
 import dev.starling.ops.launch.VersionLines;
-import dev.starling.ops.member.AvailableMemory;
+import dev.starling.ops.doctor.AvailableMemory;
 import dev.starling.ops.member.LayoutJson;
 import dev.starling.ops.member.MemberEvents;
 import dev.starling.ops.options.OptionNames;

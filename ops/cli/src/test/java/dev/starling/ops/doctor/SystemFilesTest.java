@@ -48,6 +48,42 @@ class SystemFilesTest {
   }
 
   @Test
+  void shouldSubtractWhatAContainerUsesFromItsLimitButNotThePageCache() throws IOException {
+    write("proc/meminfo", "MemTotal: 9000 kB\nMemAvailable: 8000 kB\n");
+    write("proc/self/cgroup", "0::/\n");
+    write("sys/fs/cgroup/memory.max", "4000\n");
+    write("sys/fs/cgroup/memory.current", "3900\n");
+    write("sys/fs/cgroup/memory.stat", "file 900\nshmem 600\ninactive_file 200\nactive_file 100\n");
+    assertThat(AvailableMemory.bytes(root)).isEqualTo(400);
+
+    write("sys/fs/cgroup/memory.current", "5000\n");
+    assertThat(AvailableMemory.bytes(root)).as("above a limit that was lowered").isZero();
+
+    write("sys/fs/cgroup/memory.max", "max\n");
+    assertThat(AvailableMemory.bytes(root)).isEqualTo(8000 * 1024);
+  }
+
+  @Test
+  void shouldTakeTheMemoryLeftInTheFullestAncestorInTheFirstVersionOfGroups() throws IOException {
+    write("proc/self/cgroup", "4:memory:/pod/trainer\n1:cpu:/\n0::/\n");
+    write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+    write("sys/fs/cgroup/memory/pod/trainer/memory.limit_in_bytes", "3000\n");
+    write("sys/fs/cgroup/memory/pod/trainer/memory.usage_in_bytes", "1000\n");
+    assertThat(AvailableMemory.bytes(root)).isEqualTo(2000);
+
+    write("sys/fs/cgroup/memory/pod/memory.limit_in_bytes", "4000\n");
+    write("sys/fs/cgroup/memory/pod/memory.usage_in_bytes", "3500\n");
+    write("sys/fs/cgroup/memory/pod/memory.stat", "inactive_file 7\ntotal_inactive_file 200\n");
+    assertThat(AvailableMemory.bytes(root)).isEqualTo(700);
+  }
+
+  @Test
+  void shouldKnowNoMemoryLimitWithoutTheFilesOfLinux() {
+    assertThat(AvailableMemory.bytes(root)).isEqualTo(Long.MAX_VALUE);
+    assertThat(AvailableMemory.bytes()).isBetween(1L, Long.MAX_VALUE - 1);
+  }
+
+  @Test
   void shouldKnowWhenALogoutTakesTheDriversFiles() throws IOException {
     assertThat(isRemoved(1000)).as("no systemd").isFalse();
     write("run/systemd/users/1000", "NAME=ada\n");
