@@ -26,6 +26,9 @@ spec:
   replicas: 3
   # Each node waits for a majority of the list, so the pods must start in parallel.
   podManagementPolicy: Parallel
+  # Nodes refuse another build, so a rolling update cannot work. To change the image:
+  # kubectl scale statefulset starling --replicas 0, wait until the pods are gone, then apply this file.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: starling}
   template:

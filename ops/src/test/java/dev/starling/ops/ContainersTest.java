@@ -71,6 +71,12 @@ class ContainersTest {
   }
 
   @Test
+  void shouldNotRollANewBuildIntoRunningPods() throws IOException {
+    assertThat(Files.readString(FOLDER.resolve("kubernetes.yaml")))
+        .contains("\n  updateStrategy: {type: OnDelete}\n");
+  }
+
+  @Test
   void shouldBuildTheImageOnceAndSetTheLanesInCompose() throws IOException {
     String compose = Files.readString(FOLDER.resolve("compose.yaml"));
     assertThat(compose).containsOnlyOnce("build: .");
