@@ -51,7 +51,7 @@
     <progressbar.version>0.10.1</progressbar.version>
     <xchart.version>3.8.8</xchart.version>
     <jmdns.version>3.6.5</jmdns.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <fastdoubleparser.version>2.0.1</fastdoubleparser.version>
