@@ -1,5 +1,11 @@
 package dev.starling.privacy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.apache.commons.math3.distribution.NormalDistribution;
+import java.util.Locale;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
@@ -27,6 +33,37 @@ class RdpAccountantTest {
     assertThat(accountant.epsilon(delta))
         .isLessThanOrEqualTo(accountant.epsilon(delta, order))
         .isGreaterThan(0.97 * epsilon);
+  }
+
+  /** A person with k rows moves a full batch's sum by k·C, as one row does at σ / k. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void shouldGiveTheManualsEpsilonsForAPersonWithSeveralRows(int rowEpsilon) throws IOException {
+    double delta = 1e-4;
+    int steps = 100;
+    double sigma =
+        RdpAccountant.calibrate(new PrivacyBudget(rowEpsilon, delta), 1, steps).noiseMultiplier();
+    StringBuilder line = new StringBuilder("| " + rowEpsilon + " |");
+    for (int rows : new int[] {2, 5, 10, 20}) {
+      double epsilon =
+          RdpAccountant.EMPTY.plus(new SampledGaussian(1, sigma / rows, steps)).epsilon(delta);
+      line.append(String.format(Locale.ROOT, " %.1f |", Math.ceil(10 * epsilon) / 10));
+
+      double shift = rows * Math.sqrt(steps) / sigma;
+      assertThat(exactDelta(shift, epsilon)).as("the figure is a bound").isLessThan(delta);
+      if (rows >= 5) {
+        assertThat(exactDelta(shift, rows * rowEpsilon)).as("k·ε is none").isGreaterThan(delta);
+      }
+    }
+    assertThat(Files.readAllLines(Path.of("../../docs/sites.md")).stream().map(String::strip).filter(each -> each.startsWith("| " + rowEpsilon + " |")))
+        .contains(line.toString());
+  }
+
+  /** Returns δ(ε) between two unit normal distributions (Balle and Wang 2018, theorem 8). */
+  private static double exactDelta(double shift, double epsilon) {
+    NormalDistribution normal = new NormalDistribution(null, 0, 1);
+    return normal.cumulativeProbability(shift / 2 - epsilon / shift)
+        - StrictMath.exp(epsilon) * normal.cumulativeProbability(-shift / 2 - epsilon / shift);
   }
 
   /** The binomial expansion is exact at integer orders (arXiv 1908.10530, section 3.3). */
