@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import java.util.stream.Stream;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
@@ -28,6 +29,6 @@ public record Capture(int code, String out, String err) {
   }
 
   public ExitCode exit() {
-    return ExitCode.of(code);
+    return Stream.of(ExitCode.values()).filter(each -> each.number() == code).findAny().orElseThrow();
   }
 }

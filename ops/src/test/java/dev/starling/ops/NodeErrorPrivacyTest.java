@@ -193,22 +193,7 @@ class NodeErrorPrivacyTest {
     // RunConfig would open the zip here already.
     RunDescription valid = describe();
     RunDescription run =
-        new RunDescription(
-            valid.id(),
-            valid.seed(),
-            valid.learners(),
-            valid.data(),
-            "dl4j:" + zip,
-            valid.topology(),
-            valid.commonInit(),
-            valid.limits(),
-            valid.steps(),
-            valid.clock(),
-            valid.gossip(),
-            valid.versions(),
-            valid.divergence(),
-            valid.measuring(),
-            valid.faults());
+        valid.with().model("dl4j:" + zip).build();
 
     assertRedacted(run, "run.model = dl4j:" + zip + ": the model cannot be built");
   }

@@ -1,5 +1,6 @@
 package dev.starling.ops;
 
+import dev.starling.metrics.MetricsColumn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.metrics.MetricsRow;
@@ -45,7 +46,7 @@ class TrainEndToEndTest {
     List<MetricsRow> rows = directory.readMetrics();
     assertThat(rows.get(rows.size() - 1).updates().min()).isEqualTo(300);
     assertThat(rows.get(rows.size() - 1).accuracy()).isNotNull();
-    assertThat(rows).allMatch(row -> row.memory().heapMegabytes() > 0);
+    assertThat(rows).allMatch(row -> row.number(MetricsColumn.HEAP_MEGABYTES) > 0);
     assertThat(summary.updates().total()).isEqualTo(600);
     assertThat(summary.accuracy().min()).isGreaterThan(0.7);
     assertThat(summary.gossip().mixed()).isPositive();

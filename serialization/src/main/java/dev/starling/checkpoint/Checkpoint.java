@@ -55,9 +55,6 @@ public final class Checkpoint {
     return image.getLong(CheckpointLayout.UPDATES);
   }
 
-  public int bytes() {
-    return image.limit();
-  }
 
   /** Returns a new reader positioned at the start of the state. */
   public StateReader state() {

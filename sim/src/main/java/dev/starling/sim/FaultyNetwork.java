@@ -299,7 +299,6 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   private void noteFrame(FrameView delivered, int index, long nowNs) {
-    counts.framesDelivered++;
     trace.add(nowNs ^ (long) delivered.target() << Integer.SIZE);
     trace.add(delivered.pushSequence() ^ (long) delivered.source() << Integer.SIZE ^ index);
   }

@@ -6,7 +6,6 @@ final class NetworkAccumulator {
   long duplicated;
   long delivered;
   long lost;
-  long framesDelivered;
   long framesFaulty;
   long framesAbsent;
   long framesWithheld;
@@ -29,7 +28,6 @@ final class NetworkAccumulator {
         delivered,
         lost,
         inFlight,
-        framesDelivered,
         framesFaulty,
         framesAbsent,
         framesWithheld,

@@ -9,7 +9,6 @@ package dev.starling.sim;
  * @param delivered copies of which at least one frame reached the receiver
  * @param lost copies of which no frame did
  * @param inFlight copies with frames still in flight
- * @param framesDelivered frames that reached the receiver
  * @param framesFaulty frames lost to injected loss or a partition
  * @param framesAbsent frames for an absent learner, or from one that crashed while sending
  * @param framesWithheld frames not sent because their source diverged during the push
@@ -22,7 +21,6 @@ public record NetworkCounters(
     long delivered,
     long lost,
     long inFlight,
-    long framesDelivered,
     long framesFaulty,
     long framesAbsent,
     long framesWithheld,

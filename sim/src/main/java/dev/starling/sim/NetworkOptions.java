@@ -59,10 +59,6 @@ public record NetworkOptions(
     return with().loss(pushes).frameLoss(frames).build();
   }
 
-  /** Returns a copy that delays a fraction of the frames by up to {@code seconds}. */
-  public NetworkOptions withReordering(double share, double seconds) {
-    return with().reordering(share).reorderingSeconds(seconds).build();
-  }
 
   /** Returns whether pushes arrive instantly, so that they need not be copied. */
   boolean isInstant() {

@@ -64,8 +64,6 @@ public final class VirtualCluster implements AutoCloseable {
   private long inputs;
   private long stalenessSamples;
   private double stalenessSampleSum;
-  private long quarantines;
-  private String lastQuarantine = "";
   private boolean haltWhenFinished;
 
   /**
@@ -293,25 +291,13 @@ public final class VirtualCluster implements AutoCloseable {
     return inputs;
   }
 
-  /** Returns the number of staleness samples that learners took on receiving pushes. */
-  public long stalenessSamples() {
-    return stalenessSamples;
-  }
 
   /** Returns the sum of those samples, in updates. */
   public double stalenessSampleSum() {
     return stalenessSampleSum;
   }
 
-  /** Returns how often a learner was quarantined. */
-  public long quarantines() {
-    return quarantines;
-  }
 
-  /** Returns the reason for the last quarantine; empty if there was none. */
-  public String lastQuarantine() {
-    return lastQuarantine;
-  }
 
   /** Returns the hash of all events so far and of the learners' current versions. */
   public long traceHash() {
@@ -390,10 +376,6 @@ public final class VirtualCluster implements AutoCloseable {
     stalenessSampleSum += value;
   }
 
-  void noteQuarantine(String reason) {
-    quarantines++;
-    lastQuarantine = reason;
-  }
 
   void noteState(LearnerState before, LearnerState now) {
     presence.leave(before);

@@ -49,7 +49,4 @@ public record VirtualOptions(
     }
   }
 
-  public VirtualOptions withStepTime(double seconds, double jitter) {
-    return withStepSeconds(seconds).withStepJitter(jitter);
-  }
 }

@@ -335,9 +335,7 @@ final class VirtualSlot implements LearnerEffects {
   }
 
   @Override
-  public void quarantined(String reason) {
-    cluster.noteQuarantine(reason);
-  }
+  public void quarantined(String reason) {}
 
   private long stepTimeNs() {
     double exponential = stepJitter == 0 ? 0 : stepJitter * stepTimes.nextExponential();

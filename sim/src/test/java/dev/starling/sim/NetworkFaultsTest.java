@@ -138,7 +138,7 @@ class NetworkFaultsTest {
     assertThatThrownBy(() -> PERFECT.withLoss(1.5, 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("network.loss must lie in [0, 1], was 1.5");
-    assertThatThrownBy(() -> PERFECT.withReordering(0.1, 0)).hasMessageContaining("above 0 s");
+    assertThatThrownBy(() -> PERFECT.with().reordering(0.1).reorderingSeconds(0).build()).hasMessageContaining("above 0 s");
     assertThatThrownBy(() -> PERFECT.withFrameParameters(1)).hasMessageContaining("network.frame");
     assertThatThrownBy(() -> Latency.parse("network.latency", "slow:3"))
         .hasMessageContaining("was 'slow:3'");
@@ -147,7 +147,7 @@ class NetworkFaultsTest {
     assertThatThrownBy(() -> Latency.uniform(3, 1)).hasMessageContaining("latency");
     assertThatThrownBy(() -> new NetworkPartition(2, 1, new BitSet()))
         .hasMessageContaining("later than 2.0 s");
-    assertThatThrownBy(() -> VirtualOptions.DEFAULT.withStepTime(0, 0))
+    assertThatThrownBy(() -> VirtualOptions.DEFAULT.withStepSeconds(0).withStepJitter(0))
         .hasMessageContaining("virtual.step-time must be above 0");
   }
 

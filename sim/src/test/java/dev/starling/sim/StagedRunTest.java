@@ -1,5 +1,6 @@
 package dev.starling.sim;
 
+import dev.starling.run.DataPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -107,11 +108,11 @@ class StagedRunTest {
             "staged",
             7,
             learners,
-            new RunDescription.Data("digits", "iid"),
+            new RunDescription.Data("digits", "iid", DataPlacement.SHARED),
             "mlp:24,24,24",
             "complete",
             true,
-            new RunDescription.Limits(UPDATES, 0, 0),
+            new RunDescription.Limits(UPDATES, 0, 0, 0),
             new RunDescription.Steps(
                 1,
                 16,
@@ -128,7 +129,7 @@ class StagedRunTest {
                 algorithm),
             new VersionSettings(1024, 64),
             DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
-            new RunDescription.Measuring(5, 0.1),
+            new RunDescription.Measuring(5, 0.1, 5, 0, false),
             RunDescription.Faults.NONE,
             ChurnPlan.NONE,
             Checkpoints.NONE,

@@ -22,9 +22,6 @@ final class MixingMatrix {
     return new MixingMatrix(rows);
   }
 
-  int size() {
-    return rows.length;
-  }
 
   /** Returns the number of stored entries, including the diagonal: the cost of one product. */
   long entries() {

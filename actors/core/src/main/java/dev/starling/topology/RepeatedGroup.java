@@ -3,9 +3,6 @@ package dev.starling.topology;
 /** Repeats one {@link GroupRounds} schedule over all learners cyclically. */
 record RepeatedGroup(GroupRounds group) implements MixingRounds {
 
-  static Topology topology(GroupRounds group) {
-    return ScheduledTopology.of(new RepeatedGroup(group));
-  }
 
   @Override
   public int size() {

@@ -25,8 +25,4 @@ public record Layer(int inputs, int outputs, End end, int weights, int biases) {
     SOFTMAX
   }
 
-  /** Returns the offset in θ at which the next layer starts. */
-  public int next() {
-    return biases + outputs;
-  }
 }

@@ -21,8 +21,4 @@ public record BaselineScore(
     sites = List.copyOf(sites);
   }
 
-  /** Creates the score of a run without sites. */
-  public BaselineScore(Evaluation test, Evaluation validation, long fingerprint) {
-    this(test, validation, fingerprint, List.of());
-  }
 }

@@ -1,5 +1,7 @@
 package dev.starling.measure;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * One node's exact staleness measurements, for the pairs whose holders it hosts. If the nodes cover
  * the same rows, their parts add up to the {@link StalenessSummary} of a single node with all
@@ -31,6 +33,7 @@ package dev.starling.measure;
  * @param latest the latest joined row
  * @param sum the total over all rows since the start
  */
+@RecordBuilder
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record StalenessPart(
     int learners,
@@ -90,21 +93,7 @@ public record StalenessPart(
 
   /** Returns a copy without the latest row, for a node that has left. */
   public StalenessPart withoutLatest() {
-    return new StalenessPart(
-        learners,
-        batches,
-        versionSum,
-        dropped,
-        counts,
-        max,
-        worstRows,
-        worstSum,
-        worst,
-        holders,
-        origins,
-        ages.withoutLatest(),
-        LatestRow.NONE,
-        sum);
+    return StalenessPartBuilder.builder(this).ages(ages.withoutLatest()).latest(LatestRow.NONE).build();
   }
 
   /** Returns each learner's mean staleness as a holder; NaN for learners on other nodes. */

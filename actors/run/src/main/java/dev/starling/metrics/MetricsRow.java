@@ -155,11 +155,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
         MetricsColumn.LANE_BUSY_MIN, MetricsColumn.LANE_BUSY_MEDIAN, MetricsColumn.LANE_BUSY_MAX);
   }
 
-  /** Returns the memory of the process that wrote the row; null in a simulation. */
-  public Memory memory() {
-    Double heap = number(MetricsColumn.HEAP_MEGABYTES);
-    return heap == null ? null : new Memory(heap, number(MetricsColumn.RESIDENT_MEGABYTES));
-  }
 
   private Spread spread(MetricsColumn min, MetricsColumn median, MetricsColumn max) {
     return cells.containsKey(min)
@@ -202,15 +197,7 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.count(MetricsColumn.UPDATES_MAX);
     }
 
-    public Double rate() {
-      return row.number(MetricsColumn.UPDATE_RATE);
-    }
 
-    public Integer slowest() {
-      return row.cells.containsKey(MetricsColumn.SLOWEST_LEARNER)
-          ? (int) row.count(MetricsColumn.SLOWEST_LEARNER)
-          : null;
-    }
   }
 
   /** The columns about staleness; a value is null if its cell is empty. */
@@ -223,9 +210,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.number(MetricsColumn.STALENESS_P99);
     }
 
-    public Double max() {
-      return row.number(MetricsColumn.STALENESS_MAX);
-    }
 
     public Double local() {
       return row.number(MetricsColumn.STALENESS_LOCAL);
@@ -235,15 +219,7 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.number(MetricsColumn.STALENESS_LAW);
     }
 
-    public Long neverHeard() {
-      return (Long) row.cells.get(MetricsColumn.PAIRS_NEVER_HEARD);
-    }
 
-    public Integer stalest() {
-      return row.cells.containsKey(MetricsColumn.STALEST_LEARNER)
-          ? (int) row.count(MetricsColumn.STALEST_LEARNER)
-          : null;
-    }
 
     public Double recent() {
       return row.number(MetricsColumn.STALENESS_RECENT);
@@ -276,24 +252,11 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.count(MetricsColumn.PUSHES_MIXED);
     }
 
-    public long lost() {
-      return row.count(MetricsColumn.PUSHES_LOST);
-    }
 
     public long dropped() {
       return row.count(MetricsColumn.FRAMES_DROPPED);
     }
 
-    /** Returns the back-pressure at this moment; null if unknown. */
-    public Clamp clamp() {
-      Double share = row.number(MetricsColumn.CLAMPED_SHARE);
-      return share == null
-          ? null
-          : new Clamp(
-              share,
-              row.number(MetricsColumn.CARRIED_RATE),
-              row.number(MetricsColumn.PREDICTED_STALENESS));
-    }
   }
 
   /**

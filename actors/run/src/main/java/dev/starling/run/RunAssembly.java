@@ -248,9 +248,6 @@ public final class RunAssembly {
     return partitions;
   }
 
-  public Topology topology() {
-    return topology;
-  }
 
   /** Returns the tracked origins of a run, which depend only on its description. */
   public static Origins originsOf(RunDescription run) {

@@ -148,87 +148,7 @@ public record RunDescription(
     return withData(data.withPrint(fingerprint));
   }
 
-  /** Creates a description without pipeline stages. */
-  public RunDescription(
-      String id,
-      long seed,
-      int learners,
-      Data data,
-      String model,
-      String topology,
-      boolean commonInit,
-      Limits limits,
-      Steps steps,
-      Clock clock,
-      Gossip gossip,
-      VersionSettings versions,
-      DivergenceSettings divergence,
-      Measuring measuring,
-      Faults faults,
-      ChurnPlan churn,
-      Checkpoints checkpoints,
-      String from) {
-    this(
-        id,
-        seed,
-        learners,
-        data,
-        model,
-        topology,
-        commonInit,
-        limits,
-        steps,
-        clock,
-        gossip,
-        versions,
-        divergence,
-        measuring,
-        faults,
-        churn,
-        checkpoints,
-        from,
-        1,
-        List.of(),
-        PrivacySettings.OFF);
-  }
 
-  /** Creates a description without stages, churn, checkpoints or a warm start. */
-  public RunDescription(
-      String id,
-      long seed,
-      int learners,
-      Data data,
-      String model,
-      String topology,
-      boolean commonInit,
-      Limits limits,
-      Steps steps,
-      Clock clock,
-      Gossip gossip,
-      VersionSettings versions,
-      DivergenceSettings divergence,
-      Measuring measuring,
-      Faults faults) {
-    this(
-        id,
-        seed,
-        learners,
-        data,
-        model,
-        topology,
-        commonInit,
-        limits,
-        steps,
-        clock,
-        gossip,
-        versions,
-        divergence,
-        measuring,
-        faults,
-        ChurnPlan.NONE,
-        Checkpoints.NONE,
-        "");
-  }
 
   /**
    * The data set and its partitioning.
@@ -265,10 +185,6 @@ public record RunDescription(
       this(source, split, placement, false, "");
     }
 
-    /** Creates a value for data that every node can read. */
-    public Data(String source, String split) {
-      this(source, split, DataPlacement.SHARED);
-    }
   }
 
   /**
@@ -291,10 +207,6 @@ public record RunDescription(
       }
     }
 
-    /** Creates limits without early stopping on the loss. */
-    public Limits(long updates, double seconds, double untilAccuracy) {
-      this(updates, seconds, untilAccuracy, 0);
-    }
   }
 
   /**
@@ -451,15 +363,6 @@ public record RunDescription(
       this(protocol, capacity, rate, law, mixing, algorithm, 0, ControlSettings.OFF);
     }
 
-    /** Creates settings for plain gossip at random times. */
-    public Gossip(
-        String protocol,
-        String capacity,
-        double rate,
-        CapacitySettings.Law law,
-        GossipMixingRule mixing) {
-      this(protocol, capacity, rate, law, mixing, AlgorithmSettings.GOSSIP);
-    }
 
     public Gossip withControl(ControlSettings changed) {
       return new Gossip(protocol, capacity, rate, law, mixing, algorithm, timeoutSeconds, changed);
@@ -530,7 +433,6 @@ public record RunDescription(
       double windowSeconds,
       double emaDecay,
       boolean afterMixing) {
-    private static final double DEFAULT_WINDOW_SECONDS = 5;
 
     public Measuring {
       Keys.EVALUATION.require(evaluationSeconds);
@@ -539,10 +441,6 @@ public record RunDescription(
       Keys.EMA_DECAY.require(emaDecay);
     }
 
-    /** Uses the default window. */
-    public Measuring(double evaluationSeconds, double gridSeconds) {
-      this(evaluationSeconds, gridSeconds, DEFAULT_WINDOW_SECONDS, 0, false);
-    }
 
     EvaluationSettings evaluatedModel() {
       return new EvaluationSettings(emaDecay, afterMixing);
@@ -566,7 +464,7 @@ public record RunDescription(
       String links,
       double egressBytesPerSecond,
       String attack) {
-    public static final Faults NONE = new Faults(0, "none", 0, "", 0);
+    public static final Faults NONE = new Faults(0, "none", 0, "", 0, "");
 
     public Faults {
       Keys.FAULTS_LOSS.require(loss);
@@ -577,11 +475,6 @@ public record RunDescription(
       AttackPlan.parse(attack);
     }
 
-    /** Creates faults without Byzantine learners. */
-    public Faults(
-        double loss, String delay, double duplication, String links, double egressBytesPerSecond) {
-      this(loss, delay, duplication, links, egressBytesPerSecond, "");
-    }
 
     /** Returns the parsed {@link #delay}. */
     public Latency delayOfPush() {

@@ -31,7 +31,6 @@ import java.util.stream.Stream;
  * the rename. Used by one thread.
  */
 public final class RunDirectory {
-  private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
   private final Path root;
 
@@ -39,23 +38,6 @@ public final class RunDirectory {
     this.root = root;
   }
 
-  /**
-   * Creates the directory {@code runs/id}, including missing parents.
-   *
-   * @param runs the parent directory of all run directories
-   * @param id at most 100 letters, digits, dots, hyphens and underscores, starting with a letter or
-   *     digit
-   */
-  public static RunDirectory create(Path runs, String id) {
-    if (!ID.matcher(id).matches()) {
-      throw new IllegalArgumentException(
-          "run id \""
-              + id
-              + "\" must be 1 to 100 letters, digits, '.', '-' or '_', the first a letter or"
-              + " digit");
-    }
-    return create(runs.resolve(id));
-  }
 
   /**
    * Creates the directory, including missing parents, or accepts an existing empty one.

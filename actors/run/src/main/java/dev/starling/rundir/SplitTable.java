@@ -38,11 +38,6 @@ public final class SplitTable {
     }
   }
 
-  /** Creates a table whose classes are named 0, 1, 2 and so on. */
-  public static SplitTable ofClasses(String spec, int classes, int[][] samples) {
-    return new SplitTable(
-        spec, IntStream.range(0, classes).mapToObj(Integer::toString).toList(), samples);
-  }
 
   /** Returns the partitioner's specification. */
   public String spec() {

@@ -59,10 +59,6 @@ public record GossipSummary(
     return clamp != null && clamp.isWorthTelling();
   }
 
-  /** Returns the number of frames dropped for any reason. */
-  public long droppedFrames() {
-    return dropped.values().stream().mapToLong(Long::longValue).sum();
-  }
 
   static GossipSummary of(RunMeasurements measured) {
     RunDescription run = measured.run();

@@ -1,5 +1,6 @@
 package dev.starling.config;
 
+import dev.starling.run.DataPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,11 +28,11 @@ class RunConfigTest {
     assertThat(run.learners()).isEqualTo(16);
     assertThat(run.seed()).isEqualTo(7);
     assertThat(run.model()).isEqualTo("mlp:64");
-    assertThat(run.data()).isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1"));
-    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0));
+    assertThat(run.data()).isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1", DataPlacement.SHARED));
+    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);
-    assertThat(run.measuring()).isEqualTo(new RunDescription.Measuring(0.25, 0.02));
+    assertThat(run.measuring()).isEqualTo(new RunDescription.Measuring(0.25, 0.02, 5, 0, false));
     assertThat(run.faults()).isEqualTo(RunDescription.Faults.NONE);
     assertThat(run.commonInit()).isTrue();
     assertThat(config.clusterName()).isEqualTo("starling");

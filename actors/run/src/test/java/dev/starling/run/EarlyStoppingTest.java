@@ -19,7 +19,7 @@ class EarlyStoppingTest {
 
   @Test
   void shouldEndWhenTheWorstLearnerIsAccurateEnough() {
-    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0.8));
+    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0.8, 0));
 
     assertThat(end.after(0.79, 1)).isEmpty();
     assertThat(end.after(Double.NaN, 1)).isEmpty();
@@ -28,7 +28,7 @@ class EarlyStoppingTest {
 
   @Test
   void shouldNeverEndWithoutALimit() {
-    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0));
+    EarlyStopping end = new EarlyStopping(new RunDescription.Limits(10, 0, 0, 0));
 
     for (int i = 0; i < 100; i++) {
       assertThat(end.after(1, 1)).isEmpty();

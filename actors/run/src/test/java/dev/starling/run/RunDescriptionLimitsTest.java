@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunDescriptionLimitsTest {
-  private static final RunDescription.Limits LONGER = new RunDescription.Limits(500, 2, 0);
+  private static final RunDescription.Limits LONGER = new RunDescription.Limits(500, 2, 0, 0);
 
   @Test
   void shouldMoveTheCosineHorizonWithTheLimits() {

@@ -59,9 +59,6 @@ public final class Credentials {
         tls.map(settings -> new ReloadingIdentity(settings, now(), LOG::debug)).orElse(null));
   }
 
-  public boolean hasCertificate() {
-    return files != null;
-  }
 
   /** Returns the name in the own certificate; empty without a certificate that carries a role. */
   public Optional<String> name() {

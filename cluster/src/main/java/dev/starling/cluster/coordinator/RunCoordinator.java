@@ -99,10 +99,6 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     context.getSystem().receptionist().tell(Receptionist.subscribe(NodeReporter.KEY, listings));
   }
 
-  public static Behavior<CoordinatorMessage> create(
-      LearnerPlacement learners, Membership membership, NanoClock clock) {
-    return create(learners, membership, clock, Optional.empty());
-  }
 
   /**
    * @param site present if the coordinator runs on a site, which screens each run first

@@ -40,17 +40,7 @@ public final class StatusAnswer {
               List.of()));
     }
     nodes.sort(BY_NAME);
-    return new ClusterStatus(
-        nodes,
-        lost(membership, nodes),
-        "",
-        "",
-        0,
-        Double.NaN,
-        List.of(),
-        List.of(),
-        List.of(),
-        node);
+    return new ClusterStatus(nodes, lost(membership, nodes), "", "", 0, Double.NaN, List.of(), List.of(), List.of(), node, List.of(), false);
   }
 
   /**
@@ -81,17 +71,7 @@ public final class StatusAnswer {
     }
     if (run == null) {
       nodes.sort(BY_NAME);
-      return new ClusterStatus(
-          nodes,
-          lost(membership, nodes),
-          "",
-          "",
-          0,
-          Double.NaN,
-          List.of(),
-          departures,
-          outages,
-          "");
+      return new ClusterStatus(nodes, lost(membership, nodes), "", "", 0, Double.NaN, List.of(), departures, outages, "", List.of(), false);
     }
     double interval = run.description().measuring().evaluationSeconds();
     for (RunNode node : run.nodes()) {

@@ -21,14 +21,8 @@ public final class AkkaSettings {
 
   private AkkaSettings() {}
 
-  /**
-   * Returns the configuration of a client that is not a member: remoting only, on any free port.
-   */
-  public static Config ofClient(String host, Optional<TlsSettings> tls, Config overrides) {
-    return ofClient(host, 0, tls, overrides);
-  }
 
-  /** Returns the configuration of a client that listens on {@code port}. */
+  /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
   public static Config ofClient(
       String host, int port, Optional<TlsSettings> tls, Config overrides) {
     return of(host, port, Map.of("akka.actor.provider", "remote"), tls, overrides);

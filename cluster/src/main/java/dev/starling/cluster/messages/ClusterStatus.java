@@ -46,32 +46,6 @@ public record ClusterStatus(
     sites = List.copyOf(sites);
   }
 
-  /** Creates the status of a cluster without sites. */
-  public ClusterStatus(
-      List<NodeStatus> nodes,
-      List<NodeStatus> lost,
-      String runId,
-      String phase,
-      int learners,
-      double stalenessTarget,
-      List<RunProgress> progress,
-      List<NodeDeparture> departures,
-      List<NodeOutages> outages,
-      String seenBy) {
-    this(
-        nodes,
-        lost,
-        runId,
-        phase,
-        learners,
-        stalenessTarget,
-        progress,
-        departures,
-        outages,
-        seenBy,
-        List.of(),
-        false);
-  }
 
   /** Returns the site of a learner, if it has one. */
   public Optional<String> siteOf(int learner) {

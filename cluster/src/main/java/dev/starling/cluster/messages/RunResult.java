@@ -1,5 +1,6 @@
 package dev.starling.cluster.messages;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
@@ -28,6 +29,7 @@ import java.util.Set;
  * @param homes per learner, the index of its node, or -1
  * @param membershipEvents joins and departures before the end
  */
+@RecordBuilder
 public record RunResult(
     String runId,
     RunEnd end,
@@ -51,18 +53,7 @@ public record RunResult(
   /** Returns a copy with other scores and another consensus distance. */
   public RunResult scored(
       List<LearnerScore> newValidation, List<LearnerScore> newTest, double newConsensusRms) {
-    return new RunResult(
-        runId,
-        end,
-        seconds,
-        progress,
-        window,
-        newConsensusRms,
-        newValidation,
-        newTest,
-        nodes,
-        homes,
-        membershipEvents);
+    return RunResultBuilder.builder(this).consensusRms(newConsensusRms).validation(newValidation).test(newTest).build();
   }
 
   /** Returns a copy restricted to the given reachable nodes. */
@@ -70,18 +61,7 @@ public record RunResult(
     List<ActorRef<ReporterMessage>> left = nodes.stream().filter(there::contains).toList();
     int[] homesLeft =
         Arrays.stream(homes).map(home -> home < 0 ? home : left.indexOf(nodes.get(home))).toArray();
-    return new RunResult(
-        runId,
-        end,
-        seconds,
-        progress,
-        window,
-        consensusRms,
-        validation,
-        test,
-        left,
-        homesLeft,
-        membershipEvents);
+    return RunResultBuilder.builder(this).nodes(left).homes(homesLeft).build();
   }
 
   /**
@@ -97,8 +77,4 @@ public record RunResult(
             .map(NodeAddress::text);
   }
 
-  /** Returns the nodes that left before the end. */
-  public List<NodeDeparture> departures() {
-    return membershipEvents.departures();
-  }
 }

@@ -64,7 +64,6 @@ class NodeGateTest {
   }
 
   private static ClusterStatus status(String seenBy) {
-    return new ClusterStatus(
-        List.of(), List.of(), "", "", 0, Double.NaN, List.of(), List.of(), List.of(), seenBy);
+    return new ClusterStatus(List.of(), List.of(), "", "", 0, Double.NaN, List.of(), List.of(), List.of(), seenBy, List.of(), false);
   }
 }

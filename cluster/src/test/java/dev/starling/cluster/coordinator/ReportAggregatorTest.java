@@ -40,7 +40,7 @@ class ReportAggregatorTest {
 
   private final RunDescription run =
       TestRun.describe(
-          "ledger", LEARNERS, "digits", new RunDescription.Limits(0, 60, 0), TestRun.paced(10));
+          "ledger", LEARNERS, "digits", new RunDescription.Limits(0, 60, 0, 0), TestRun.paced(10));
   private final ReportAggregator statistics = new ReportAggregator(run);
 
   @Test

@@ -1,5 +1,6 @@
 package dev.starling.cluster.coordinator;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
@@ -189,14 +190,11 @@ class RunCoordinatorTest {
                 .defaultShardAllocationStrategy(ClusterShardingSettings.create(member.system)),
             SystemNanoClock.INSTANCE);
     return member.system.systemActorOf(
-        RunCoordinator.create(
-            new LearnerPlacement(
+        RunCoordinator.create(new LearnerPlacement(
                 learners.getRef(),
                 learners.getRef(),
                 allocation,
-                new SparingAllocation(allocation, member.system.address())),
-            new Membership(SystemNanoClock.INSTANCE),
-            SystemNanoClock.INSTANCE),
+                new SparingAllocation(allocation, member.system.address())), new Membership(SystemNanoClock.INSTANCE), SystemNanoClock.INSTANCE, Optional.empty()),
         "coordinator",
         Props.empty());
   }

@@ -65,7 +65,7 @@ class FaultyLinkTest {
 
   @Test
   void shouldMixPushesThatComeLateAndRefuseTheirSecondCopies() throws Exception {
-    RunDescription.Faults faults = new RunDescription.Faults(0, "fixed:0.02", 1, "", 0);
+    RunDescription.Faults faults = new RunDescription.Faults(0, "fixed:0.02", 1, "", 0, "");
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 20, faults))) {
       rig.begin();
       CounterTotals totals = rig.awaitMore(LearnerCounter.PUSHES_MIXED, 20 * LEARNERS);
@@ -81,7 +81,7 @@ class FaultyLinkTest {
   private static InjectedFaults faults(double loss, String delay, double twice, String links) {
     return new InjectedFaults(
         LaneRig.describe(
-            LEARNERS, PACED, 20, new RunDescription.Faults(loss, delay, twice, links, 0)));
+            LEARNERS, PACED, 20, new RunDescription.Faults(loss, delay, twice, links, 0, "")));
   }
 
   private void wrap(int source, int target, long sequence) {

@@ -1,5 +1,6 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.gossiprate.CapacitySettings;
@@ -91,24 +92,8 @@ class FrameFuzzTest {
     String capacity = words[1];
     String mixing = words[2];
     RunDescription plain = LaneRig.describe(4, PACED, 200);
-    return new RunDescription(
-        plain.id(),
-        plain.seed(),
-        plain.learners(),
-        plain.data(),
-        plain.model(),
-        plain.topology(),
-        false,
-        plain.limits(),
-        plain.steps(),
-        plain.clock(),
-        new RunDescription.Gossip(
-                protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing))
-            .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF),
-        plain.versions(),
-        plain.divergence(),
-        plain.measuring(),
-        plain.faults());
+    return plain.with().commonInit(false).gossip(new RunDescription.Gossip(protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing), AlgorithmSettings.GOSSIP)
+            .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF)).build();
   }
 
   private static GossipMixingRule rule(String mixing) {

@@ -1,5 +1,11 @@
 package dev.starling.cluster.lane;
 
+import dev.starling.run.DataPlacement;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.run.RunDescriptionBuilder;
+import dev.starling.run.PrivacySettings;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.ChurnPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -264,28 +270,8 @@ public final class LaneRig implements AutoCloseable {
 
   public static RunDescription describe(
       int learners, RunDescription.Clock clock, double gossipRate, RunDescription.Faults faults) {
-    return new RunDescription(
-        RUN,
-        20261120,
-        learners,
-        new RunDescription.Data("digits", "iid"),
-        "softmax",
-        "complete",
-        true,
-        new RunDescription.Limits(0, 3600, 0),
-        new RunDescription.Steps(
-            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true),
-        clock,
-        new RunDescription.Gossip(
-            "push",
-            "fixed",
-            gossipRate,
-            CapacitySettings.Law.feedForward(1),
-            GossipMixingRule.half()),
-        new VersionSettings(1024, 64),
-        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
-        new RunDescription.Measuring(1, 0.02),
-        faults);
+    return RunDescriptionBuilder.builder().id(RUN).seed(20261120).learners(learners).data(new RunDescription.Data("digits", "iid", DataPlacement.SHARED)).model("softmax").topology("complete").commonInit(true).limits(new RunDescription.Limits(0, 3600, 0, 0)).steps(new RunDescription.Steps(
+            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true)).clock(clock).gossip(new RunDescription.Gossip("push", "fixed", gossipRate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).versions(new VersionSettings(1024, 64)).divergence(DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH)).measuring(new RunDescription.Measuring(1, 0.02, 5, 0, false)).faults(faults).churn(ChurnPlan.NONE).checkpoints(Checkpoints.NONE).from("").stages(1).stageNodes(List.of()).privacy(PrivacySettings.OFF).build();
   }
 
   static <T> T await(CompletionStage<T> stage) throws Exception {

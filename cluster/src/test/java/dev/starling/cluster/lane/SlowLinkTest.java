@@ -20,7 +20,7 @@ class SlowLinkTest {
   @Test
   void shouldHoldPushesBackAndClampTheRateOfAllAlike() throws Exception {
     // 8 learners at 200 pushes per second of some 3 kB ask for 5 MB per second.
-    RunDescription.Faults slow = new RunDescription.Faults(0, "none", 0, "", 500_000);
+    RunDescription.Faults slow = new RunDescription.Faults(0, "none", 0, "", 500_000, "");
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(LEARNERS, PACED, 200, slow))) {
       rig.begin();
       CounterTotals totals = rig.awaitMore(LearnerCounter.PUSHES_SENT, 80 * LEARNERS);

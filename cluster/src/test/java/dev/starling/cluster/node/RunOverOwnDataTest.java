@@ -1,5 +1,6 @@
 package dev.starling.cluster.node;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -101,9 +102,9 @@ class RunOverOwnDataTest {
       assertThat(result.test()).allMatch(score -> score.updates() >= 500);
       assertThat(result.progress().learners()).isEqualTo(4);
       assertThat(Arrays.stream(result.homes()).limit(3)).containsOnly(-1);
-      assertThat(result.departures()).hasSize(1);
-      assertThat(result.departures().get(0).learners()).isEqualTo(3);
-      assertThat(result.departures().get(0).live()).isZero();
+      assertThat(result.membershipEvents().departures()).hasSize(1);
+      assertThat(result.membershipEvents().departures().get(0).learners()).isEqualTo(3);
+      assertThat(result.membershipEvents().departures().get(0).live()).isZero();
     }
   }
 
@@ -225,23 +226,7 @@ class RunOverOwnDataTest {
       String source, String id, int learners, long updates, String capacity, double rate) {
     RunDescription base =
         TestRun.describe(
-            id, learners, source, new RunDescription.Limits(updates, 0, 0), TestRun.paced(40));
-    return new RunDescription(
-        id,
-        base.seed(),
-        learners,
-        new RunDescription.Data(source, "iid", DataPlacement.LOCAL),
-        base.model(),
-        base.topology(),
-        base.commonInit(),
-        base.limits(),
-        base.steps(),
-        base.clock(),
-        new RunDescription.Gossip(
-            "push", capacity, rate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half()),
-        base.versions(),
-        base.divergence(),
-        base.measuring(),
-        base.faults());
+            id, learners, source, new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(40));
+    return base.with().id(id).learners(learners).data(new RunDescription.Data(source, "iid", DataPlacement.LOCAL)).gossip(new RunDescription.Gossip("push", capacity, rate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).build();
   }
 }

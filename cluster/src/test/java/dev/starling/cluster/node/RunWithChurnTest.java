@@ -28,7 +28,7 @@ class RunWithChurnTest {
     RunDescription run =
         describe(
             "churn",
-            new RunDescription.Limits(0, 4, 0),
+            new RunDescription.Limits(0, 4, 0, 0),
             ChurnEvent.of(1, 5, ChurnEvent.Kind.JOIN),
             ChurnEvent.of(1, 4, ChurnEvent.Kind.JOIN),
             ChurnEvent.speed(1, 1, 0.1),
@@ -62,7 +62,7 @@ class RunWithChurnTest {
     RunDescription run =
         describe(
             "leaving",
-            new RunDescription.Limits(100, 0, 0),
+            new RunDescription.Limits(100, 0, 0, 0),
             ChurnEvent.speed(0, 0, 1e-3),
             ChurnEvent.of(1, 0, ChurnEvent.Kind.LEAVE));
     try (ClusterNode node = TestRun.startNode(1)) {
@@ -82,7 +82,7 @@ class RunWithChurnTest {
               events.add(ChurnEvent.of(1.1 + 0.2 * i, i % 3, ChurnEvent.Kind.JOIN));
             });
     RunDescription run =
-        describe("rows", new RunDescription.Limits(0, 3, 0), events.toArray(new ChurnEvent[0]));
+        describe("rows", new RunDescription.Limits(0, 3, 0, 0), events.toArray(new ChurnEvent[0]));
     try (ClusterNode node = TestRun.startNode(1)) {
       StalenessSummary staleness =
           TestRun.resultOf(new TestRun().run(node, run)).progress().staleness();
@@ -94,24 +94,6 @@ class RunWithChurnTest {
   private static RunDescription describe(
       String id, RunDescription.Limits limits, ChurnEvent... events) {
     RunDescription calm = TestRun.describe(id, 6, "digits", limits, TestRun.paced(100));
-    return new RunDescription(
-        calm.id(),
-        calm.seed(),
-        calm.learners(),
-        calm.data(),
-        calm.model(),
-        calm.topology(),
-        calm.commonInit(),
-        calm.limits(),
-        calm.steps(),
-        calm.clock(),
-        calm.gossip(),
-        calm.versions(),
-        calm.divergence(),
-        calm.measuring(),
-        calm.faults(),
-        new ChurnPlan(List.of(events), 0),
-        calm.checkpoints(),
-        calm.from());
+    return calm.with().churn(new ChurnPlan(List.of(events), 0)).build();
   }
 }

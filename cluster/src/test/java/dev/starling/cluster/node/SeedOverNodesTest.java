@@ -68,7 +68,7 @@ class SeedOverNodesTest {
             "seeded-" + number,
             LEARNERS,
             "digits",
-            new RunDescription.Limits(UPDATES, 0, 0),
+            new RunDescription.Limits(UPDATES, 0, 0, 0),
             TestRun.paced(60));
     return TestRun.resultOf(new TestRun().run(node, description));
   }

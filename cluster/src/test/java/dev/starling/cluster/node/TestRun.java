@@ -1,5 +1,11 @@
 package dev.starling.cluster.node;
 
+import dev.starling.run.DataPlacement;
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.run.RunDescriptionBuilder;
+import dev.starling.run.PrivacySettings;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.ChurnPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -79,7 +85,7 @@ public final class TestRun {
   }
 
   public static RunDescription describe(String id, int learners, long updates) {
-    return describe(id, learners, "digits", new RunDescription.Limits(updates, 0, 0), natural());
+    return describe(id, learners, "digits", new RunDescription.Limits(updates, 0, 0, 0), natural());
   }
 
   public static RunDescription describe(
@@ -88,24 +94,8 @@ public final class TestRun {
       String data,
       RunDescription.Limits limits,
       RunDescription.Clock clock) {
-    return new RunDescription(
-        id,
-        7,
-        learners,
-        new RunDescription.Data(data, "iid"),
-        "softmax",
-        "complete",
-        true,
-        limits,
-        new RunDescription.Steps(
-            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true),
-        clock,
-        new RunDescription.Gossip(
-            "push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half()),
-        new VersionSettings(1024, 64),
-        DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH),
-        new RunDescription.Measuring(0.1, 0.02),
-        RunDescription.Faults.NONE);
+    return RunDescriptionBuilder.builder().id(id).seed(7).learners(learners).data(new RunDescription.Data(data, "iid", DataPlacement.SHARED)).model("softmax").topology("complete").commonInit(true).limits(limits).steps(new RunDescription.Steps(
+            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true)).clock(clock).gossip(new RunDescription.Gossip("push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).versions(new VersionSettings(1024, 64)).divergence(DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH)).measuring(new RunDescription.Measuring(0.1, 0.02, 5, 0, false)).faults(RunDescription.Faults.NONE).churn(ChurnPlan.NONE).checkpoints(Checkpoints.NONE).from("").stages(1).stageNodes(List.of()).privacy(PrivacySettings.OFF).build();
   }
 
   /**

@@ -58,7 +58,7 @@ class UnfitNodeTest {
           .hasSize(LEARNERS)
           .extracting(LearnerScore::updates)
           .allMatch(made -> made >= updates);
-      assertThat(result.departures())
+      assertThat(result.membershipEvents().departures())
           .singleElement()
           .satisfies(
               gone -> {
@@ -122,6 +122,6 @@ class UnfitNodeTest {
 
   private static RunDescription paced(String id) {
     return TestRun.describe(
-        id, LEARNERS, "csv:own.csv", new RunDescription.Limits(100_000, 0, 0), TestRun.paced(20));
+        id, LEARNERS, "csv:own.csv", new RunDescription.Limits(100_000, 0, 0, 0), TestRun.paced(20));
   }
 }

@@ -75,7 +75,7 @@ class PeerProbeTest {
         ActorSystem.create(
             ProbeResponder.create(route, folder.toString(), SystemNanoClock.INSTANCE),
             CLUSTER,
-            AkkaSettings.ofClient(HERE, Optional.empty(), ConfigFactory.empty()));
+            AkkaSettings.ofClient(HERE, 0, Optional.empty(), ConfigFactory.empty()));
     try {
       long issued =
           PeerProbeTest.<ProbeMessage.Ticket>ask(responder, ProbeMessage.GetTicket::new).number();

@@ -22,7 +22,7 @@ class RunDirectoryTest {
 
   @Test
   void shouldMakeADirectoryPerRun() {
-    RunDirectory run = RunDirectory.create(directory.resolve("runs"), "20261120-7");
+    RunDirectory run = RunDirectory.create(directory.resolve("runs").resolve("20261120-7"));
 
     assertThat(run.root()).isEqualTo(directory.resolve("runs/20261120-7")).isDirectory();
   }
@@ -51,13 +51,6 @@ class RunDirectoryTest {
         .withMessageContaining("is a file");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "..", "a/b", ".hidden", "a b"})
-  void shouldRefuseAnIdThatIsNoPlainName(String id) {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> RunDirectory.create(directory, id))
-        .withMessageContaining("run id \"" + id + "\"");
-  }
 
   @Test
   void shouldReplaceAFileAsAWholeAndLeaveNothingBeside() throws Exception {
@@ -86,7 +79,7 @@ class RunDirectoryTest {
 
   @Test
   void shouldNotWriteOutsideItself() {
-    RunDirectory run = RunDirectory.create(directory, "run");
+    RunDirectory run = RunDirectory.create(directory.resolve("run"));
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> run.write(directory.resolve("elsewhere"), ""))

@@ -52,15 +52,6 @@ public record TrialPlan(
     }
   }
 
-  /** Creates a plan that uses the configured learning rate. */
-  public TrialPlan(
-      List<String> overrides,
-      TrialMethod method,
-      double burnInSeconds,
-      int repeats,
-      Set<LearnerFigure> figures) {
-    this(overrides, method, burnInSeconds, repeats, figures, List.of(), 0, null);
-  }
 
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {

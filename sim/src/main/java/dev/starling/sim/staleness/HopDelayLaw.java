@@ -49,9 +49,4 @@ public final class HopDelayLaw {
     return StrictMath.log(learners) / growthRate(gossipRate, hopDelay);
   }
 
-  /** Returns E[S] ≈ r·ln n/α, in updates. */
-  public static double stalenessEstimate(
-      double updateRate, int learners, double gossipRate, double hopDelay) {
-    return updateRate * ageEstimate(learners, gossipRate, hopDelay);
-  }
 }

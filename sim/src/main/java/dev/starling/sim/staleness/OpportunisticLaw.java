@@ -35,10 +35,6 @@ public final class OpportunisticLaw {
     return gossipRate / (gossipRate + updateRate * (learners - 1));
   }
 
-  /** Returns the λ at which E[S] equals {@code staleness}. */
-  public static double requiredGossipRate(double updateRate, int learners, double staleness) {
-    return updateRate * (learners - 1) / staleness;
-  }
 
   /**
    * Returns the bound E[S] ≥ (r·(n−1)/(q·λ) − 1)/2 on the mean over ordered pairs, valid for

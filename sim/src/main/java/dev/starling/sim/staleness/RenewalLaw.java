@@ -20,10 +20,6 @@ public record RenewalLaw(RateProfile rate, double shift) {
     return new RenewalLaw(RateProfile.equal(rate), 0);
   }
 
-  /** Returns identically distributed clocks with intervals {@code shift} + Exp({@code rate}). */
-  public static RenewalLaw shifted(double rate, double shift) {
-    return new RenewalLaw(RateProfile.equal(rate), shift);
-  }
 
   /** Returns whether the superposed ticks of all learners form a Poisson process. */
   boolean isPoisson() {

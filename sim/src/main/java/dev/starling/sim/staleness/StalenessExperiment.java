@@ -67,13 +67,6 @@ public record StalenessExperiment(
         1);
   }
 
-  /**
-   * Returns a copy with another topology and window. The window is required because its times can
-   * be derived only on the complete graph.
-   */
-  public StalenessExperiment withTopology(String changed, MeasuringWindow changedWindow) {
-    return with().topology(changed).window(changedWindow).build();
-  }
 
   /** Returns the tracked origins. */
   public Origins origins() {

@@ -21,7 +21,6 @@ public final class VersionMatrix {
   /** Maximum number of counters in one matrix. */
   static final int LARGEST = Integer.MAX_VALUE - 64;
 
-  private final Origins origins;
   private final int columns;
   private final int width;
   private final int[] columnOf;
@@ -34,7 +33,6 @@ public final class VersionMatrix {
   }
 
   VersionMatrix(Origins origins, boolean births) {
-    this.origins = origins;
     columns = origins.count();
     width = births ? 2 * columns : columns;
     newest = new int[columns];
@@ -47,9 +45,6 @@ public final class VersionMatrix {
     rows = new PackedRows(origins.learners(), width, births ? Integer.SIZE : Byte.SIZE);
   }
 
-  public Origins origins() {
-    return origins;
-  }
 
   /** Records one update by {@code learner}. */
   public void update(int learner) {

@@ -45,7 +45,7 @@ class SynchronousAveragingTest {
             "gossip.capacity=fixed",
             "gossip.rate=" + gossipRate);
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
-    TrialPlan plan = new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures);
+    TrialPlan plan = new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of());
   }
 }

@@ -29,8 +29,6 @@ class HopDelayLawTest {
     double lambda = StrictMath.log(n);
     // Closed form: ln n/α with α = W(1)·λ, that is 1/W(1).
     assertThat(HopDelayLaw.ageEstimate(n, lambda, 1 / lambda)).isCloseTo(1.763, within(5e-4));
-    assertThat(HopDelayLaw.stalenessEstimate(2, n, lambda, 1 / lambda))
-        .isCloseTo(2 * 1.7632, within(1e-3));
   }
 
   @Test

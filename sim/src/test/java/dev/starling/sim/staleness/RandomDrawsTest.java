@@ -48,7 +48,7 @@ class RandomDrawsTest {
 
   @Test
   void shouldTickAtTheFrequencyOfAShiftedClockFromTheBeginning() {
-    RenewalLaw law = RenewalLaw.shifted(2, 0.5);
+    RenewalLaw law = new RenewalLaw(RateProfile.equal(2), 0.5);
     double[] rates = new double[2000];
     Arrays.fill(rates, 2);
     Ticks ticks = Ticks.of(law, rates, RandomStream.named(SEED, "test", 2));

@@ -28,7 +28,7 @@ class StalenessByTopologyTest {
     StalenessExperiment experiment =
         StalenessExperiment.push(LEARNERS, StrictMath.log(LEARNERS))
             .withTrackedOrigins(LEARNERS)
-            .withTopology(topology, new MeasuringWindow(60, 150, 0.5));
+            .with().topology(topology).window(new MeasuringWindow(60, 150, 0.5)).build();
 
     Estimate measured = SeedSweep.run(experiment, SEEDS, 2).measured(StalenessFigures::mean);
 

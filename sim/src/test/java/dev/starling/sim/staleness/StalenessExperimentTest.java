@@ -20,7 +20,7 @@ class StalenessExperimentTest {
     assertRefused(() -> PUSH.withTrackedOrigins(0), "tracked origins must be at least 1, was 0");
     assertRefused(() -> StalenessExperiment.push(10, 0), "a rate must be above 0", "was 0.0");
     assertRefused(() -> StalenessExperiment.push(10, Double.NaN), "was NaN");
-    assertRefused(() -> RenewalLaw.shifted(1, -1), "a shift must be 0 or more", "-1.0");
+    assertRefused(() -> new RenewalLaw(RateProfile.equal(1), -1), "a shift must be 0 or more", "-1.0");
     assertRefused(() -> PUSH.withHopDelay(-0.5), "hop delay must be 0 or more, was -0.5");
     assertRefused(() -> MeasuringWindow.lasting(0), "duration must be above 0", "was 0.0");
     assertRefused(() -> MeasuringWindow.lasting(Double.NaN), "duration", "NaN");
@@ -32,7 +32,7 @@ class StalenessExperimentTest {
   @Test
   void shouldRefuseWhatDoesNotGoTogether() {
     assertRefused(
-        () -> PUSH.withScheme(Scheme.FRESHEST).withGossip(RenewalLaw.shifted(2, 0.1)),
+        () -> PUSH.withScheme(Scheme.FRESHEST).withGossip(new RenewalLaw(RateProfile.equal(2), 0.1)),
         "scheme freshest",
         "shift must be 0");
     assertRefused(
@@ -40,12 +40,12 @@ class StalenessExperimentTest {
         "scheme last-updater",
         "hop delay");
     assertRefused(
-        () -> PUSH.withTopology("ring", MeasuringWindow.lasting(1)), "topology ring", "set both");
+        () -> PUSH.with().topology("ring").window(MeasuringWindow.lasting(1)).build(), "topology ring", "set both");
     assertRefused(
-        () -> PUSH.withScheme(Scheme.OWN_MODEL).withTopology("ring", new MeasuringWindow(1, 1, 1)),
+        () -> PUSH.withScheme(Scheme.OWN_MODEL).with().topology("ring").window(new MeasuringWindow(1, 1, 1)).build(),
         "own-model",
         "ring");
-    StalenessExperiment unknown = PUSH.withTopology("donut", new MeasuringWindow(1, 1, 1));
+    StalenessExperiment unknown = PUSH.with().topology("donut").window(new MeasuringWindow(1, 1, 1)).build();
     assertRefused(() -> StalenessEngine.run(unknown), "donut", "complete, ring");
   }
 

@@ -101,7 +101,7 @@ class StalenessRunTest {
   void shouldHandOnWhatARunThrows() {
     StalenessExperiment missing =
         StalenessExperiment.push(4, 1)
-            .withTopology("edges:no-such-file.txt", new MeasuringWindow(1, 1, 1));
+            .with().topology("edges:no-such-file.txt").window(new MeasuringWindow(1, 1, 1)).build();
     assertThatThrownBy(() -> SeedSweep.run(missing, 2, 2)).hasMessageContaining("no-such-file");
   }
 }

@@ -45,9 +45,6 @@ public final class CompressedPush extends AsyncAlgorithm {
   /** Null unless the algorithm is anchored gossip. */
   private final Anchor anchor;
 
-  public CompressedPush(AsyncSetup setup) {
-    this(setup, null);
-  }
 
   /**
    * @param anchor also receives each model; borrowed, and null for plain gossip

@@ -30,9 +30,6 @@ final class LevelCompressor extends BlockCompressor {
     }
   }
 
-  double damping() {
-    return damping;
-  }
 
   @Override
   public double boldness() {

@@ -81,10 +81,6 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return place;
   }
 
-  /** Returns the length of the stage's part of θ. */
-  public int parameters() {
-    return network.parameters();
-  }
 
   /** Returns the gradient of the last backward pass. */
   public ParameterVector gradient() {

@@ -161,10 +161,6 @@ public final class LocalCluster implements AutoCloseable {
     return ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
   }
 
-  /** Returns the JVMs in start order. */
-  public List<LocalJvm> jvms() {
-    return List.copyOf(jvms);
-  }
 
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
   @Override

@@ -94,14 +94,7 @@ public final class LocalJvm {
     }
   }
 
-  public String name() {
-    return name;
-  }
 
-  /** Returns the process handle, so that callers can observe the JVM's exit. */
-  public ProcessHandle process() {
-    return process.toHandle();
-  }
 
   /** Closes the node's standard input, which makes it leave the cluster. */
   void askToEnd() {

@@ -54,15 +54,7 @@ class PlotsTest {
   private static String accuracyWith(BaselineSummary bounds) {
     ReportInput run = SampleRun.input();
     ReportInput input =
-        new ReportInput(
-            run.summary().toBuilder().bounds(bounds).build(),
-            run.metrics(),
-            run.others(),
-            run.split(),
-            run.learners(),
-            run.config(),
-            run.versions(),
-            run.command());
+        new ReportInput(run.summary().toBuilder().bounds(bounds).build(), run.metrics(), run.others(), run.split(), run.learners(), run.config(), run.versions(), run.command(), null, List.of());
     return Plots.accuracy(input, XAxis.SECONDS).orElseThrow().toSvg();
   }
 
@@ -194,15 +186,7 @@ class PlotsTest {
 
   private static ReportInput input(List<MetricsRow> rows) {
     ReportInput sample = SampleRun.input();
-    return new ReportInput(
-        sample.summary(),
-        new MetricsSeries("run", rows),
-        List.of(),
-        sample.split(),
-        sample.learners(),
-        "",
-        "",
-        null);
+    return new ReportInput(sample.summary(), new MetricsSeries("run", rows), List.of(), sample.split(), sample.learners(), "", "", null, null, List.of());
   }
 
   private static Document parse(String svg) throws Exception {

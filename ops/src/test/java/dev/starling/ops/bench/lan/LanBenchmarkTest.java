@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.lan;
 
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,7 +17,7 @@ class LanBenchmarkTest {
   @Test
   @Tag("system")
   void shouldBringEveryContenderToALowAccuracy() {
-    assumeTrue(ShapedLan.isPermitted(), "needs root and iproute2");
+    assumeTrue(isPermitted(), "needs root and iproute2");
     Pace pace = new Pace(1, 0, LIMIT_SECONDS, true);
 
     ComparisonResult result =
@@ -26,5 +27,15 @@ class LanBenchmarkTest {
         .hasSize(TorchLanTrainer.isInstalled() ? 5 : 1)
         .allSatisfy(
             line -> assertThat(line.figure().median()).isStrictlyBetween(0.0, LIMIT_SECONDS));
+  }
+
+  /** Returns whether this process may create network namespaces. */
+  private static boolean isPermitted() {
+    try {
+      new ShapedLan(1, 1).close();
+      return true;
+    } catch (UncheckedIOException refused) {
+      return false;
+    }
   }
 }

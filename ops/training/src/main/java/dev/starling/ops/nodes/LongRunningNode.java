@@ -49,10 +49,6 @@ public final class LongRunningNode {
    */
   private record Event(NodeEnd end, Throwable fault) {}
 
-  /** Creates a node without timeline tracing. */
-  public LongRunningNode(NodeSettings settings, Console console, Interruption interruption) {
-    this(settings, console, interruption, Timeline.NONE, started -> {});
-  }
 
   /**
    * @param timeline receives the lanes' trace spans

@@ -49,20 +49,14 @@ public final class Predictions {
     features = new float[predictor.maxRows() * width];
   }
 
+
   /**
-   * Predicts and writes all rows.
+   * Predicts and writes all rows, deciding between two classes by {@code threshold} if given.
    *
    * @param decimal the decimal separator for CSV; JSON always uses a point
    * @param out flushed after each batch, and left open
    * @throws IOException if writing to {@code out} fails
    */
-  public static void write(
-      SavedModel model, PredictionInput input, Format format, DecimalMark decimal, Writer out)
-      throws IOException {
-    write(model, input, format, decimal, Optional.empty(), out);
-  }
-
-  /** Predicts and writes all rows, deciding between two classes by {@code threshold} if given. */
   public static void write(
       SavedModel model,
       PredictionInput input,

@@ -17,8 +17,6 @@ public enum ExitCode {
   INTERRUPTED(
       130, "stopped by Ctrl-C or a signal; the results are written if training had started");
 
-  private static final Map<Integer, ExitCode> BY_NUMBER =
-      Arrays.stream(values()).collect(Collectors.toMap(ExitCode::number, Function.identity()));
 
   private final int number;
   private final String meaning;
@@ -43,8 +41,4 @@ public enum ExitCode {
                 LinkedHashMap::new));
   }
 
-  /** Returns the code with this number; {@link #FAILED} if there is none. */
-  public static ExitCode of(int number) {
-    return BY_NUMBER.getOrDefault(number, FAILED);
-  }
 }

@@ -32,18 +32,6 @@ public record ReportInput(
     String command,
     StalenessDetail staleness,
     List<String> dataNotes) {
-  /** Creates an input without staleness plots and data notes. */
-  public ReportInput(
-      RunSummary summary,
-      MetricsSeries metrics,
-      List<MetricsSeries> others,
-      SplitTable split,
-      List<LearnerRow> learners,
-      String config,
-      String versions,
-      String command) {
-    this(summary, metrics, others, split, learners, config, versions, command, null, List.of());
-  }
 
   public ReportInput {
     Objects.requireNonNull(summary, "summary");

@@ -47,10 +47,6 @@ public final class RunStore {
         .toList();
   }
 
-  /** Looks up a run like {@link #find}, and reads its metadata. */
-  public StoredRun get(String name) {
-    return StoredRun.read(find(name));
-  }
 
   /**
    * Returns the directory of one run.

@@ -22,30 +22,14 @@ public final class ScoreText {
 
   private ScoreText() {}
 
+
   /**
-   * Returns the metrics as newline-terminated lines.
+   * Returns the metrics besides accuracy and loss, as newline-terminated lines.
    *
    * @param target the column that the model predicts
    */
-  public static String of(ModelScore score, Target target) {
-    SummaryLines lines = new SummaryLines();
-    if (score.accuracy() != null) {
-      lines.add("accuracy", "%s %%", NumberFormats.percent(score.accuracy()));
-    }
-    addDetails(score, target, lines);
-    lines.add(
-        "loss", "%s", score.loss() == null ? "not finite" : NumberFormats.compact(score.loss()));
-    return lines.text(true);
-  }
-
-  /** Returns the lines of {@link #of} without accuracy and loss, for callers that print those. */
   public static String details(ModelScore score, Target target) {
     SummaryLines lines = new SummaryLines();
-    addDetails(score, target, lines);
-    return lines.text(true);
-  }
-
-  private static void addDetails(ModelScore score, Target target, SummaryLines lines) {
     if (score.classes() != null) {
       lines.add("", "%s", largest(score.classes()));
       addClasses(score.classes(), lines);
@@ -57,6 +41,7 @@ public final class ScoreText {
     if (score.r2() != null) {
       lines.add("R²", "%s  %s", NumberFormats.fixed(score.r2(), 3), R2_MEANING);
     }
+    return lines.text(true);
   }
 
   /** Returns the phrase that names the target's unit; "" if the target column has no name. */

@@ -1,5 +1,6 @@
 package dev.starling.ops.nodes;
 
+import dev.starling.timeline.Timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.process.ExitCode;
@@ -31,10 +32,7 @@ class LongRunningNodeTest {
   @Test
   void shouldLeaveWhenItIsAskedInTheMomentInWhichItTellsWhereItIs() throws Exception {
     LongRunningNode node =
-        new LongRunningNode(
-            nodes.settings("ward-1", List.of()),
-            new Console(interruptingAt("add nodes with"), silent(), 0),
-            interruption);
+        new LongRunningNode(nodes.settings("ward-1", List.of()), new Console(interruptingAt("add nodes with"), silent(), 0), interruption, Timeline.NONE, started -> {});
     CompletableFuture<ExitCode> end =
         CompletableFuture.supplyAsync(
             () -> {

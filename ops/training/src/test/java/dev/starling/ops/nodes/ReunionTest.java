@@ -1,5 +1,6 @@
 package dev.starling.ops.nodes;
 
+import dev.starling.timeline.Timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
@@ -74,8 +75,7 @@ class ReunionTest {
         };
     Interruption interruption = new Interruption(() -> {});
     LongRunningNode node =
-        new LongRunningNode(
-            nodes.settings(name, at.port(), joins), new Console(lines, lines, 0), interruption);
+        new LongRunningNode(nodes.settings(name, at.port(), joins), new Console(lines, lines, 0), interruption, Timeline.NONE, started -> {});
     CompletableFuture<ExitCode> ended =
         CompletableFuture.supplyAsync(
             () -> {

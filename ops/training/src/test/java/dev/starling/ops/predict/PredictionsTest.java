@@ -1,5 +1,6 @@
 package dev.starling.ops.predict;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,7 +52,7 @@ class PredictionsTest {
     StringWriter out = new StringWriter();
     PredictionInput rows =
         input(WEIGHT, "note;height\n1.5 m, or so;-0,1\na;b;0\n".replace("a;b", "\"a;b\""));
-    Predictions.write(WEIGHT, rows, Predictions.Format.CSV, DecimalMark.COMMA, out);
+    Predictions.write(WEIGHT, rows, Predictions.Format.CSV, DecimalMark.COMMA, Optional.empty(), out);
     assertThat(out).hasToString("note;height;prediction\n1.5 m, or so;-0,1;68,75\n\"a;b\";0;70\n");
   }
 
@@ -114,7 +115,7 @@ class PredictionsTest {
 
   private static void predictTo(ResultStream results, String rows) throws IOException {
     Writer out = new OutputStreamWriter(results, StandardCharsets.UTF_8);
-    Predictions.write(WEIGHT, input(WEIGHT, rows), Predictions.Format.CSV, DecimalMark.POINT, out);
+    Predictions.write(WEIGHT, input(WEIGHT, rows), Predictions.Format.CSV, DecimalMark.POINT, Optional.empty(), out);
   }
 
   @Test
@@ -127,8 +128,7 @@ class PredictionsTest {
                 OutputFile.write(
                     file,
                     out ->
-                        Predictions.write(
-                            WEIGHT, wrong, Predictions.Format.CSV, DecimalMark.POINT, out)))
+                        Predictions.write(WEIGHT, wrong, Predictions.Format.CSV, DecimalMark.POINT, Optional.empty(), out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old");
@@ -158,7 +158,7 @@ class PredictionsTest {
   private static String told(SavedModel model, String text, Predictions.Format format)
       throws IOException {
     StringWriter out = new StringWriter();
-    Predictions.write(model, input(model, text), format, DecimalMark.POINT, out);
+    Predictions.write(model, input(model, text), format, DecimalMark.POINT, Optional.empty(), out);
     return out.toString();
   }
 }

@@ -20,7 +20,7 @@ class RunStoreTest {
   @BeforeEach
   void keepThreeRuns() {
     for (String name : new String[] {"20261219-202917-seed7", "20261219-210200-seed7", "seed"}) {
-      RunDirectory.create(folder, name).openMetrics().close();
+      RunDirectory.create(folder.resolve(name)).openMetrics().close();
     }
     store = new RunStore(folder);
   }
@@ -39,7 +39,7 @@ class RunStoreTest {
 
   @Test
   void shouldRemoveByWholeNamesAndPartsOfTheTimeOnly() {
-    RunDirectory.create(folder, "plants-big").openMetrics().close();
+    RunDirectory.create(folder.resolve("plants-big")).openMetrics().close();
     assertThat(store.findToRemove("2029")).hasFileName("20261219-202917-seed7");
     assertThat(store.findToRemove("seed")).hasFileName("seed");
     assertThatIllegalArgumentException()
@@ -52,11 +52,11 @@ class RunStoreTest {
   void shouldKnowARunThatIsUnderWayByItsLock() throws IOException {
     RunDirectory directory = RunDirectory.at(folder.resolve("seed"));
     Files.createFile(directory.lock());
-    assertThat(store.get("seed").isUnderWay()).as("a file that was left behind").isFalse();
+    assertThat(StoredRun.read(store.find("seed")).isUnderWay()).as("a file that was left behind").isFalse();
     try (RunLock held = RunLock.take(directory)) {
-      assertThat(store.get("seed").isUnderWay()).isTrue();
+      assertThat(StoredRun.read(store.find("seed")).isUnderWay()).isTrue();
     }
-    assertThat(store.get("seed").isUnderWay()).isFalse();
+    assertThat(StoredRun.read(store.find("seed")).isUnderWay()).isFalse();
     assertThat(directory.lock()).doesNotExist();
 
     RunDirectory fresh = RunDirectory.create(folder.resolve("fresh"));

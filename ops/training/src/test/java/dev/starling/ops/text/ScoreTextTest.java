@@ -27,17 +27,15 @@ class ScoreTextTest {
                 new ClassScore("%s\n\u001b[31m", 0, null, null)));
     ModelScore score = new ModelScore(4, 0.5, 0.75, null, null, classes);
 
-    assertThat(ScoreText.of(score, Target.ofClasses("", List.of("a", "b", "c"))))
+    assertThat(ScoreText.details(score, Target.ofClasses("", List.of("a", "b", "c"))))
         .isEqualTo(
             """
-            accuracy    75.0 %
                         majority-class baseline (always predict 運動靴): 75.0 %
             balanced    83.3 %  balanced accuracy of this model (mean recall per class)
                         class                             samples      recall  precision
                         運動靴                                  3      66.7 %    100.0 %
                         a name that is much longer than…        1     100.0 %     50.0 %
                         %s��[31m                                0           –          –
-            loss        0.50
             """);
   }
 
@@ -45,15 +43,14 @@ class ScoreTextTest {
   void shouldTellTheErrorOfNumbersInTheirUnit() {
     Target price = Target.ofNumber("price in €", new Scale(100, 20));
 
-    assertThat(ScoreText.of(new ModelScore(4, 0.0416, null, 5.7735, 0.875, null), price))
+    assertThat(ScoreText.details(new ModelScore(4, 0.0416, null, 5.7735, 0.875, null), price))
         .isEqualTo(
             """
             rmse        5.77  in units of price in €
             R²          0.875  1 is perfect, 0 no better than predicting the mean
-            loss        0.0416
             """);
-    assertThat(ScoreText.of(new ModelScore(4, null, null, null, null, null), price))
-        .isEqualTo("loss        not finite\n");
+    assertThat(ScoreText.details(new ModelScore(4, null, null, null, null, null), price))
+        .isEmpty();
   }
 
   @Test
@@ -63,7 +60,7 @@ class ScoreTextTest {
     ModelScore score =
         new ModelScore(100, 0.5, 0.5, null, null, new ClassesSummary("k0", 0.01, 0.5, rows));
 
-    assertThat(ScoreText.of(score, Target.ofClasses("", List.of("a", "b"))))
+    assertThat(ScoreText.details(score, Target.ofClasses("", List.of("a", "b"))))
         .contains("k19 ", "showing the 20 with the lowest recall of 100 classes")
         .doesNotContain("k20 ");
   }

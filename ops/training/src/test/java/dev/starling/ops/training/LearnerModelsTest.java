@@ -42,7 +42,7 @@ class LearnerModelsTest {
 
   @Test
   void shouldChooseAmongTheModelsThatThereAre(@TempDir Path runs) {
-    RunDirectory directory = RunDirectory.create(runs, "run");
+    RunDirectory directory = RunDirectory.create(runs.resolve("run"));
     LearnerModels models = new LearnerModels(directory, 1);
     models.keep(0, new float[] {1});
     models.keep(2, new float[] {3});

@@ -52,15 +52,6 @@ final class ShapedLan implements AutoCloseable {
     }
   }
 
-  /** Returns whether this process may create network namespaces. */
-  static boolean isPermitted() {
-    try {
-      new ShapedLan(1, 1).close();
-      return true;
-    } catch (UncheckedIOException refused) {
-      return false;
-    }
-  }
 
   /** Returns the IP address of a machine, numbered from 0. */
   static String address(int machine) {
