@@ -33,8 +33,8 @@ public final class NodeName {
    * Prefixes a node's message with the node's name, unless it is standalone or already named there.
    */
   public static String before(String name, String message) {
-    String whose = "node " + name;
-    return name.equals(ALONE) || message.startsWith(whose) ? message : whose + ": " + message;
+    String subject = "node " + name;
+    return name.equals(ALONE) || message.startsWith(subject) ? message : subject + ": " + message;
   }
 
   /** Formats a node the way all logs do: {@code n2 (10.0.0.2:25520)}. */

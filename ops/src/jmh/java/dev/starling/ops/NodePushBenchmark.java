@@ -1,8 +1,6 @@
 package dev.starling.ops;
 
 import com.sun.management.ThreadMXBean;
-import com.typesafe.config.ConfigFactory;
-import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -75,8 +73,7 @@ public class NodePushBenchmark {
   @Setup(Level.Trial)
   public void start() throws InterruptedException {
     RunDescription run = describe();
-    NodeSettings settings =
-        NodeSettings.singleNode("benchmark", "127.0.0.1").lanes(lanes).build();
+    NodeSettings settings = NodeSettings.singleNode("benchmark", "127.0.0.1").lanes(lanes).build();
     node = ClusterNode.start(settings, fault -> fault.printStackTrace());
     node.submit(run, events::add);
     RunEvent begun = events.poll(1, TimeUnit.MINUTES);

@@ -1,12 +1,12 @@
 package dev.starling.ops;
 
-import java.util.stream.Stream;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /** Runs the command line in this process and keeps what it says. */
 public record Capture(int code, String out, String err) {
@@ -29,6 +29,9 @@ public record Capture(int code, String out, String err) {
   }
 
   public ExitCode exit() {
-    return Stream.of(ExitCode.values()).filter(each -> each.number() == code).findAny().orElseThrow();
+    return Stream.of(ExitCode.values())
+        .filter(each -> each.number() == code)
+        .findAny()
+        .orElseThrow();
   }
 }

@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -29,7 +27,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -160,7 +157,12 @@ final class Federation implements AutoCloseable {
 
   /** Returns the settings of a node with that name's certificate, which joins the sites. */
   NodeSettings settings(String site, Config overrides) {
-    return NodeSettings.builder(cluster, site, "127.0.0.1").aeronDirectory(folder).joins(nodes.isEmpty() ? List.of() : List.of(contact())).tls(TlsSettings.in(of(site))).overrides(overrides).build();
+    return NodeSettings.builder(cluster, site, "127.0.0.1")
+        .aeronDirectory(folder)
+        .joins(nodes.isEmpty() ? List.of() : List.of(contact()))
+        .tls(TlsSettings.in(of(site)))
+        .overrides(overrides)
+        .build();
   }
 
   void start(String site) {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.metrics.MetricsRow;

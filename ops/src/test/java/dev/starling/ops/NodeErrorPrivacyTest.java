@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.DataPlane;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -192,8 +189,7 @@ class NodeErrorPrivacyTest {
     }
     // RunConfig would open the zip here already.
     RunDescription valid = describe();
-    RunDescription run =
-        valid.with().model("dl4j:" + zip).build();
+    RunDescription run = valid.with().model("dl4j:" + zip).build();
 
     assertRedacted(run, "run.model = dl4j:" + zip + ": the model cannot be built");
   }
@@ -307,7 +303,11 @@ class NodeErrorPrivacyTest {
     Path data = Files.createDirectory(shared.resolve(name));
     Files.writeString(data.resolve("own.csv"), TABLE);
     return ClusterNode.start(
-        NodeSettings.builder(nodes.cluster(), name, "127.0.0.1").data(Optional.of(data)).aeronDirectory(shared).joins(joins).build(),
+        NodeSettings.builder(nodes.cluster(), name, "127.0.0.1")
+            .data(Optional.of(data))
+            .aeronDirectory(shared)
+            .joins(joins)
+            .build(),
         fault -> {
           throw new AssertionError("the node broke", fault);
         });

@@ -1,8 +1,8 @@
 package dev.starling.ops;
 
-import dev.starling.metrics.MetricsColumn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;

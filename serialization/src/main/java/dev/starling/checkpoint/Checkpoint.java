@@ -55,7 +55,6 @@ public final class Checkpoint {
     return image.getLong(CheckpointLayout.UPDATES);
   }
 
-
   /** Returns a new reader positioned at the start of the state. */
   public StateReader state() {
     return new CheckpointState(image.duplicate().order(ByteOrder.LITTLE_ENDIAN));

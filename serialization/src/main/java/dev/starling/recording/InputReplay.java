@@ -278,9 +278,10 @@ public final class InputReplay {
       }
       effects++;
       try {
-        byte there = in.readByte();
-        if (there != kind) {
-          differ("%s where a %s is recorded".formatted(effect.get(), InputLogFormat.words(there)));
+        byte presence = in.readByte();
+        if (presence != kind) {
+          differ(
+              "%s where a %s is recorded".formatted(effect.get(), InputLogFormat.words(presence)));
         } else if (!recorded.equalsNow()) {
           differ("%s where another one is recorded".formatted(effect.get()));
         }

@@ -54,14 +54,14 @@ public final class SentVersions {
       return 0;
     }
     int column = frame.getInt(FrameLayout.OFFSET_OFFSET, ORDER);
-    int struck = 0;
+    int cleared = 0;
     for (int at = FrameLayout.HEADER_BYTES; at <= frameBytes - Long.BYTES; at += Long.BYTES) {
       if (!validator.allows(column, frame.getLong(at, ORDER))) {
         frame.putLong(at, Version.NONE, ORDER);
-        struck++;
+        cleared++;
       }
       column++;
     }
-    return struck;
+    return cleared;
   }
 }

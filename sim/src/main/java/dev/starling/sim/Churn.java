@@ -21,7 +21,7 @@ final class Churn {
   private final List<ChurnEvent> events;
   private final DeadlineQueue synthetic;
   private final RandomStream[] streams;
-  private final BitSet syntheticallyAway = new BitSet();
+  private final BitSet syntheticallyAbsent = new BitSet();
   private final ArrayDeque<Notice> notices = new ArrayDeque<>();
   private int nextEvent;
 
@@ -71,8 +71,8 @@ final class Churn {
       return events.get(nextEvent++);
     }
     int id = synthetic.poll();
-    boolean comes = syntheticallyAway.get(id);
-    syntheticallyAway.flip(id);
+    boolean comes = syntheticallyAbsent.get(id);
+    syntheticallyAbsent.flip(id);
     schedule(id, nowNs);
     ChurnEvent.Kind goes = options.crashes() ? ChurnEvent.Kind.CRASH : ChurnEvent.Kind.LEAVE;
     return ChurnEvent.of(0, id, comes ? ChurnEvent.Kind.JOIN : goes);
@@ -84,7 +84,7 @@ final class Churn {
   }
 
   private void schedule(int id, long nowNs) {
-    double mean = syntheticallyAway.get(id) ? options.meanDownSeconds() : options.meanUpSeconds();
+    double mean = syntheticallyAbsent.get(id) ? options.meanDownSeconds() : options.meanUpSeconds();
     synthetic.set(id, nowNs + VirtualTime.nanos(mean * streams[id].nextExponential()));
   }
 

@@ -50,7 +50,7 @@ public record ChurnOptions(
   }
 
   /** Returns whether any learner may be absent at some time. */
-  public boolean takesLearnersAway() {
+  public boolean hasAbsences() {
     return isSynthetic()
         || events.stream().anyMatch(event -> event.kind() != ChurnEvent.Kind.SPEED);
   }

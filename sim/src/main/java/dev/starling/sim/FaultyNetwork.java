@@ -108,7 +108,7 @@ final class FaultyNetwork implements AutoCloseable {
   void push(VirtualSlot source, int target, long nowNs) {
     Learner learner = source.learner();
     VirtualSlot taker = slots[target];
-    if (lends && !taker.isAway() && !taker.isRecorded() && learner.parameters().length() > 0) {
+    if (lends && !taker.isAbsent() && !taker.isRecorded() && learner.parameters().length() > 0) {
       lend(source, taker, nowNs);
     } else {
       peerMessage.push(learner, target);
@@ -139,7 +139,7 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   NetworkCounters counters() {
-    return counts.counters(flights.inTheAir());
+    return counts.counters(flights.inFlight());
   }
 
   @Override
@@ -166,10 +166,10 @@ final class FaultyNetwork implements AutoCloseable {
 
   private void send(
       VirtualSlot source, VersionVector live, long[] captured, ParameterVector from, long nowNs) {
-    PushFaults fate = faults[source.id()];
+    PushFaults senderFaults = faults[source.id()];
     int frames = cut.frames(peerMessage);
-    boolean loses = fate.losesPush();
-    boolean doubles = !loses && fate.duplicatesPush();
+    boolean loses = senderFaults.losesPush();
+    boolean doubles = !loses && senderFaults.duplicatesPush();
     counts.sent++;
     counts.duplicated += doubles ? 1 : 0;
     if (loses) {
@@ -200,7 +200,7 @@ final class FaultyNetwork implements AutoCloseable {
     counts.bytes += bytes;
     for (int copies = loses ? 0 : doubles ? 2 : 1; copies > 0; copies--) {
       if (instant && !crosses) {
-        deliverLive(frames, live, captured, from, fate, nowNs);
+        deliverLive(frames, live, captured, from, senderFaults, nowNs);
       } else {
         MessageInFlight flight = take(frames, live, captured);
         flight.latencyNs += linkNs;
@@ -219,7 +219,7 @@ final class FaultyNetwork implements AutoCloseable {
       VersionVector live,
       long[] captured,
       ParameterVector from,
-      PushFaults fate,
+      PushFaults senderFaults,
       long nowNs) {
     VirtualSlot target = slots[peerMessage.target];
     boolean reached = false;
@@ -229,7 +229,7 @@ final class FaultyNetwork implements AutoCloseable {
       frame.captured(peerMessage, captured, from);
     }
     for (int i = 0; i < frames; i++) {
-      if (fate.losesFrame(peerMessage.source, peerMessage.target, nowNs)) {
+      if (senderFaults.losesFrame(peerMessage.source, peerMessage.target, nowNs)) {
         counts.framesFaulty++;
       } else {
         reached |= hand(target, i, nowNs);
@@ -260,12 +260,12 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   private void emit(MessageInFlight flight, int index, long nowNs) {
-    PushFaults fate = faults[flight.message.source];
-    if (fate.losesFrame(flight.message.source, flight.message.target, nowNs)) {
+    PushFaults senderFaults = faults[flight.message.source];
+    if (senderFaults.losesFrame(flight.message.source, flight.message.target, nowNs)) {
       counts.framesFaulty++;
       account(flight, 1);
     } else {
-      arrivals.add(nowNs + flight.latencyNs + fate.delayNs(), flight, index, index + 1);
+      arrivals.add(nowNs + flight.latencyNs + senderFaults.delayNs(), flight, index, index + 1);
     }
   }
 
@@ -273,7 +273,7 @@ final class FaultyNetwork implements AutoCloseable {
     VirtualSlot target = slots[flight.message.target];
     frame.captured(flight.message, flight.versions, flight.theta);
     for (int i = from; i < to; i++) {
-      if (flight.message.choice == null || target.isAway()) {
+      if (flight.message.choice == null || target.isAbsent()) {
         flight.delivered |= hand(target, i, nowNs);
       } else {
         noteFrame(frame.at(i), i, nowNs);
@@ -285,7 +285,7 @@ final class FaultyNetwork implements AutoCloseable {
   }
 
   private boolean hand(VirtualSlot target, int index, long nowNs) {
-    if (target.isAway()) {
+    if (target.isAbsent()) {
       counts.framesAbsent++;
       return false;
     }

@@ -35,16 +35,16 @@ final class LearnerPresence {
   }
 
   /** Records a join or a departure. */
-  void change(int learner, boolean isThere, long nowNs) {
+  void change(int learner, boolean isPresent, long nowNs) {
     secondsBefore = learnerSeconds(nowNs);
     sinceNs = nowNs;
     changes++;
-    live.set(learner, isThere);
+    live.set(learner, isPresent);
   }
 
   /** Records that peers have learned of a join or a departure. */
-  void tell(int learner, boolean isThere) {
-    known.set(learner, isThere);
+  void tell(int learner, boolean isPresent) {
+    known.set(learner, isPresent);
   }
 
   /** Returns the number of joins and departures so far. */

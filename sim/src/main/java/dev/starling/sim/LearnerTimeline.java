@@ -27,7 +27,7 @@ public final class LearnerTimeline implements InputLog {
   private long stepFromNs;
   private long sendFromNs;
   private int target = Span.NOBODY;
-  private long mixed = Span.UNTOLD;
+  private long mixed = Span.UNREPORTED;
   private long mixedNs;
 
   private LearnerTimeline(Timeline timeline, int learner) {

@@ -157,7 +157,7 @@ final class Machines implements AutoCloseable {
         frame.carriesVersions() ? null : quantized(frame, model, choice.bits());
     int target = frame.target();
     for (int i = 0; i < placement.fanOut(); i++) {
-      if (!slots[target].isAway()) {
+      if (!slots[target].isAbsent()) {
         if (isFirst && i > 0) {
           counters.add(LaneCounter.PUSHES_FANNED_OUT, 1);
           links.onSent(frame.source(), target);
@@ -209,7 +209,7 @@ final class Machines implements AutoCloseable {
     if (machine.choice != machine.control.choice()) {
       machine.choice = machine.control.choice();
       for (int learner : machine.learners) {
-        if (!slots[learner].isAway()) {
+        if (!slots[learner].isAbsent()) {
           slots[learner].onPlan(machine.choice.plan(), nowNs);
         }
       }

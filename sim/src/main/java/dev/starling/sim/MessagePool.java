@@ -33,7 +33,7 @@ final class MessagePool implements AutoCloseable {
     idle.push(flight);
   }
 
-  int inTheAir() {
+  int inFlight() {
     return all.size() - idle.size();
   }
 

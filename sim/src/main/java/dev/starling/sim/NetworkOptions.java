@@ -59,7 +59,6 @@ public record NetworkOptions(
     return with().loss(pushes).frameLoss(frames).build();
   }
 
-
   /** Returns whether pushes arrive instantly, so that they need not be copied. */
   boolean isInstant() {
     return latency.isNone() && bytesPerSecond == 0 && reordering == 0;

@@ -75,15 +75,15 @@ final class PrefetchScheduler {
 
   /** Puts the live learners among {@code ids} into {@link #learners}, and returns their number. */
   private int gather(int[] ids, int count) {
-    int there = 0;
+    int presentCount = 0;
     long touched = 0;
     for (int i = 0; i < count; i++) {
-      if (ids[i] >= 0 && !learnerSlots[ids[i]].isAway()) {
+      if (ids[i] >= 0 && !learnerSlots[ids[i]].isAbsent()) {
         touched += learnerSlots[ids[i]].prefetch();
-        learners[there++] = learnerSlots[ids[i]].learner();
+        learners[presentCount++] = learnerSlots[ids[i]].learner();
       }
     }
     sum += touched;
-    return there;
+    return presentCount;
   }
 }

@@ -123,7 +123,7 @@ public final class VirtualCluster implements AutoCloseable {
   private int longestMessage() {
     int longest = 0;
     for (VirtualSlot learnerSlot : slots) {
-      if (!learnerSlot.isAway()) {
+      if (!learnerSlot.isAbsent()) {
         int passes =
             learnerSlot.learner().passes().map(MicroBatchScheduler::longestMessage).orElse(0);
         longest = Math.max(longest, Math.max(learnerSlot.learner().parameters().length(), passes));
@@ -136,7 +136,7 @@ public final class VirtualCluster implements AutoCloseable {
   public void start() {
     all.forEachLive(
         learnerSlot -> {
-          membership.tellWhoIsThere(learnerSlot);
+          membership.announceLivePeers(learnerSlot);
           learnerSlot.start(nowNs);
         });
     if (machines != null) {
@@ -291,13 +291,10 @@ public final class VirtualCluster implements AutoCloseable {
     return inputs;
   }
 
-
   /** Returns the sum of those samples, in updates. */
   public double stalenessSampleSum() {
     return stalenessSampleSum;
   }
-
-
 
   /** Returns the hash of all events so far and of the learners' current versions. */
   public long traceHash() {
@@ -375,7 +372,6 @@ public final class VirtualCluster implements AutoCloseable {
     stalenessSamples++;
     stalenessSampleSum += value;
   }
-
 
   void noteState(LearnerState before, LearnerState now) {
     presence.leave(before);

@@ -66,7 +66,7 @@ final class VirtualMembership {
   }
 
   /** Tells a learner which peers are live, unless all are. */
-  void tellWhoIsThere(VirtualSlot slot) {
+  void announceLivePeers(VirtualSlot slot) {
     if (presence.known().cardinality() < slots.length) {
       slot.onPeersChanged(presence.known(), cluster.nowNs());
     }
@@ -111,7 +111,7 @@ final class VirtualMembership {
     boolean findsAModel = presence.anyPushes();
     change(id, true, nowNs);
     learnerSlot(id);
-    tellWhoIsThere(slots[id]);
+    announceLivePeers(slots[id]);
     if (comesBack) {
       comeBack(slots[id], findsAModel, nowNs);
     } else {
@@ -150,13 +150,13 @@ final class VirtualMembership {
     return true;
   }
 
-  private void change(int id, boolean isThere, long nowNs) {
-    presence.change(id, isThere, nowNs);
+  private void change(int id, boolean isPresent, long nowNs) {
+    presence.change(id, isPresent, nowNs);
     cluster.trace().add(nowNs ^ (long) id << Integer.SIZE);
   }
 
-  private void tell(int changed, boolean isThere) {
-    presence.tell(changed, isThere);
+  private void tell(int changed, boolean isPresent) {
+    presence.tell(changed, isPresent);
     BitSet live = presence.live();
     for (int id = live.nextSetBit(0); id >= 0; id = live.nextSetBit(id + 1)) {
       slots[id].onPeersChanged(presence.known(), cluster.nowNs());

@@ -48,5 +48,4 @@ public record VirtualOptions(
       throw new IllegalArgumentException("network and churn must be given");
     }
   }
-
 }

@@ -132,7 +132,7 @@ public final class VirtualRun {
   private RunEnd measure(boolean halted) {
     statistics.add(NODE, scoring.score(), assembly.data().validation().size());
     RunProgress progress = report(!meter.isClosed());
-    meter.window().sample(progress.carried());
+    meter.window().sample(progress.achieved());
     MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);
     metrics.add(row);
     listener.onLast(progress.stragglers());
@@ -174,10 +174,10 @@ public final class VirtualRun {
   /** Returns whether no learner trains and no unfinished learner can recover. */
   private boolean isStuck() {
     boolean nobodyTrains = cluster.count(LearnerState.RUNNING) == 0;
-    boolean helpless =
+    boolean isDeadlocked =
         !run.divergence().restartsFromPush() || cluster.count(LearnerState.FINISHED) == 0;
     return cluster.isIdle()
-        || (nobodyTrains && cluster.count(LearnerState.QUARANTINED) > 0 && helpless);
+        || (nobodyTrains && cluster.count(LearnerState.QUARANTINED) > 0 && isDeadlocked);
   }
 
   private long endNs() {

@@ -87,7 +87,7 @@ final class VirtualSlot implements LearnerEffects {
     return learner;
   }
 
-  boolean isAway() {
+  boolean isAbsent() {
     return learner == null;
   }
 

@@ -65,7 +65,7 @@ final class VirtualSlots {
 
   void closeLearners() {
     for (VirtualSlot slot : slots) {
-      if (!slot.isAway()) {
+      if (!slot.isAbsent()) {
         slot.learner().close();
       }
     }

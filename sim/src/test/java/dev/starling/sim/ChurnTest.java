@@ -174,7 +174,8 @@ class ChurnTest {
               .withCapacity(new CapacitySettings.Fixed(0));
       VirtualOptions options =
           VirtualOptions.DEFAULT
-              .withStepSeconds(1).withStepJitter(0.5)
+              .withStepSeconds(1)
+              .withStepJitter(0.5)
               .withChurn(ChurnOptions.of(List.of(ChurnEvent.speed(1000, 1, 0.25)), 0));
       try (BowlCluster bowls = new BowlCluster(2, SEED, i -> settings, i -> 0, 1, options)) {
         bowls.start().runUntil(1000);

@@ -114,7 +114,10 @@ record FuzzPlan(
         .withBytesPerSecond(random.nextInt(3) == 0 ? 2_000 + 20_000 * random.nextDouble() : 0)
         .withLoss(random.nextInt(2) * 0.3, random.nextInt(3) == 0 ? 0.1 : 0)
         .withDuplication(random.nextInt(3) == 0 ? 0.2 : 0)
-        .with().reordering(random.nextInt(3) == 0 ? 0.2 : 0).reorderingSeconds(0.2).build()
+        .with()
+        .reordering(random.nextInt(3) == 0 ? 0.2 : 0)
+        .reorderingSeconds(0.2)
+        .build()
         .withPartitions(random.nextInt(3) == 0 ? List.of(split(random, learners)) : List.of());
   }
 

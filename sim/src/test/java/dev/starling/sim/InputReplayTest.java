@@ -28,7 +28,10 @@ class InputReplayTest {
           .withBytesPerSecond(1e6)
           .withLoss(0.1, 0.01)
           .withDuplication(0.1)
-          .with().reordering(0.01).reorderingSeconds(0.1).build();
+          .with()
+          .reordering(0.01)
+          .reorderingSeconds(0.1)
+          .build();
 
   @Test
   void shouldRepeatEveryEffectAndEveryBit() {

@@ -138,7 +138,8 @@ class NetworkFaultsTest {
     assertThatThrownBy(() -> PERFECT.withLoss(1.5, 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("network.loss must lie in [0, 1], was 1.5");
-    assertThatThrownBy(() -> PERFECT.with().reordering(0.1).reorderingSeconds(0).build()).hasMessageContaining("above 0 s");
+    assertThatThrownBy(() -> PERFECT.with().reordering(0.1).reorderingSeconds(0).build())
+        .hasMessageContaining("above 0 s");
     assertThatThrownBy(() -> PERFECT.withFrameParameters(1)).hasMessageContaining("network.frame");
     assertThatThrownBy(() -> Latency.parse("network.latency", "slow:3"))
         .hasMessageContaining("was 'slow:3'");

@@ -1,18 +1,18 @@
 package dev.starling.sim;
 
-import dev.starling.run.DataPlacement;
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.run.RunDescriptionBuilder;
-import dev.starling.run.PrivacySettings;
-import dev.starling.run.Checkpoints;
-import dev.starling.run.ChurnPlan;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.settings.DivergenceSettings;
 import dev.starling.learning.settings.GossipMixingRule;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.VersionSettings;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.ChurnPlan;
+import dev.starling.run.DataPlacement;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.RunDescriptionBuilder;
 import java.util.List;
 
 /** Small runs on the digits, for tests. */
@@ -33,7 +33,38 @@ final class SmallRuns {
 
   private static RunDescription run(
       long seed, int learners, String model, RunDescription.Limits limits, String clock) {
-    return RunDescriptionBuilder.builder().id("small").seed(seed).learners(learners).data(new RunDescription.Data("digits", "dirichlet:0.5", DataPlacement.SHARED)).model(model).topology("complete").commonInit(true).limits(limits).steps(new RunDescription.Steps(
-            1, 16, new OptimizerSettings(StepSchedule.constant(0.3), 0, 0), false, true)).clock(new RunDescription.Clock(clock, 10, 0, List.of(1.0))).gossip(new RunDescription.Gossip("push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).versions(new VersionSettings(1024, 64)).divergence(DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH)).measuring(new RunDescription.Measuring(5, 0.1, 5, 0, false)).faults(RunDescription.Faults.NONE).churn(ChurnPlan.NONE).checkpoints(Checkpoints.NONE).from("").stages(1).stageNodes(List.of()).privacy(PrivacySettings.OFF).build();
+    return RunDescriptionBuilder.builder()
+        .id("small")
+        .seed(seed)
+        .learners(learners)
+        .data(new RunDescription.Data("digits", "dirichlet:0.5", DataPlacement.SHARED))
+        .model(model)
+        .topology("complete")
+        .commonInit(true)
+        .limits(limits)
+        .steps(
+            new RunDescription.Steps(
+                1, 16, new OptimizerSettings(StepSchedule.constant(0.3), 0, 0), false, true))
+        .clock(new RunDescription.Clock(clock, 10, 0, List.of(1.0)))
+        .gossip(
+            new RunDescription.Gossip(
+                "push",
+                "law",
+                0,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                AlgorithmSettings.GOSSIP))
+        .versions(new VersionSettings(1024, 64))
+        .divergence(
+            DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
+        .measuring(new RunDescription.Measuring(5, 0.1, 5, 0, false))
+        .faults(RunDescription.Faults.NONE)
+        .churn(ChurnPlan.NONE)
+        .checkpoints(Checkpoints.NONE)
+        .from("")
+        .stages(1)
+        .stageNodes(List.of())
+        .privacy(PrivacySettings.OFF)
+        .build();
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.sim;
 
-import dev.starling.run.DataPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -17,6 +16,7 @@ import dev.starling.learning.settings.UpdatePace;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.run.Checkpoints;
 import dev.starling.run.ChurnPlan;
+import dev.starling.run.DataPlacement;
 import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;

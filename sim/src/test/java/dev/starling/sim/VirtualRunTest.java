@@ -30,7 +30,10 @@ class VirtualRunTest {
           .withLatency(Latency.exponential(0.01))
           .withLoss(0.1, 0.02)
           .withDuplication(0.05)
-          .with().reordering(0.02).reorderingSeconds(0.05).build();
+          .with()
+          .reordering(0.02)
+          .reorderingSeconds(0.05)
+          .build();
 
   @Test
   void shouldTrainToTheLastUpdateAndSayAllThatATrainedRunSays() {
@@ -110,7 +113,9 @@ class VirtualRunTest {
   @Test
   void shouldGiveNaturalClocksTheirStepTime() {
     VirtualOutcome outcome =
-        run(SmallRuns.natural(SEED, 4, 20), VirtualOptions.DEFAULT.withStepSeconds(0.05).withStepJitter(0.1));
+        run(
+            SmallRuns.natural(SEED, 4, 20),
+            VirtualOptions.DEFAULT.withStepSeconds(0.05).withStepJitter(0.1));
     RunSummary summary = RunSummariser.summarise(outcome.measured(), "test", null, null);
     assertThat(summary.run().exit()).isEqualTo("seconds");
     assertThat(summary.run().seconds()).isEqualTo(20);
@@ -141,7 +146,8 @@ class VirtualRunTest {
         };
     RunAssembly assembly = RunAssembly.open(SmallRuns.natural(SEED, 3, 100));
     VirtualOutcome outcome =
-        VirtualRun.run(assembly, VirtualOptions.DEFAULT.withStepSeconds(0.1).withStepJitter(0), listener);
+        VirtualRun.run(
+            assembly, VirtualOptions.DEFAULT.withStepSeconds(0.1).withStepJitter(0), listener);
     assertThat(outcome.measured().end()).isEqualTo(RunEnd.STOPPED);
     assertThat(shares).containsExactly(0.05, 0.1, 0.15);
     assertThat(stopped).containsExactly(0, 1, 2);
@@ -151,7 +157,11 @@ class VirtualRunTest {
   void shouldGoOnWhileLearnersComeAndGo() {
     ChurnOptions churn = new ChurnOptions(List.of(), 5, 2, true, 0.5, 0);
     VirtualOptions options =
-        VirtualOptions.DEFAULT.withStepSeconds(0.05).withStepJitter(0.1).withChurn(churn).withNetwork(FAULTY);
+        VirtualOptions.DEFAULT
+            .withStepSeconds(0.05)
+            .withStepJitter(0.1)
+            .withChurn(churn)
+            .withNetwork(FAULTY);
     VirtualOutcome outcome = run(SmallRuns.natural(SEED, 8, 30), options);
     assertThat(outcome.measured().end()).isEqualTo(RunEnd.SECONDS);
     assertThat(outcome.learners()).hasSizeBetween(1, 8);

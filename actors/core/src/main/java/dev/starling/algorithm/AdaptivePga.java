@@ -84,10 +84,10 @@ public final class AdaptivePga extends RoundAlgorithm {
 
   /** Adopts the period broadcast by the first learner; the others contributed 0 to the mean. */
   private void adapt(double mean) {
-    int told = (int) Math.round(mean * learners);
-    if (told > 0) {
-      next += told - every;
-      every = told;
+    int agreedPeriod = (int) Math.round(mean * learners);
+    if (agreedPeriod > 0) {
+      next += agreedPeriod - every;
+      every = agreedPeriod;
     }
   }
 

@@ -61,10 +61,10 @@ public final class EpidemicLearning extends RoundAlgorithm {
       // Floyd's sampling algorithm: a uniformly random subset, without rejection.
       BitSet drawn = new BitSet(size);
       for (int last = size - 1 - count; last < size - 1; last++) {
-        int away = random.nextInt(last + 1);
-        drawn.set(drawn.get(away) ? last : away);
+        int offset = random.nextInt(last + 1);
+        drawn.set(drawn.get(offset) ? last : offset);
       }
-      return drawn.stream().map(away -> (sender + 1 + away) % size).toArray();
+      return drawn.stream().map(offset -> (sender + 1 + offset) % size).toArray();
     }
   }
 }

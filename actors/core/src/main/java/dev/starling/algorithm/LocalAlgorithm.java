@@ -30,7 +30,7 @@ public abstract class LocalAlgorithm implements Optimizer {
   protected LocalAlgorithm(AlgorithmSettings settings, Optimizer local, int parameters, long seed) {
     this.local = local;
     attack = Attacks.parse(settings.attack(), parameters, seed);
-    isRobust = RobustRules.isWary(settings.mixing());
+    isRobust = RobustRules.isRobust(settings.mixing());
     this.parameters = parameters;
   }
 

@@ -39,7 +39,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
   private boolean isScaled;
 
   /** True if v may differ between learners; the next exchange then averages v itself. */
-  private boolean isAnew = true;
+  private boolean isRestarted = true;
 
   public ScaledLocalSgd(RoundSetup setup) {
     super(setup);
@@ -63,7 +63,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
   }
 
   private void writeSquares(ParameterVector offered) {
-    if (isScaled && isAnew) {
+    if (isScaled && isRestarted) {
       offered.copyFrom(squares);
       return;
     }
@@ -73,13 +73,13 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
   }
 
   private void takeSquares(ParameterVector mixed) {
-    float kept = isScaled && !isAnew ? DECAY : 0;
+    float kept = isScaled && !isRestarted ? DECAY : 0;
     for (int i = 0; i < scale.length; i++) {
       float h = mixed.get(i);
       squares.set(i, Math.max(h, kept * squares.get(i) + (1 - kept) * h));
     }
     isScaled = true;
-    isAnew = false;
+    isRestarted = false;
     rescale();
   }
 
@@ -91,7 +91,7 @@ public final class ScaledLocalSgd extends RoundAlgorithm {
 
   @Override
   public void restart(boolean isFirst) {
-    isAnew = true;
+    isRestarted = true;
   }
 
   @Override

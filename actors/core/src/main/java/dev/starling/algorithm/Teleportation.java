@@ -35,7 +35,7 @@ public final class Teleportation extends RoundAlgorithm {
   private final long seed;
 
   /** True after a restart, while the active models are still with their last holders. */
-  private boolean isAnew;
+  private boolean isRestarted;
 
   /** Whether this learner held an active model at the restart. */
   private boolean isHolder;
@@ -69,16 +69,16 @@ public final class Teleportation extends RoundAlgorithm {
   @Override
   public List<RoundMixing> mixings(long entered) {
     round = entered;
-    isAnew = isAnew && isFirstOfEpoch;
+    isRestarted = isRestarted && isFirstOfEpoch;
     isFirstOfEpoch = false;
-    return isAnew ? gathering : super.mixings(entered);
+    return isRestarted ? gathering : super.mixings(entered);
   }
 
   /** Schedules a global average of the active models, from which all learners continue. */
   @Override
   public void restart(boolean isFirst) {
-    isHolder = isAnew ? isHolder : holdsNow();
-    isAnew = !isFirst;
+    isHolder = isRestarted ? isHolder : holdsNow();
+    isRestarted = !isFirst;
     isFirstOfEpoch = true;
   }
 
@@ -100,13 +100,13 @@ public final class Teleportation extends RoundAlgorithm {
   @Override
   public void save(StateWriter out) {
     super.save(out);
-    out.putInt((isAnew ? isHolder : holdsNow()) ? 1 : 0);
+    out.putInt((isRestarted ? isHolder : holdsNow()) ? 1 : 0);
   }
 
   @Override
   public void restore(StateReader in) {
     super.restore(in);
     isHolder = in.getInt() == 1;
-    isAnew = true;
+    isRestarted = true;
   }
 }

@@ -38,7 +38,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
   private final ParameterVector kept = vector();
 
   /** True after a restart, while the global average of the active models is pending. */
-  private boolean isAnew;
+  private boolean isRestarted;
 
   /** Whether this learner holds an active model, and whether that model is {@link #kept}. */
   private boolean isHolder;
@@ -94,7 +94,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
   @Override
   public List<RoundMixing> mixings(long entered) {
     round = entered;
-    isAnew = isAnew && entered == 0;
+    isRestarted = isRestarted && entered == 0;
     if (entered == 0) {
       return meeting;
     }
@@ -136,7 +136,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
 
   /** Returns whether nothing has been mixed since the restart, so the flags set then still hold. */
   private boolean isAtStart() {
-    return isAnew || whole == null;
+    return isRestarted || whole == null;
   }
 
   /** Returns whether {@link #kept} is the active model, as in the second phase, which rewinds θ. */
@@ -156,7 +156,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
     boolean holds = isFirst || holdsNow();
     isKept = !isFirst && keepsNow();
     isHolder = holds;
-    isAnew = true;
+    isRestarted = true;
   }
 
   @Override
@@ -177,7 +177,7 @@ public final class TeleportationSearch extends RoundAlgorithm {
     super.restore(in);
     isKept = in.getInt() == 1;
     isHolder = in.getInt() == 1;
-    isAnew = true;
+    isRestarted = true;
   }
 
   /** The graph of each phase, according to this learner's search state. */

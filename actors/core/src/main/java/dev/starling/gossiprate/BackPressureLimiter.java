@@ -144,14 +144,14 @@ public final class BackPressureLimiter {
   }
 
   private void adjustLimit(double asked, double windowSeconds) {
-    double carried = sent / windowSeconds;
+    double achieved = sent / windowSeconds;
     boolean linkFull = busy > ticks * (holding ? BUSY_TO_KEEP : BUSY_TO_HOLD);
     boolean laneFull = leastLateNs / NS_PER_SECOND * limit(asked) > 1;
-    if ((linkFull || laneFull) && carried < asked) {
+    if ((linkFull || laneFull) && achieved < asked) {
       hold(windowSeconds, laneFull);
     } else if (holding) {
       smoothWindow(windowSeconds);
-      ceiling = Math.max(ceiling, carried) * (byLane ? GROWTH : PROBE);
+      ceiling = Math.max(ceiling, achieved) * (byLane ? GROWTH : PROBE);
       holding = ceiling < asked;
     }
   }

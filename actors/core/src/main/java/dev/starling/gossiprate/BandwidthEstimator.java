@@ -79,9 +79,9 @@ final class BandwidthEstimator {
    * @return whether the period was calm, so that the budget may {@link #grow}
    */
   boolean onPeriod(double sent, double blockedShare, double pushBytes) {
-    double largeness = Math.max(0, 1 - SMALL_PUSH_BYTES / pushBytes);
-    boolean isSuspect = blockedShare > SUSPECT + largeness * (SUSPECT_IF_LARGE - SUSPECT);
-    boolean isCertain = blockedShare > CERTAIN + largeness * (CERTAIN_IF_LARGE - CERTAIN);
+    double sizeWeight = Math.max(0, 1 - SMALL_PUSH_BYTES / pushBytes);
+    boolean isSuspect = blockedShare > SUSPECT + sizeWeight * (SUSPECT_IF_LARGE - SUSPECT);
+    boolean isCertain = blockedShare > CERTAIN + sizeWeight * (CERTAIN_IF_LARGE - CERTAIN);
     if (sent > 0 && (isCertain || (isSuspect && wasSuspect))) {
       backOff(sent);
     }

@@ -169,10 +169,10 @@ public final class NodeController {
   /** Returns whether a period that has lasted {@code elapsedNs} is long enough to decide on. */
   public boolean isDue(NodeMeasurements measured, long elapsedNs) {
     // A link that has collapsed delivers few demands, and must not wait for them.
-    boolean isTelling =
+    boolean isInformative =
         measured.demands >= MIN_DEMANDS
             || (measured.updates > 0 && measured.blockedNs > JAMMED * measured.threadNs);
-    return elapsedNs >= (isTelling ? periodNs : MAX_PERIOD_NS);
+    return elapsedNs >= (isInformative ? periodNs : MAX_PERIOD_NS);
   }
 
   /** Decides on the next period from the last one, and clears {@code measured}. */

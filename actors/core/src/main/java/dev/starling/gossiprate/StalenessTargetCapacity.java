@@ -33,7 +33,7 @@ public final class StalenessTargetCapacity implements CapacityController {
 
   private final double target;
   private final int readersPerEvent;
-  private final boolean lawful;
+  private final boolean followsLaw;
   private final boolean feedback;
   private final double gain;
 
@@ -45,7 +45,7 @@ public final class StalenessTargetCapacity implements CapacityController {
       CapacitySettings.Law settings, boolean completeGraph, Origins origins, int readersPerEvent) {
     this.target = settings.target();
     this.readersPerEvent = readersPerEvent;
-    this.lawful = completeGraph;
+    this.followsLaw = completeGraph;
     this.feedback = settings.feedback() || !completeGraph;
     double scaled = settings.gain() * origins.learners() / origins.count();
     this.gain = Math.max(settings.gain(), Math.min(LARGEST_GAIN, scaled));
@@ -58,7 +58,7 @@ public final class StalenessTargetCapacity implements CapacityController {
     }
     if (live != factorOf) {
       factorOf = live;
-      factor = (lawful ? StalenessLaw.harmonic(live - 1) : 1) / readersPerEvent;
+      factor = (followsLaw ? StalenessLaw.harmonic(live - 1) : 1) / readersPerEvent;
     }
     return updateRate * factor / target * StrictMath.exp(integral);
   }

@@ -260,7 +260,7 @@ public final class Learner implements LearnerView, AutoCloseable {
         state == LearnerState.QUARANTINED || (isAwaiting && parts.firstModels().isEmpty());
     // If the learner already knew of peers, their progress during its absence shows in their
     // version counts.
-    boolean knewNobody = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
+    boolean knewNoPeer = versions.isCatchingUp() && versions.countHeard(learner -> true) == 1;
     if (silence.isActive(nowNs)) {
       parts.anchor().ifPresent(Anchor::onReturned);
     }
@@ -273,7 +273,7 @@ public final class Learner implements LearnerView, AutoCloseable {
       endRound(nowNs, effects);
       return;
     }
-    if (knewNobody) {
+    if (knewNoPeer) {
       updates.catchUpWith(versions.medianOfOthers());
     }
     if (isAwaiting) {
@@ -438,8 +438,8 @@ public final class Learner implements LearnerView, AutoCloseable {
   /**
    * Returns the peer that supplied the last model during a restart without state; −1 if none did.
    */
-  public int modelGiver() {
-    return parts.firstModels().giver();
+  public int modelDonor() {
+    return parts.firstModels().donor();
   }
 
   public LearnerCounters counters() {

@@ -135,7 +135,7 @@ record LearnerParts(
                     settings.objective(),
                     task.samples(),
                     settings.updates().lead() > 0,
-                    method.isFairToSpeeds() ? new UpdateRateEstimator() : rates,
+                    method.correctsForSpeed() ? new UpdateRateEstimator() : rates,
                     counters),
                 guard,
                 streams.named("data-order"),
@@ -300,7 +300,7 @@ record LearnerParts(
                 asyncSetup(gossip, local, parameters, seed, incarnation, topology, versions));
         yield new Method(
             algorithm,
-            algorithm.isFairToSpeeds(),
+            algorithm.correctsForSpeed(),
             model -> new AsyncProtocol(settings, algorithm, peers, model, incarnation));
       }
       case ROUNDS -> {
@@ -359,11 +359,13 @@ record LearnerParts(
   /**
    * A learner's optimizer and communication protocol.
    *
-   * @param isFairToSpeeds whether the algorithm needs no learning-rate correction for unequal
+   * @param correctsForSpeed whether the algorithm needs no learning-rate correction for unequal
    *     learner speeds
    */
   private record Method(
-      Optimizer optimizer, boolean isFairToSpeeds, Function<MixedModel, GossipProtocol> protocol) {}
+      Optimizer optimizer,
+      boolean correctsForSpeed,
+      Function<MixedModel, GossipProtocol> protocol) {}
 
   /** The random streams of one incarnation of a learner. */
   private record Streams(long seed, long id) {

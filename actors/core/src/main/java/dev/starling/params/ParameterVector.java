@@ -25,7 +25,7 @@ public final class ParameterVector implements AutoCloseable {
   /**
    * Number of values to prefetch; the hardware prefetcher handles the rest of a sequential read.
    */
-  private static final int MOST_PEEKED = 64;
+  private static final int MAX_PREFETCHED = 64;
 
   static {
     // Loads BLAS with the first vector rather than during a learner's first step.
@@ -129,7 +129,7 @@ public final class ParameterVector implements AutoCloseable {
     requireOpen();
     long sum = 0;
     for (int at = 0;
-        at < Math.min(length, MOST_PEEKED) * Float.BYTES;
+        at < Math.min(length, MAX_PREFETCHED) * Float.BYTES;
         at += BitUtil.CACHE_LINE_LENGTH) {
       sum += UnsafeApi.getInt(address + at);
     }

@@ -22,7 +22,6 @@ final class MixingMatrix {
     return new MixingMatrix(rows);
   }
 
-
   /** Returns the number of stored entries, including the diagonal: the cost of one product. */
   long entries() {
     return Arrays.stream(rows).mapToLong(row -> 1L + row.degree()).sum();

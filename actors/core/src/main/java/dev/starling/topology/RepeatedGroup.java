@@ -3,7 +3,6 @@ package dev.starling.topology;
 /** Repeats one {@link GroupRounds} schedule over all learners cyclically. */
 record RepeatedGroup(GroupRounds group) implements MixingRounds {
 
-
   @Override
   public int size() {
     return group.size();

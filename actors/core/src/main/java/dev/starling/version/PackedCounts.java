@@ -18,7 +18,7 @@ final class PackedCounts {
   private static final int MOST_NARROWEST = 1 << 17;
 
   private static final int PER_CACHE_LINE = 8;
-  private static final int MOST_PEEKED = 8 * PER_CACHE_LINE;
+  private static final int MAX_PREFETCHED = 8 * PER_CACHE_LINE;
 
   private static final long ONES_OF_16 = 0x0001000100010001L;
   private static final long ONES_OF_32 = 0x0000000100000001L;
@@ -48,7 +48,7 @@ final class PackedCounts {
 
   /** Prefetches the first words; the hardware prefetcher handles the rest of a sequential read. */
   static long prefetch(long[] words) {
-    int last = Math.min(words.length, MOST_PEEKED) - 1;
+    int last = Math.min(words.length, MAX_PREFETCHED) - 1;
     long sum = words[last];
     for (int i = 0; i < last; i += PER_CACHE_LINE) {
       sum += words[i];

@@ -158,7 +158,7 @@ class LearnerStateTest {
     assertThat(wanted).isGreaterThan(2);
     for (int model = 1; model <= wanted; model++) {
       assertThat(learner.state()).isEqualTo(LearnerState.AWAITING_MODEL);
-      assertThat(learner.modelGiver()).isEqualTo(model == 1 ? FirstModels.NOBODY : 2);
+      assertThat(learner.modelDonor()).isEqualTo(model == 1 ? FirstModels.NOBODY : 2);
       peerModel.fill(8 * model);
       receivePush();
     }

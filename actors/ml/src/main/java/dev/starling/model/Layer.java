@@ -24,5 +24,4 @@ public record Layer(int inputs, int outputs, End end, int weights, int biases) {
     /** e^x normalized over all outputs: the probability of each class. */
     SOFTMAX
   }
-
 }

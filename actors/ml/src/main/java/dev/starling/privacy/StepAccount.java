@@ -14,14 +14,14 @@ public interface StepAccount {
   /** Returns an account in memory, which allows {@code steps} steps. */
   static StepAccount of(long steps) {
     return new StepAccount() {
-      private long left = steps;
+      private long remainingSteps = steps;
 
       @Override
       public boolean charge() {
-        if (left == 0) {
+        if (remainingSteps == 0) {
           return false;
         }
-        left--;
+        remainingSteps--;
         return true;
       }
     };

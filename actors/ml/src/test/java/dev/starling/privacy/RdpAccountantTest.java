@@ -1,19 +1,19 @@
 package dev.starling.privacy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.apache.commons.math3.distribution.NormalDistribution;
-import java.util.Locale;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RdpAccountantTest {
 
@@ -55,7 +55,10 @@ class RdpAccountantTest {
         assertThat(exactDelta(shift, rows * rowEpsilon)).as("k·ε is none").isGreaterThan(delta);
       }
     }
-    assertThat(Files.readAllLines(Path.of("../../docs/sites.md")).stream().map(String::strip).filter(each -> each.startsWith("| " + rowEpsilon + " |")))
+    assertThat(
+            Files.readAllLines(Path.of("../../docs/sites.md")).stream()
+                .map(String::strip)
+                .filter(each -> each.startsWith("| " + rowEpsilon + " |")))
         .contains(line.toString());
   }
 

@@ -20,5 +20,4 @@ public record BaselineScore(
     Objects.requireNonNull(validation, "validation");
     sites = List.copyOf(sites);
   }
-
 }

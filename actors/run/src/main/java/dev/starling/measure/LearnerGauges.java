@@ -12,7 +12,7 @@ import dev.starling.learning.LearnerState;
  * @param updatesMin fewest updates of a learner; {@link Long#MAX_VALUE} without learners
  * @param updatesMax most updates of a learner
  * @param gossipRateSum sum of the gossip rates λ that the learners request, in pushes per second
- * @param carried the part of those rates that remains under back-pressure
+ * @param achieved the part of those rates that remains under back-pressure
  */
 public record LearnerGauges(
     int learners,
@@ -22,7 +22,7 @@ public record LearnerGauges(
     long updatesMax,
     long updatesSum,
     double gossipRateSum,
-    AchievedGossip carried) {
+    AchievedGossip achieved) {
 
   /** The empty set. */
   public static final LearnerGauges NONE =
@@ -56,6 +56,6 @@ public record LearnerGauges(
         Math.max(updatesMax, other.updatesMax),
         updatesSum + other.updatesSum,
         gossipRateSum + other.gossipRateSum,
-        carried.plus(other.carried));
+        achieved.plus(other.achieved));
   }
 }

@@ -111,17 +111,17 @@ public final class LinkLog {
    *
    * @param before that node's previous report; initially {@link LinkTotals#NONE}
    */
-  public void hear(LinkTotals told, LinkTotals before) {
-    count(told, 1);
+  public void hear(LinkTotals latest, LinkTotals before) {
+    count(latest, 1);
     count(before, -1);
   }
 
-  private void count(LinkTotals told, int sign) {
-    for (int i = 0; i < told.targets().length; i++) {
-      int target = told.targets()[i];
+  private void count(LinkTotals latest, int sign) {
+    for (int i = 0; i < latest.targets().length; i++) {
+      int target = latest.targets()[i];
       if (target < sentElsewhere.length()) {
-        sentElsewhere.getAndAdd(target, sign * told.sent()[i]);
-        mixedElsewhere.getAndAdd(target, sign * told.mixed()[i]);
+        sentElsewhere.getAndAdd(target, sign * latest.sent()[i]);
+        mixedElsewhere.getAndAdd(target, sign * latest.mixed()[i]);
       }
     }
   }

@@ -10,7 +10,7 @@ import dev.starling.learning.message.LearnerCounter;
  * @param updateRate achieved updates per second and learner
  * @param gossipRate fully mixed pushes per second and learner
  * @param stalenessLocal mean of the learners' own staleness samples, in updates
- * @param carried back-pressure on gossip, summed over the evaluations in the window
+ * @param achieved back-pressure on gossip, summed over the evaluations in the window
  * @param totals counts added within the window
  * @param updatesPerLearner mean number of updates made within the window
  */
@@ -19,7 +19,7 @@ public record MeasuredWindow(
     double updateRate,
     double gossipRate,
     double stalenessLocal,
-    AchievedGossip carried,
+    AchievedGossip achieved,
     CounterTotals totals,
     double updatesPerLearner) {
 
@@ -34,7 +34,7 @@ public record MeasuredWindow(
    * @param start null if the burn-in never ended
    */
   static MeasuredWindow between(
-      CounterSnapshot start, CounterSnapshot end, AchievedGossip carried) {
+      CounterSnapshot start, CounterSnapshot end, AchievedGossip achieved) {
     if (start == null || end.seconds() <= start.seconds()) {
       return NONE;
     }
@@ -45,7 +45,7 @@ public record MeasuredWindow(
         end.updateRateSince(start),
         end.gossipRateSince(start),
         end.localStalenessSince(start),
-        carried,
+        achieved,
         end.totals().since(start.totals()),
         end.countSince(start, LearnerCounter.UPDATES) / learnerSeconds * seconds);
   }

@@ -64,9 +64,9 @@ public final class ModelRanking {
    * @param samples size of the evaluation set; 0 if unknown
    */
   public WorstModel worst(int samples) {
-    Standing[] sound =
+    Standing[] healthy =
         learners.values().stream().filter(each -> !each.isDiverged).toArray(Standing[]::new);
-    double error = median(sound, Standing::error);
+    double error = median(healthy, Standing::error);
     double chance = isOfClasses ? chance(error, samples) : CHANCE_OF_LOSS;
     Standing worst =
         learners.values().stream()
@@ -86,19 +86,19 @@ public final class ModelRanking {
             && (last.isDiverged
                 || (last.error >= error
                     && behind(worst.error, last.error) <= chance / CHANCE_OF_CLASSES));
-    Standing told = isLastStillBehind ? last : worst;
-    named = told.learner;
+    Standing reported = isLastStillBehind ? last : worst;
+    named = reported.learner;
     Standing[] others =
-        Arrays.stream(sound).filter(each -> each.learner != named).toArray(Standing[]::new);
-    boolean isAlone = told.isDiverged || others.length == 0;
+        Arrays.stream(healthy).filter(each -> each.learner != named).toArray(Standing[]::new);
+    boolean isAlone = reported.isDiverged || others.length == 0;
     return new WorstModel(
         named,
-        told.isDiverged,
+        reported.isDiverged,
         isOfClasses,
-        isAlone ? 0 : behind(told.error, median(others, Standing::error)),
+        isAlone ? 0 : behind(reported.error, median(others, Standing::error)),
         chance,
         samples,
-        told.updates,
+        reported.updates,
         median(others, Standing::updates));
   }
 

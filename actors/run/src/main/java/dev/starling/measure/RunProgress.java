@@ -61,8 +61,30 @@ public record RunProgress(
 
   /** Returns a builder in which all optional measurements are unknown. */
   public static RunProgressBuilder builder(CounterSnapshot counts, LearnerGauges gauges) {
- return RunProgressBuilder.builder().counts(counts).gauges(gauges).gossipRateRequired(Double.NaN).accuracyMin(Double.NaN).accuracyMedian(Double.NaN).accuracyMax(Double.NaN).lossMin(Double.NaN).lossMedian(Double.NaN).lossMax(Double.NaN).consensusRms(Double.NaN).stalenessLaw(Double.NaN).stalenessLocal(Double.NaN).stalenessRecent(Double.NaN).stalenessSteps(Double.NaN).staleness(StalenessPart.NONE.summary()).updateLateness(Lateness.NONE).tickLateness(Lateness.NONE).memory(NodeMemory.NONE).stalest(LearnerDiagnosis.NONE).slowest(LearnerDiagnosis.NONE).worst(WorstModel.NONE).laneBusy(new double[0]);
-}
+    return RunProgressBuilder.builder()
+        .counts(counts)
+        .gauges(gauges)
+        .gossipRateRequired(Double.NaN)
+        .accuracyMin(Double.NaN)
+        .accuracyMedian(Double.NaN)
+        .accuracyMax(Double.NaN)
+        .lossMin(Double.NaN)
+        .lossMedian(Double.NaN)
+        .lossMax(Double.NaN)
+        .consensusRms(Double.NaN)
+        .stalenessLaw(Double.NaN)
+        .stalenessLocal(Double.NaN)
+        .stalenessRecent(Double.NaN)
+        .stalenessSteps(Double.NaN)
+        .staleness(StalenessPart.NONE.summary())
+        .updateLateness(Lateness.NONE)
+        .tickLateness(Lateness.NONE)
+        .memory(NodeMemory.NONE)
+        .stalest(LearnerDiagnosis.NONE)
+        .slowest(LearnerDiagnosis.NONE)
+        .worst(WorstModel.NONE)
+        .laneBusy(new double[0]);
+  }
 
   public double elapsedSeconds() {
     return counts.seconds();
@@ -104,8 +126,8 @@ public record RunProgress(
   }
 
   /** Returns the current back-pressure on gossip. */
-  public AchievedGossip carried() {
-    return gauges.carried();
+  public AchievedGossip achieved() {
+    return gauges.achieved();
   }
 
   /** Returns the worst, slowest and stalest learners. */

@@ -27,7 +27,7 @@ import java.util.List;
  */
 public final class StalenessGrid {
   /** The most versions sent to other nodes in one message: 128 KiB. */
-  private static final int MOST_TOLD = 1 << 14;
+  private static final int MAX_VERSIONS_SENT = 1 << 14;
 
   private final Origins origins;
   private final long intervalNs;
@@ -47,7 +47,7 @@ public final class StalenessGrid {
   private double dropped;
   private long nextIndex;
   private long nextToJoin;
-  private long toldUntil;
+  private long sentUntil;
 
   /**
    * Creates a grid that expects all learners on this node and measures from row 0.
@@ -168,24 +168,24 @@ public final class StalenessGrid {
    * Ignores evicted rows, and rows more than half the ring ahead of this node, so that a skewed
    * clock cannot evict this node's rows.
    */
-  public void recordOwn(OwnVersions told) {
-    for (int i = 0; i < told.rows().length; i++) {
+  public void recordOwn(OwnVersions received) {
+    for (int i = 0; i < received.rows().length; i++) {
       // Lock per row, so that recording lanes do not wait for the whole message.
-      recordOwn(told, i);
+      recordOwn(received, i);
     }
   }
 
-  private synchronized void recordOwn(OwnVersions told, int which) {
-    long index = told.rows()[which];
+  private synchronized void recordOwn(OwnVersions received, int which) {
+    long index = received.rows()[which];
     long most = Math.max(nextIndex, nextToJoin) + ring.depth() / 2;
     GridRow row = index < 0 || index > most ? null : open(index);
     if (row == null || !row.isOpen()) {
       return;
     }
-    for (int i = 0; i < told.learners().length; i++) {
-      int column = origins.columnOf(told.learners()[i]);
+    for (int i = 0; i < received.learners().length; i++) {
+      int column = origins.columnOf(received.learners()[i]);
       if (column >= 0) {
-        row.putNewest(column, told.version(which, i));
+        row.putNewest(column, received.version(which, i));
       }
     }
     joinIfComplete(row);
@@ -193,24 +193,24 @@ public final class StalenessGrid {
 
   /**
    * Returns the own versions recorded since the last call, to be sent to the other nodes: the rows
-   * that all local tracked learners have recorded, earliest first, up to {@value #MOST_TOLD}
-   * versions. Returns {@link OwnVersions#NONE} if there are none. Call repeatedly until the result
-   * is empty.
+   * that all local tracked learners have recorded, earliest first, up to {@value
+   * #MAX_VERSIONS_SENT} versions. Returns {@link OwnVersions#NONE} if there are none. Call
+   * repeatedly until the result is empty.
    */
   public synchronized OwnVersions takeOwn() {
     int[] learners = members.sources().stream().toArray();
-    toldUntil = Math.max(toldUntil, nextIndex - ring.depth());
+    sentUntil = Math.max(sentUntil, nextIndex - ring.depth());
     if (learners.length == 0) {
       return OwnVersions.NONE;
     }
-    int most = Math.max(1, MOST_TOLD / learners.length);
+    int most = Math.max(1, MAX_VERSIONS_SENT / learners.length);
     List<GridRow> rows = new ArrayList<>();
-    for (long index = toldUntil; index < nextIndex && rows.size() < most; index++) {
+    for (long index = sentUntil; index < nextIndex && rows.size() < most; index++) {
       GridRow row = ring.find(index);
       if (row != null && row.hasHolders(members.sources())) {
         rows.add(row);
         // Learners record in ascending order, so earlier incomplete rows will never complete.
-        toldUntil = index + 1;
+        sentUntil = index + 1;
       }
     }
     long[] versions = new long[rows.size() * learners.length];

@@ -93,7 +93,10 @@ public record StalenessPart(
 
   /** Returns a copy without the latest row, for a node that has left. */
   public StalenessPart withoutLatest() {
-    return StalenessPartBuilder.builder(this).ages(ages.withoutLatest()).latest(LatestRow.NONE).build();
+    return StalenessPartBuilder.builder(this)
+        .ages(ages.withoutLatest())
+        .latest(LatestRow.NONE)
+        .build();
   }
 
   /** Returns each learner's mean staleness as a holder; NaN for learners on other nodes. */

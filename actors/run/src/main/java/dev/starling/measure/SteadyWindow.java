@@ -8,7 +8,7 @@ package dev.starling.measure;
 public final class SteadyWindow {
   private CounterSnapshot start;
   private CounterSnapshot end;
-  private AchievedGossip carried = AchievedGossip.NONE;
+  private AchievedGossip achieved = AchievedGossip.NONE;
 
   /** Moves the end of the window to {@code now}; the first call also sets its start. */
   public void extendTo(CounterSnapshot now) {
@@ -21,7 +21,7 @@ public final class SteadyWindow {
   /** Adds a sample of the back-pressure; ignored before the window has begun. */
   public void sample(AchievedGossip now) {
     if (hasBegun()) {
-      carried = carried.plus(now);
+      achieved = achieved.plus(now);
     }
   }
 
@@ -31,6 +31,6 @@ public final class SteadyWindow {
 
   /** Returns the window so far; {@link MeasuredWindow#NONE} if it spans no time. */
   public MeasuredWindow measured() {
-    return MeasuredWindow.between(start, end, carried);
+    return MeasuredWindow.between(start, end, achieved);
   }
 }

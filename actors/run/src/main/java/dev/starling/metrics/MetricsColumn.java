@@ -226,19 +226,19 @@ public enum MetricsColumn {
       "share",
       "share of the learners under back-pressure",
       Kind.REAL,
-      gossip(now -> now.carried().clampedShare())),
+      gossip(now -> now.achieved().clampedShare())),
   CARRIED_RATE(
       "carriedRate",
       "pushes/s",
       "gossip rate under back-pressure, mean over learners",
       Kind.REAL,
-      gossip(now -> now.carried().rate())),
+      gossip(now -> now.achieved().rate())),
   PREDICTED_STALENESS(
       "predictedStaleness",
       "updates",
       "staleness that the learners predict for that rate",
       Kind.REAL,
-      gossip(now -> now.carried().predictedStaleness())),
+      gossip(now -> now.achieved().predictedStaleness())),
   LANE_BUSY_MIN(
       "laneBusyMin",
       "share",

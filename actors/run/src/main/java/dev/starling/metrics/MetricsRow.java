@@ -4,7 +4,6 @@ import dev.starling.measure.LearnerScore;
 import dev.starling.measure.RunProgress;
 import dev.starling.run.RunDescription;
 import dev.starling.run.RunLaw;
-import dev.starling.summary.Clamp;
 import dev.starling.summary.Spread;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -155,7 +154,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
         MetricsColumn.LANE_BUSY_MIN, MetricsColumn.LANE_BUSY_MEDIAN, MetricsColumn.LANE_BUSY_MAX);
   }
 
-
   private Spread spread(MetricsColumn min, MetricsColumn median, MetricsColumn max) {
     return cells.containsKey(min)
         ? new Spread(number(min), required(cells, median), required(cells, max))
@@ -196,8 +194,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     public long max() {
       return row.count(MetricsColumn.UPDATES_MAX);
     }
-
-
   }
 
   /** The columns about staleness; a value is null if its cell is empty. */
@@ -210,7 +206,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.number(MetricsColumn.STALENESS_P99);
     }
 
-
     public Double local() {
       return row.number(MetricsColumn.STALENESS_LOCAL);
     }
@@ -218,8 +213,6 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
     public Double law() {
       return row.number(MetricsColumn.STALENESS_LAW);
     }
-
-
 
     public Double recent() {
       return row.number(MetricsColumn.STALENESS_RECENT);
@@ -252,11 +245,9 @@ public record MetricsRow(Map<MetricsColumn, Number> cells) {
       return row.count(MetricsColumn.PUSHES_MIXED);
     }
 
-
     public long dropped() {
       return row.count(MetricsColumn.FRAMES_DROPPED);
     }
-
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.starling.metrics;
 
-import dev.starling.measure.RunProgressBuilder;
 import dev.starling.measure.ConsensusMoments;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
@@ -14,6 +13,7 @@ import dev.starling.measure.ModelRanking;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
+import dev.starling.measure.RunProgressBuilder;
 import dev.starling.measure.ScoredModels;
 import dev.starling.measure.StalenessPart;
 import dev.starling.measure.StalenessSum;
@@ -110,10 +110,10 @@ public final class ReportAggregator {
   /** Removes from the ranking the learners that the node no longer hosts. */
   private void forgetOthers(ScoredModels before, List<LearnerScore> now) {
     if (before != null) {
-      Set<Integer> there = now.stream().map(LearnerScore::learner).collect(Collectors.toSet());
+      Set<Integer> hosted = now.stream().map(LearnerScore::learner).collect(Collectors.toSet());
       before.scores().stream()
           .map(LearnerScore::learner)
-          .filter(learner -> !there.contains(learner))
+          .filter(learner -> !hosted.contains(learner))
           .forEach(ranking::forget);
     }
   }
@@ -220,32 +220,57 @@ public final class ReportAggregator {
             .map(NodeReport::staleness)
             .reduce(goneStaleness, StalenessPart::plus)
             .byHolder();
-    RunProgressBuilder progress = RunProgress.builder(now, gauges).nodes(reports.size()).updatesMin(updatesMin == Long.MAX_VALUE ? 0 : updatesMin).updateRate(updateRate).gossipRate(gossipRate).gossipRateRequired(isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate)).burnInOver(isBurnInOver(staleness)).staleness(staleness.summary()).stalenessLaw(isControlled ? controlled : amongLive.staleness(updateRate, gossipRate)).stalenessLocal(now.localStalenessSince(before)).stalenessRecent(stalenessRecent).stalenessSteps(stalenessSteps).updateLateness(sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus)).tickLateness(sum(NodeReport::tickLateness, goneTickLateness, Lateness::plus)).memory(sum(NodeReport::memory, NodeMemory.NONE, NodeMemory::plus)).stalest(LearnerDiagnosis.stalest(activities, byHolder)).slowest(LearnerDiagnosis.slowest(activities, byHolder)).worst(ranking.worst(samples)).laneBusy(reports.values().stream()
-                .map(NodeReport::laneBusy)
-                .flatMapToDouble(DoubleStream::of)
-                .toArray());
-addScores(progress);
-latestProgress = progress.build();
+    RunProgressBuilder progress =
+        RunProgress.builder(now, gauges)
+            .nodes(reports.size())
+            .updatesMin(updatesMin == Long.MAX_VALUE ? 0 : updatesMin)
+            .updateRate(updateRate)
+            .gossipRate(gossipRate)
+            .gossipRateRequired(
+                isControlled ? Double.NaN : amongLive.requiredGossipRate(updateRate))
+            .burnInOver(isBurnInOver(staleness))
+            .staleness(staleness.summary())
+            .stalenessLaw(isControlled ? controlled : amongLive.staleness(updateRate, gossipRate))
+            .stalenessLocal(now.localStalenessSince(before))
+            .stalenessRecent(stalenessRecent)
+            .stalenessSteps(stalenessSteps)
+            .updateLateness(sum(NodeReport::updateLateness, goneUpdateLateness, Lateness::plus))
+            .tickLateness(sum(NodeReport::tickLateness, goneTickLateness, Lateness::plus))
+            .memory(sum(NodeReport::memory, NodeMemory.NONE, NodeMemory::plus))
+            .stalest(LearnerDiagnosis.stalest(activities, byHolder))
+            .slowest(LearnerDiagnosis.slowest(activities, byHolder))
+            .worst(ranking.worst(samples))
+            .laneBusy(
+                reports.values().stream()
+                    .map(NodeReport::laneBusy)
+                    .flatMapToDouble(DoubleStream::of)
+                    .toArray());
+    addScores(progress);
+    latestProgress = progress.build();
     return latestProgress;
   }
 
-/** Sets the figures of the last evaluation. */
-private void addScores(RunProgressBuilder progress) {
-List<LearnerScore> scored =
+  /** Sets the figures of the last evaluation. */
+  private void addScores(RunProgressBuilder progress) {
+    List<LearnerScore> scored =
         scores.values().stream().flatMap(node -> node.scores().stream()).toList();
     Spread accuracy = Spread.of(scored, LearnerScore::accuracy);
     Spread loss = Spread.of(scored, LearnerScore::loss);
-if (accuracy != null) {
-progress.accuracyMin(accuracy.min()).accuracyMedian(accuracy.median()).accuracyMax(accuracy.max());
-}
-if (loss != null) {
-progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
-}
-progress.consensusRms(scores.values().stream()
-                .map(ScoredModels::consensus)
-                .reduce(ConsensusMoments.NONE, ConsensusMoments::plus)
-                .rms());
-}
+    if (accuracy != null) {
+      progress
+          .accuracyMin(accuracy.min())
+          .accuracyMedian(accuracy.median())
+          .accuracyMax(accuracy.max());
+    }
+    if (loss != null) {
+      progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
+    }
+    progress.consensusRms(
+        scores.values().stream()
+            .map(ScoredModels::consensus)
+            .reduce(ConsensusMoments.NONE, ConsensusMoments::plus)
+            .rms());
+  }
 
   /**
    * Returns the reason to end a real-time run after this progress, if there is one. Besides early

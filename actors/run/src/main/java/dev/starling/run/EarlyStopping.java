@@ -10,7 +10,7 @@ public final class EarlyStopping {
   private final double accuracy;
   private final int patience;
   private double lowestLoss = Double.POSITIVE_INFINITY;
-  private int inVain;
+  private int evaluationsWithoutGain;
 
   /** The reason for stopping early. */
   public enum Cause {
@@ -36,8 +36,8 @@ public final class EarlyStopping {
     if (patience == 0 || Double.isNaN(worstLoss)) {
       return Optional.empty();
     }
-    inVain = worstLoss < lowestLoss ? 0 : inVain + 1;
+    evaluationsWithoutGain = worstLoss < lowestLoss ? 0 : evaluationsWithoutGain + 1;
     lowestLoss = Math.min(lowestLoss, worstLoss);
-    return inVain >= patience ? Optional.of(Cause.PATIENCE) : Optional.empty();
+    return evaluationsWithoutGain >= patience ? Optional.of(Cause.PATIENCE) : Optional.empty();
   }
 }

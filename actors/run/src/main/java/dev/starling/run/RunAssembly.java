@@ -187,12 +187,12 @@ public final class RunAssembly {
         from.isPresent()
             ? NodeShare.of(description, node, schemaOf(from))
             : NodeShare.scaledForModel(description, node);
-    String print =
+    String fingerprint =
         DataFingerprint.of(share.data(), !description.data().placement().isLocal())
-            + StartingModel.print(from)
+            + StartingModel.fingerprint(from)
             + RunInput.MODEL.open(description, () -> modelFingerprint(description.model()));
-    requireSame(description.data().print(), print, node);
-    return new RunAssembly(description.withDataFingerprint(print), share, from);
+    requireSame(description.data().fingerprint(), fingerprint, node);
+    return new RunAssembly(description.withDataFingerprint(fingerprint), share, from);
   }
 
   private static Optional<DataSchema> schemaOf(Optional<SavedModel> from) {
@@ -208,8 +208,8 @@ public final class RunAssembly {
   }
 
   private static String modelFingerprint(String name) {
-    String print = Models.parse(name).fingerprint();
-    return print.isEmpty() ? "" : ", network " + print;
+    String fingerprint = Models.parse(name).fingerprint();
+    return fingerprint.isEmpty() ? "" : ", network " + fingerprint;
   }
 
   private static void requireSame(String known, String read, NodeData node) {
@@ -247,7 +247,6 @@ public final class RunAssembly {
   public Partitions partitions() {
     return partitions;
   }
-
 
   /** Returns the tracked origins of a run, which depend only on its description. */
   public static Origins originsOf(RunDescription run) {

@@ -143,12 +143,10 @@ public record RunDescription(
     return withData(data.withPlacement(placement));
   }
 
-  /** Returns a copy with the fingerprint of its data; see {@link Data#print}. */
+  /** Returns a copy with the fingerprint of its data; see {@link Data#fingerprint}. */
   public RunDescription withDataFingerprint(String fingerprint) {
-    return withData(data.withPrint(fingerprint));
+    return withData(data.withFingerprint(fingerprint));
   }
-
-
 
   /**
    * The data set and its partitioning.
@@ -156,8 +154,8 @@ public record RunDescription(
    * @param source such as {@code fashion-mini} or {@code csv:FILE}
    * @param split the partitioning among the learners, such as {@code iid}
    * @param areClassesBalanced whether the loss uses balanced class weights
-   * @param print fingerprint of the data that all nodes read ({@link
-   *     dev.starling.data.DataFingerprint}); "" until they have been read
+   * @param fingerprint of the data that all nodes read ({@link dev.starling.data.DataFingerprint});
+   *     "" until they have been read
    */
   @RecordBuilder
   public record Data(
@@ -165,7 +163,7 @@ public record RunDescription(
       String split,
       DataPlacement placement,
       boolean areClassesBalanced,
-      String print)
+      String fingerprint)
       implements RunDescriptionDataBuilder.With {
     /** The source of a run among sites, each of which trains on its own table. */
     public static final String SITES = "csv:sites:";
@@ -184,7 +182,6 @@ public record RunDescription(
     public Data(String source, String split, DataPlacement placement) {
       this(source, split, placement, false, "");
     }
-
   }
 
   /**
@@ -206,7 +203,6 @@ public record RunDescription(
             "a run needs an end: set run.updates or run.seconds above 0");
       }
     }
-
   }
 
   /**
@@ -363,7 +359,6 @@ public record RunDescription(
       this(protocol, capacity, rate, law, mixing, algorithm, 0, ControlSettings.OFF);
     }
 
-
     public Gossip withControl(ControlSettings changed) {
       return new Gossip(protocol, capacity, rate, law, mixing, algorithm, timeoutSeconds, changed);
     }
@@ -441,7 +436,6 @@ public record RunDescription(
       Keys.EMA_DECAY.require(emaDecay);
     }
 
-
     EvaluationSettings evaluatedModel() {
       return new EvaluationSettings(emaDecay, afterMixing);
     }
@@ -474,7 +468,6 @@ public record RunDescription(
       Keys.FAULTS_EGRESS.require(egressBytesPerSecond);
       AttackPlan.parse(attack);
     }
-
 
     /** Returns the parsed {@link #delay}. */
     public Latency delayOfPush() {

@@ -54,7 +54,7 @@ final class StartingModel {
   }
 
   /** Returns a fingerprint by which nodes check that they have the same model; "" for none. */
-  static String print(Optional<SavedModel> from) {
+  static String fingerprint(Optional<SavedModel> from) {
     return from.map(model -> ", from model %08x".formatted(Arrays.hashCode(model.theta())))
         .orElse("");
   }

@@ -20,7 +20,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,7 +36,6 @@ public final class RunDirectory {
   private RunDirectory(Path root) {
     this.root = root;
   }
-
 
   /**
    * Creates the directory, including missing parents, or accepts an existing empty one.

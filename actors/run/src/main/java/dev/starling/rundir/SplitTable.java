@@ -3,7 +3,6 @@ package dev.starling.rundir;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Training-sample counts per learner and class, which show how the data is partitioned. For
@@ -37,7 +36,6 @@ public final class SplitTable {
       }
     }
   }
-
 
   /** Returns the partitioner's specification. */
   public String spec() {

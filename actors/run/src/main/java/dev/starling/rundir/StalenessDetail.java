@@ -53,7 +53,7 @@ public record StalenessDetail(
       LinkTable links,
       double updateRate,
       double gossipRate) {
-    boolean lawful =
+    boolean followsLaw =
         run.clock().isPaced()
             && run.clock().pace().computeDelayNs() == 0
             && run.clock().speeds().stream().distinct().count() == 1
@@ -63,7 +63,7 @@ public record StalenessDetail(
             && gossipRate > 0;
     return new StalenessDetail(
         shares,
-        lawful && shares.length > 0
+        followsLaw && shares.length > 0
             ? capped(
                 StalenessLaw.distribution(updateRate, run.learners(), gossipRate, shares.length))
             : NONE,

@@ -14,9 +14,9 @@ public record AnchorSummary(double lagUpdates, double pendingSteps) {
 
   /** Returns null if no learner with an anchor was sampled. */
   static AnchorSummary of(RunMeasurements measured) {
-    AchievedGossip window = measured.window().carried();
+    AchievedGossip window = measured.window().achieved();
     AchievedGossip.Anchors sums =
-        (window.learners() > 0 ? window : measured.last().carried()).anchors();
+        (window.learners() > 0 ? window : measured.last().achieved()).anchors();
     return sums.learners() == 0
         ? null
         : new AnchorSummary(sums.lagSum() / sums.learners(), sums.pendingSum() / sums.learners());

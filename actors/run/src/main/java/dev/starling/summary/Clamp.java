@@ -13,7 +13,7 @@ import dev.starling.measure.AchievedGossip;
  */
 public record Clamp(double share, Double carriedRate, Double predictedStaleness) {
   /** Back-pressure below this share is transient, and causes no warning. */
-  private static final double WORTH_TELLING = 0.1;
+  private static final double SIGNIFICANT_SHARE = 0.1;
 
   public Clamp {
     carriedRate = Finite.orNull(carriedRate);
@@ -21,20 +21,20 @@ public record Clamp(double share, Double carriedRate, Double predictedStaleness)
   }
 
   /** Returns null if no learner was sampled. */
-  public static Clamp of(AchievedGossip carried) {
-    return carried.learners() == 0
+  public static Clamp of(AchievedGossip achieved) {
+    return achieved.learners() == 0
         ? null
-        : new Clamp(carried.clampedShare(), carried.rate(), carried.predictedStaleness());
+        : new Clamp(achieved.clampedShare(), achieved.rate(), achieved.predictedStaleness());
   }
 
   /** Returns null if no learner was ever under back-pressure. */
-  public static Clamp everHeld(AchievedGossip carried) {
-    return carried.clamped() == 0 ? null : of(carried);
+  public static Clamp ifEverLimited(AchievedGossip achieved) {
+    return achieved.clamped() == 0 ? null : of(achieved);
   }
 
   /** Returns whether the back-pressure warrants a warning. */
   @JsonIgnore
-  public boolean isWorthTelling() {
-    return share >= WORTH_TELLING;
+  public boolean isSignificant() {
+    return share >= SIGNIFICANT_SHARE;
   }
 }

@@ -56,9 +56,8 @@ public record GossipSummary(
   /** Returns whether the back-pressure warrants a warning. */
   @JsonIgnore
   public boolean isHeldBack() {
-    return clamp != null && clamp.isWorthTelling();
+    return clamp != null && clamp.isSignificant();
   }
-
 
   static GossipSummary of(RunMeasurements measured) {
     RunDescription run = measured.run();
@@ -79,7 +78,7 @@ public record GossipSummary(
         totals.droppedByReason(),
         totals.get(LaneCounter.BYTES_SENT),
         measured.host().isRealTime() ? LatenessMillis.of(measured.last().tickLateness()) : null,
-        Clamp.everHeld(window.isEmpty() ? measured.last().carried() : window.carried()),
+        Clamp.ifEverLimited(window.isEmpty() ? measured.last().achieved() : window.achieved()),
         control == null
             ? Packing.of(
                 totals.get(LearnerCounter.PUSHES_PACKED), totals.get(LearnerCounter.UPDATES_SLOWED))

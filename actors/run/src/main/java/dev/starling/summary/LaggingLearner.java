@@ -37,12 +37,12 @@ public record LaggingLearner(
             found.staleness(),
             found.updates(),
             found.medianUpdates(),
-            word(found.symptom().cause()),
-            clear ? word(found.symptom()) : null,
+            label(found.symptom().cause()),
+            clear ? label(found.symptom()) : null,
             clear ? found.share() : null);
   }
 
-  private static String word(Enum<?> constant) {
+  private static String label(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -17,10 +17,10 @@ public enum RunEnd {
   /** No learner can train any more, because the unfinished ones have diverged or left. */
   DIVERGED("failed");
 
-  private final String word;
+  private final String label;
 
-  RunEnd(String word) {
-    this.word = word;
+  RunEnd(String label) {
+    this.label = label;
   }
 
   /** Returns the end that corresponds to a cause of early stopping. */
@@ -32,7 +32,7 @@ public enum RunEnd {
   }
 
   /** Returns the value of {@code run.exit} in the summary. */
-  public String word() {
-    return word;
+  public String label() {
+    return label;
   }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param nodes JVMs that hosted learners; 1 in virtual time
  * @param seconds run time from the start of the clocks to their stop, in the host's time
  * @param updatesPerLearner updates of the slowest learner
- * @param exit why the run ended; see {@link RunEnd#word}
+ * @param exit why the run ended; see {@link RunEnd#label}
  * @param data specification of the data; null if unknown
  * @param model specification of the model; null if unknown
  * @param split specification of the partitioner; null if unknown

@@ -73,7 +73,7 @@ public final class RunSummariser {
         measured.last().nodes(),
         measured.seconds(),
         measured.last().updatesMin(),
-        measured.end().word(),
+        measured.end().label(),
         run.data().source(),
         run.model(),
         run.data().placement().isLocal()

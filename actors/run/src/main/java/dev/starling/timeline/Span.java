@@ -6,7 +6,7 @@ package dev.starling.timeline;
  */
 public final class Span {
   /** No activity has been reported. */
-  public static final long UNTOLD = 0;
+  public static final long UNREPORTED = 0;
 
   /** Marks an absent learner or peer. */
   public static final int NOBODY = -1;

@@ -17,12 +17,12 @@ public final class Track {
   private final NanoClock clock;
 
   /** The thread's current activity. */
-  private long doing = Span.UNTOLD;
+  private long doing = Span.UNREPORTED;
 
   /** The time up to which the thread's activity is accounted for. */
-  private long toldNs;
+  private long accountedNs;
 
-  private long last = Span.UNTOLD;
+  private long last = Span.UNREPORTED;
   private long lastFromNs;
   private long lastUntilNs;
 
@@ -42,7 +42,7 @@ public final class Track {
 
   /** Starts accounting at {@code nowNs}; earlier time is not reported. */
   public void start(long nowNs) {
-    toldNs = nowNs;
+    accountedNs = nowNs;
   }
 
   /**
@@ -53,7 +53,7 @@ public final class Track {
    */
   public long turnTo(Occupation occupation, int learner, int peer) {
     if (!on) {
-      return Span.UNTOLD;
+      return Span.UNREPORTED;
     }
     long before = doing;
     tell(before, clock.nanoTime());
@@ -71,23 +71,23 @@ public final class Track {
 
   /** Attributes the unaccounted time up to {@code nowNs} to {@code occupation}. */
   public void fill(Occupation occupation, long nowNs) {
-    if (on && doing == Span.UNTOLD) {
-      tell(nowNs - toldNs < SHORTEST_NS ? Span.UNTOLD : Span.of(occupation), nowNs);
+    if (on && doing == Span.UNREPORTED) {
+      tell(nowNs - accountedNs < SHORTEST_NS ? Span.UNREPORTED : Span.of(occupation), nowNs);
     }
   }
 
   /** Emits the pending span, which was held back for coalescing. */
   public void flush() {
-    if (last != Span.UNTOLD) {
+    if (last != Span.UNREPORTED) {
       timeline.add(thread, last, lastFromNs, lastUntilNs);
-      last = Span.UNTOLD;
+      last = Span.UNREPORTED;
     }
   }
 
   private void tell(long what, long nowNs) {
-    long fromNs = toldNs;
-    toldNs = nowNs;
-    if (what == Span.UNTOLD) {
+    long fromNs = accountedNs;
+    accountedNs = nowNs;
+    if (what == Span.UNREPORTED) {
       return;
     }
     if (what != last || fromNs - lastUntilNs >= SHORTEST_NS) {

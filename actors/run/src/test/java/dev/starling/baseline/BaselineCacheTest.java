@@ -21,9 +21,17 @@ class BaselineCacheTest {
   private static final BaselineKey KEY = key(1);
   private static final Baselines BOUNDS =
       new Baselines(
-          new BaselineScore(new Evaluation(0.1 + 0.2, 0.8571, 1000), new Evaluation(0.5, 0.85, 600), Long.MIN_VALUE + 1, List.of()),
+          new BaselineScore(
+              new Evaluation(0.1 + 0.2, 0.8571, 1000),
+              new Evaluation(0.5, 0.85, 600),
+              Long.MIN_VALUE + 1,
+              List.of()),
           List.of(
-              new BaselineScore(new Evaluation(Double.NaN, Double.NaN, 1000), new Evaluation(Double.POSITIVE_INFINITY, 0.1, 600), -1, List.of())));
+              new BaselineScore(
+                  new Evaluation(Double.NaN, Double.NaN, 1000),
+                  new Evaluation(Double.POSITIVE_INFINITY, 0.1, 600),
+                  -1,
+                  List.of())));
 
   @TempDir Path directory;
 

@@ -1,12 +1,12 @@
 package dev.starling.config;
 
-import dev.starling.run.DataPlacement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.starling.keys.Keys;
 import dev.starling.learning.settings.UpdatePace;
 import dev.starling.run.Checkpoints;
+import dev.starling.run.DataPlacement;
 import dev.starling.run.RunDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,8 @@ class RunConfigTest {
     assertThat(run.learners()).isEqualTo(16);
     assertThat(run.seed()).isEqualTo(7);
     assertThat(run.model()).isEqualTo("mlp:64");
-    assertThat(run.data()).isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1", DataPlacement.SHARED));
+    assertThat(run.data())
+        .isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1", DataPlacement.SHARED));
     assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);

@@ -35,7 +35,8 @@ class SameDataTest {
   @Test
   void shouldKnowTheSameDataWhereverTheyLie() {
     RunDescription run = opened(run());
-    assertThat(run.data().print()).startsWith("30 samples of 2 features, classes cat, dog, horse");
+    assertThat(run.data().fingerprint())
+        .startsWith("30 samples of 2 features, classes cat, dog, horse");
     assertThat(RunAssembly.open(run, node(there)).description()).isEqualTo(run);
   }
 
@@ -47,7 +48,7 @@ class SameDataTest {
     assertThatThrownBy(() -> RunAssembly.open(run, node(there)))
         .isInstanceOf(DataException.class)
         .hasMessageStartingWith("node there: the data are not those of the run: ")
-        .hasMessageEndingWith(" here, and " + run.data().print() + " where it was submitted");
+        .hasMessageEndingWith(" here, and " + run.data().fingerprint() + " where it was submitted");
   }
 
   /** Nobody else knows the rows that a node has for itself. */

@@ -59,7 +59,6 @@ public final class Credentials {
         tls.map(settings -> new ReloadingIdentity(settings, now(), LOG::debug)).orElse(null));
   }
 
-
   /** Returns the name in the own certificate; empty without a certificate that carries a role. */
   public Optional<String> name() {
     return files == null ? Optional.empty() : identity().subject().map(Subject::name);

@@ -31,7 +31,7 @@ public final class Directory {
   }
 
   /** Returns the whole table, which must not be modified; a new array after every change. */
-  public int[] homes() {
+  public int[] nodeByLearner() {
     return homes;
   }
 

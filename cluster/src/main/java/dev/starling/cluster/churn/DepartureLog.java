@@ -57,14 +57,14 @@ public final class DepartureLog {
       notKept++;
       return Optional.empty();
     }
-    double lastWordSeconds = runSeconds.applyAsDouble(absence.heardNs());
+    double lastHeardSeconds = runSeconds.applyAsDouble(absence.heardNs());
     double unreachableSeconds = runSeconds.applyAsDouble(absence.unreachableNs());
     NodeDeparture gone =
         new NodeDeparture(
             node,
             absence.cause(),
             decidedSeconds,
-            Math.max(0, unreachableSeconds - lastWordSeconds),
+            Math.max(0, unreachableSeconds - lastHeardSeconds),
             decidedSeconds - unreachableSeconds,
             Double.NaN,
             displaced.cardinality(),

@@ -29,14 +29,14 @@ public record LearnerReturn(LearnerLoss lost, String node, ResumedLearner back, 
         lost.updates(),
         back.incarnation(),
         back.updates(),
-        word(back.origin()),
-        back.giver() == ResumedLearner.NOBODY ? null : (Integer) back.giver(),
+        label(back.origin()),
+        back.donor() == ResumedLearner.NOBODY ? null : (Integer) back.donor(),
         lost.accuracy(),
         lost.atSeconds() - lost.scoredSeconds(),
         back.accuracy());
   }
 
-  private static String word(ModelOrigin origin) {
+  private static String label(ModelOrigin origin) {
     return switch (origin) {
       case CHECKPOINT -> "checkpoint";
       case HANDED_OVER -> "handed-over";

@@ -46,14 +46,14 @@ public record UnlistedLosses(int[] learners, int[] incarnations, long[] handedOv
 
   /** Returns the losses, with placeholders for the values that this form does not keep. */
   List<LearnerLoss> losses() {
-    BitSet inGoodOrder = BitSet.valueOf(handedOver);
+    BitSet graceful = BitSet.valueOf(handedOver);
     return IntStream.range(0, count())
         .mapToObj(
             index ->
                 new LearnerLoss(
                     learners[index],
                     "",
-                    inGoodOrder.get(learners[index]),
+                    graceful.get(learners[index]),
                     incarnations[index],
                     0,
                     Double.NaN,

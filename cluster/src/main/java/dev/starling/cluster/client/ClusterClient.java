@@ -251,7 +251,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public void submit(RunDescription run, Consumer<RunEvent> listener) {
     awaitCoordinator();
-    gate.tell(new CoordinatorMessage.Submit(run, isSealing, hearing(listener)));
+    gate.tell(new CoordinatorMessage.Submit(run, isSealing, listenerActor(listener)));
   }
 
   /**
@@ -267,7 +267,7 @@ public final class ClusterClient implements AutoCloseable {
     awaitCoordinator();
     CompletableFuture<RunEvent> answer = new CompletableFuture<>();
     ActorRef<RunEvent> follower =
-        hearing(
+        listenerActor(
             event -> {
               listener.accept(event);
               answer.complete(event);
@@ -276,7 +276,7 @@ public final class ClusterClient implements AutoCloseable {
     return awaited(answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
-  private ActorRef<RunEvent> hearing(Consumer<RunEvent> listener) {
+  private ActorRef<RunEvent> listenerActor(Consumer<RunEvent> listener) {
     return system.systemActorOf(
         EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
   }
@@ -299,8 +299,8 @@ public final class ClusterClient implements AutoCloseable {
    * @param models receives each learner's index and θ on the calling thread
    */
   public void readModels(RunResult result, BiConsumer<Integer, float[]> models) {
-    for (int learner = 0; learner < result.homes().length; learner++) {
-      int home = result.homes()[learner];
+    for (int learner = 0; learner < result.nodeByLearner().length; learner++) {
+      int home = result.nodeByLearner()[learner];
       if (home >= 0) {
         float[] theta = readModel(result.runId(), learner, result.nodes().get(home));
         if (theta.length > 0) {
@@ -353,15 +353,15 @@ public final class ClusterClient implements AutoCloseable {
    */
   // The outcome of each attempt completes the one shared future.
   @SuppressWarnings({"FutureReturnValueIgnored", "unchecked"})
-  private <Q, A> A ask(ActorRef<Q> whom, Function<ActorRef<A>, Q> question) {
-    ActorSelection node = Adapter.toClassic(system).actorSelection(whom.path());
+  private <Q, A> A ask(ActorRef<Q> recipient, Function<ActorRef<A>, Q> question) {
+    ActorSelection node = Adapter.toClassic(system).actorSelection(recipient.path());
     CompletableFuture<A> answer = new CompletableFuture<>();
     for (int asked = 0; asked < MAX_ASKED && !answer.isDone(); asked++) {
       Patterns.askWithReplyTo(node, replyTo -> question.apply(Adapter.<A>toTyped(replyTo)), TIMEOUT)
           .whenComplete(
-              (told, fault) -> {
+              (reply, fault) -> {
                 if (fault == null) {
-                  answer.complete((A) told);
+                  answer.complete((A) reply);
                 } else {
                   answer.completeExceptionally(fault);
                 }

@@ -50,7 +50,7 @@ final class ChurnSchedule {
     while (nextSeconds() <= nowSeconds) {
       if (!notices.isEmpty() && notices.peek().seconds() <= nextSeconds()) {
         Notice notice = notices.poll();
-        known.set(notice.learner(), notice.isThere());
+        known.set(notice.learner(), notice.isPresent());
       } else {
         add(plan.events().get(next++), changes);
       }
@@ -137,5 +137,5 @@ final class ChurnSchedule {
             event.kind() == ChurnEvent.Kind.JOIN));
   }
 
-  private record Notice(double seconds, int learner, boolean isThere) {}
+  private record Notice(double seconds, int learner, boolean isPresent) {}
 }

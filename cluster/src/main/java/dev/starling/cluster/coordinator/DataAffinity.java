@@ -74,8 +74,8 @@ final class DataAffinity {
   /** Restores the spare slots that a previous coordinator gave to sites. */
   void resume(RunBackup record) {
     for (int learner = 0; learner < learners; learner++) {
-      if (record.homes()[learner] >= 0 && placement.owner(learner).isEmpty()) {
-        pin(record.names().get(record.homes()[learner]), learner);
+      if (record.nodeByLearner()[learner] >= 0 && placement.owner(learner).isEmpty()) {
+        pin(record.names().get(record.nodeByLearner()[learner]), learner);
       }
     }
   }
@@ -116,7 +116,7 @@ final class DataAffinity {
   }
 
   /** Returns whether a learner cannot run now, because the node with its data is absent. */
-  boolean isAway(int learner, Collection<RunNode> all) {
+  boolean isAbsent(int learner, Collection<RunNode> all) {
     return isLocal() && home(learner, all).isEmpty();
   }
 }

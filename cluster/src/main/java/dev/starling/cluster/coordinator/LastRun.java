@@ -9,14 +9,14 @@ import java.util.Set;
  * The most recently finished run, kept for clients that attach after its end.
  *
  * @param part the run's id and part number
- * @param word its final event
+ * @param finalEvent its final event
  */
-record LastRun(String part, int learners, RunEvent word) {
+record LastRun(String part, int learners, RunEvent finalEvent) {
 
   /** Returns the final event, restricted to the nodes from which results can still be read. */
-  RunEvent word(Set<ActorRef<ReporterMessage>> reachable) {
-    return word instanceof RunEvent.Finished finished
+  RunEvent finalEvent(Set<ActorRef<ReporterMessage>> reachable) {
+    return finalEvent instanceof RunEvent.Finished finished
         ? new RunEvent.Finished(finished.result().on(reachable))
-        : word;
+        : finalEvent;
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class PlacementTable {
   static final int NOWHERE = -1;
 
-  private final RunNode[] homes;
+  private final RunNode[] nodeByLearner;
 
   /** Per learner, the incarnation with which it is started next; the first is 0. */
   private final int[] incarnations;
@@ -35,7 +35,7 @@ final class PlacementTable {
   private final BitSet returning = new BitSet();
 
   PlacementTable(int learners) {
-    homes = new RunNode[learners];
+    nodeByLearner = new RunNode[learners];
     incarnations = new int[learners];
     lives = new int[learners];
     updates = new long[learners];
@@ -47,7 +47,7 @@ final class PlacementTable {
 
   /** Marks all learners as returning from the previous part of the run, with this incarnation. */
   void resume(int incarnation) {
-    returning.set(0, homes.length);
+    returning.set(0, nodeByLearner.length);
     Arrays.fill(incarnations, incarnation);
     Arrays.fill(lives, incarnation);
   }
@@ -58,7 +58,7 @@ final class PlacementTable {
     System.arraycopy(record.updates(), 0, updates, 0, updates.length);
     System.arraycopy(record.accuracies(), 0, accuracies, 0, accuracies.length);
     System.arraycopy(record.scoredSeconds(), 0, scoredSeconds, 0, scoredSeconds.length);
-    returning.set(0, homes.length);
+    returning.set(0, nodeByLearner.length);
     for (int learner = 0; learner < incarnations.length; learner++) {
       // The learners of the previous coordinator's node restart, and must not reuse an
       // incarnation.
@@ -68,17 +68,17 @@ final class PlacementTable {
 
   /** Returns a learner's node; null if it has none. */
   RunNode home(int learner) {
-    return homes[learner];
+    return nodeByLearner[learner];
   }
 
   boolean livesOn(int learner, String node) {
-    return homes[learner] != null && homes[learner].name().equals(node);
+    return nodeByLearner[learner] != null && nodeByLearner[learner].name().equals(node);
   }
 
   /** Records a learner's node, and returns whether it has changed. */
   boolean learnerSlot(int learner, RunNode node) {
-    boolean isNew = homes[learner] != node;
-    homes[learner] = node;
+    boolean isNew = nodeByLearner[learner] != node;
+    nodeByLearner[learner] = node;
     return isNew;
   }
 
@@ -88,7 +88,7 @@ final class PlacementTable {
   }
 
   void release(int learner) {
-    homes[learner] = null;
+    nodeByLearner[learner] = null;
   }
 
   /** Sets the incarnation with which a lost learner restarts. */
@@ -153,7 +153,7 @@ final class PlacementTable {
   LearnerLoss loss(int learner, boolean isHandedOver, double nowSeconds) {
     return new LearnerLoss(
         learner,
-        homes[learner].name(),
+        nodeByLearner[learner].name(),
         isHandedOver,
         lives[learner],
         updates[learner],
@@ -169,19 +169,22 @@ final class PlacementTable {
 
   /** Returns the learners that have not confirmed a slot. */
   IntStream missing() {
-    return IntStream.range(0, homes.length).filter(learner -> homes[learner] == null);
+    return IntStream.range(0, nodeByLearner.length)
+        .filter(learner -> nodeByLearner[learner] == null);
   }
 
   /** Returns the learners on a node. */
   BitSet on(RunNode node) {
-    BitSet there = new BitSet();
-    IntStream.range(0, homes.length).filter(learner -> homes[learner] == node).forEach(there::set);
-    return there;
+    BitSet present = new BitSet();
+    IntStream.range(0, nodeByLearner.length)
+        .filter(learner -> nodeByLearner[learner] == node)
+        .forEach(present::set);
+    return present;
   }
 
   /** Returns, per learner, the index of its node in {@code nodes}, or {@link #NOWHERE}. */
   int[] indicesIn(List<RunNode> nodes) {
-    return Arrays.stream(homes)
+    return Arrays.stream(nodeByLearner)
         .mapToInt(home -> home == null ? NOWHERE : nodes.indexOf(home))
         .toArray();
   }

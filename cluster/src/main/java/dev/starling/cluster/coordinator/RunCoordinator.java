@@ -99,7 +99,6 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     context.getSystem().receptionist().tell(Receptionist.subscribe(NodeReporter.KEY, listings));
   }
 
-
   /**
    * @param site present if the coordinator runs on a site, which screens each run first
    */
@@ -214,7 +213,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
             });
     stopping |= backupQuery.isLast();
     if (isNew && stopping) {
-      during("", RunLifecycle::stopForGood);
+      during("", RunLifecycle::stopAndShutDown);
       // The previous coordinator's run may just have ended.
       stopAllWhenIdle(backupQuery.isLast() ? FETCHING : Duration.ZERO);
     }
@@ -267,7 +266,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     } else if (!backupQuery.isOver()) {
       coordinator.timers().startSingleTimer(follow, ASK_AGAIN);
     } else if (last != null && part.equals(last.part())) {
-      coordinator.parts().tell(follow.follower(), last.word(reachable), last.learners());
+      coordinator.parts().tell(follow.follower(), last.finalEvent(reachable), last.learners());
     } else {
       follow.follower().tell(new RunEvent.Unknown(id));
     }
@@ -337,7 +336,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
     }
     if (request.node().isEmpty()) {
       stopping = true;
-      during("", RunLifecycle::stopForGood);
+      during("", RunLifecycle::stopAndShutDown);
       stopAllWhenIdle(Duration.ZERO);
       return this;
     }
@@ -376,7 +375,7 @@ public final class RunCoordinator extends AbstractBehavior<CoordinatorMessage> {
       }
       if (lifecycle.isOver()) {
         RunState run = lifecycle.run();
-        last = new LastRun(partOf(run.description()), run.size(), run.listener().told());
+        last = new LastRun(partOf(run.description()), run.size(), run.listener().finalEvent());
         lifecycle = null;
         stopAllWhenIdle(FETCHING);
       }

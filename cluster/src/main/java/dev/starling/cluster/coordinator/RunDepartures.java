@@ -77,7 +77,7 @@ final class RunDepartures {
   }
 
   private double secondsOf(Membership.Absence absence) {
-    boolean isLeaving = absence.isInGoodOrder() && absence.removedNs() == Membership.NEVER;
+    boolean isLeaving = absence.isGraceful() && absence.removedNs() == Membership.NEVER;
     return isLeaving ? clock.nowSeconds() : clock.secondsAt(absence.removedNs());
   }
 
@@ -85,7 +85,7 @@ final class RunDepartures {
     logged.set(node);
     // A coordinator leaves together with its node's learners, so its last backup still places them
     // there.
-    boolean isHandedOver = absence.isInGoodOrder() && !run.isPinned();
+    boolean isHandedOver = absence.isGraceful() && !run.isPinned();
     former.losses(node, isHandedOver, atSeconds).forEach(membershipLog.returns()::onLost);
     BitSet displaced = isHandedOver ? new BitSet() : former.learnersOn(node);
     add(former.names().get(node), absence, atSeconds, displaced);

@@ -379,9 +379,9 @@ final class RunLifecycle {
   }
 
   void onNodeFinished(CoordinatorMessage.NodeFinished finished) {
-    BitSet finishedThere = BitSet.valueOf(finished.learners());
+    BitSet finishedOnNode = BitSet.valueOf(finished.learners());
     run.node(finished.node())
-        .filter(node -> run.finish(node, finishedThere))
+        .filter(node -> run.finish(node, finishedOnNode))
         .ifPresent(node -> end(RunEnd.UPDATES));
   }
 
@@ -395,7 +395,7 @@ final class RunLifecycle {
   }
 
   /** Ends the run, and shuts the cluster down after it. */
-  void stopForGood() {
+  void stopAndShutDown() {
     run.becomesLast();
     if (run.phase() == RunPhase.ENDING) {
       records.send();

@@ -12,7 +12,7 @@ final class RunListener {
   private final MessageParts parts;
   private final int learners;
   private ActorRef<RunEvent> follower;
-  private RunEvent told;
+  private RunEvent finalEvent;
 
   /**
    * Creates the listener.
@@ -37,12 +37,12 @@ final class RunListener {
   }
 
   void tell(RunEvent event) {
-    told = event;
+    finalEvent = event;
     parts.tell(follower, event, learners);
   }
 
   /** Returns the last event sent; null before the first. */
-  RunEvent told() {
-    return told;
+  RunEvent finalEvent() {
+    return finalEvent;
   }
 }

@@ -189,9 +189,9 @@ final class RunState {
 
   /** Returns the indexes of the backup's nodes that no longer take part. */
   BitSet absentOf(RunBackup record) {
-    Set<String> there = new HashSet<>();
-    nodes.values().forEach(node -> there.add(NodeAddress.text(node.address())));
-    return record.nodesBeside(there);
+    Set<String> present = new HashSet<>();
+    nodes.values().forEach(node -> present.add(NodeAddress.text(node.address())));
+    return record.nodesBeside(present);
   }
 
   /** Returns a new backup for a successor. */
@@ -271,7 +271,7 @@ final class RunState {
 
   /** Returns the learners that have no slot but could have one. */
   IntStream missing() {
-    return slots.missing().filter(learner -> !dataAffinity.isAway(learner, nodes.values()));
+    return slots.missing().filter(learner -> !dataAffinity.isAbsent(learner, nodes.values()));
   }
 
   /** Returns the address of the node to which a learner is pinned; empty if there is none. */
@@ -397,9 +397,9 @@ final class RunState {
    *
    * @return whether all learners of the run have finished
    */
-  boolean finish(RunNode node, BitSet finishedThere) {
-    finishedThere.and(slots.on(node));
-    finished.or(finishedThere);
+  boolean finish(RunNode node, BitSet finishedOnNode) {
+    finishedOnNode.and(slots.on(node));
+    finished.or(finishedOnNode);
     return missing().findAny().isEmpty() && churn.live().stream().allMatch(finished::get);
   }
 
@@ -432,7 +432,7 @@ final class RunState {
   /** Aggregates the reports, with rates since the previous call. */
   RunProgress progress() {
     IntPredicate comesBack =
-        learner -> beginsAtOnce(learner) && !dataAffinity.isAway(learner, nodes.values());
+        learner -> beginsAtOnce(learner) && !dataAffinity.isAbsent(learner, nodes.values());
     return measure(unheard.leastUpdates(slots.updates(), comesBack));
   }
 
@@ -441,7 +441,7 @@ final class RunState {
     RunProgress progress = statistics.progress(leastUnheard);
     if (progress.burnInOver() && progress.running() == churn.live().cardinality()) {
       window.extendTo(progress.counts());
-      window.sample(progress.carried());
+      window.sample(progress.achieved());
     }
     return progress;
   }
@@ -478,7 +478,7 @@ final class RunState {
         ends.validation(),
         ends.test(),
         nodesThatAre(RunNode.State.PREPARED).stream().map(RunNode::reporter).toList(),
-        placementMessage().homes(),
+        placementMessage().nodeByLearner(),
         membershipLog.list());
   }
 

@@ -27,7 +27,7 @@ final class StageAffinity {
   private final RunDescription run;
 
   /** By learner id; null if unassigned. */
-  private final RunNode[] homes;
+  private final RunNode[] nodeByLearner;
 
   /** The capacities of the nodes that can take stages. */
   private final Map<RunNode, NodeStrength> strengths = new HashMap<>();
@@ -41,24 +41,24 @@ final class StageAffinity {
 
   StageAffinity(RunDescription run) {
     this.run = run;
-    homes = new RunNode[run.isStaged() ? run.learners() : 0];
+    nodeByLearner = new RunNode[run.isStaged() ? run.learners() : 0];
   }
 
   void hear(RunNode node, CoordinatorMessage.NodePrepared prepared) {
     strengths.put(node, prepared.strength());
     loads = prepared.loads();
-    for (int learner = 0; learner < homes.length; learner++) {
+    for (int learner = 0; learner < nodeByLearner.length; learner++) {
       if (recalled.remove(learner, NodeAddress.text(node.address()))) {
-        homes[learner] = node;
+        nodeByLearner[learner] = node;
       }
     }
   }
 
   /** Keeps the backup's assignment until its nodes are known to have departed. */
   void resume(RunBackup record) {
-    for (int learner = 0; learner < homes.length; learner++) {
-      if (record.homes()[learner] >= 0) {
-        recalled.put(learner, record.nodes().get(record.homes()[learner]));
+    for (int learner = 0; learner < nodeByLearner.length; learner++) {
+      if (record.nodeByLearner()[learner] >= 0) {
+        recalled.put(learner, record.nodes().get(record.nodeByLearner()[learner]));
       }
     }
   }
@@ -76,13 +76,14 @@ final class StageAffinity {
    */
   void leaves(int learner) {
     if (run.isStaged()) {
-      strengths.remove(homes[learner]);
+      strengths.remove(nodeByLearner[learner]);
     }
   }
 
   void remove(RunNode gone) {
     strengths.remove(gone);
-    Arrays.setAll(homes, learner -> homes[learner] == gone ? null : homes[learner]);
+    Arrays.setAll(
+        nodeByLearner, learner -> nodeByLearner[learner] == gone ? null : nodeByLearner[learner]);
   }
 
   /** Returns why the run cannot begin on {@code all}; empty if it can. */
@@ -104,7 +105,9 @@ final class StageAffinity {
    */
   List<String> place() {
     int[] open =
-        IntStream.range(0, homes.length).filter(learner -> homes[learner] == null).toArray();
+        IntStream.range(0, nodeByLearner.length)
+            .filter(learner -> nodeByLearner[learner] == null)
+            .toArray();
     if (open.length == 0 || strengths.isEmpty() || !recalled.isEmpty()) {
       return List.of();
     }
@@ -113,21 +116,23 @@ final class StageAffinity {
     int[] plan =
         new StagePlanner(loads, nodes.stream().map(strengths::get).toList())
             .complete(
-                IntStream.range(0, homes.length).map(learner -> given(learner, nodes)).toArray());
+                IntStream.range(0, nodeByLearner.length)
+                    .map(learner -> given(learner, nodes))
+                    .toArray());
     for (int learner : open) {
-      homes[learner] = nodes.get(plan[learner]);
+      nodeByLearner[learner] = nodes.get(plan[learner]);
     }
     return Arrays.stream(open).mapToObj(this::line).toList();
   }
 
   /** Returns the node of a stage, if it has one that is ready. */
   Optional<RunNode> home(int learner) {
-    return Optional.ofNullable(homes[learner]).filter(strengths::containsKey);
+    return Optional.ofNullable(nodeByLearner[learner]).filter(strengths::containsKey);
   }
 
   private int given(int learner, List<RunNode> nodes) {
-    if (homes[learner] != null) {
-      return nodes.indexOf(homes[learner]);
+    if (nodeByLearner[learner] != null) {
+      return nodes.indexOf(nodeByLearner[learner]);
     }
     return run.stageNodes().isEmpty()
         ? StagePlanner.OPEN
@@ -142,7 +147,7 @@ final class StageAffinity {
         learner / run.stages(),
         stage,
         Math.max(0.1, loads.get(stage).memoryBytes() / 1e6),
-        homes[learner].name(),
-        strengths.get(homes[learner]).text());
+        nodeByLearner[learner].name(),
+        strengths.get(nodeByLearner[learner]).text());
   }
 }

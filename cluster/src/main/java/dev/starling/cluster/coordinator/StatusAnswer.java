@@ -40,7 +40,19 @@ public final class StatusAnswer {
               List.of()));
     }
     nodes.sort(BY_NAME);
-    return new ClusterStatus(nodes, lost(membership, nodes), "", "", 0, Double.NaN, List.of(), List.of(), List.of(), node, List.of(), false);
+    return new ClusterStatus(
+        nodes,
+        lost(membership, nodes),
+        "",
+        "",
+        0,
+        Double.NaN,
+        List.of(),
+        List.of(),
+        List.of(),
+        node,
+        List.of(),
+        false);
   }
 
   /**
@@ -71,7 +83,19 @@ public final class StatusAnswer {
     }
     if (run == null) {
       nodes.sort(BY_NAME);
-      return new ClusterStatus(nodes, lost(membership, nodes), "", "", 0, Double.NaN, List.of(), departures, outages, "", List.of(), false);
+      return new ClusterStatus(
+          nodes,
+          lost(membership, nodes),
+          "",
+          "",
+          0,
+          Double.NaN,
+          List.of(),
+          departures,
+          outages,
+          "",
+          List.of(),
+          false);
     }
     double interval = run.description().measuring().evaluationSeconds();
     for (RunNode node : run.nodes()) {

@@ -45,7 +45,7 @@ final class Consensus {
   private boolean isGathering;
 
   /** The id of the peer whose model is being mixed in; null if there is none. */
-  private Long giver;
+  private Long donor;
 
   private Mean offered = Mean.NONE;
   private Mean copying = Mean.NONE;
@@ -108,15 +108,15 @@ final class Consensus {
   }
 
   private void endTransfer(boolean isApplied) {
-    if (giver != null) {
-      blocksFrom.put(giver, learner.awaitedBlocks());
+    if (donor != null) {
+      blocksFrom.put(donor, learner.awaitedBlocks());
       if (isApplied) {
-        gathered.add(giver);
+        gathered.add(donor);
       }
     } else if (isApplied) {
       offered = copying;
     }
-    giver = null;
+    donor = null;
   }
 
   private void take(Peer holder, long nowNs) {
@@ -143,8 +143,8 @@ final class Consensus {
             .filter(peer -> !gathered.contains(peer.id()))
             .findFirst();
     if (next.isPresent() && !isDiverged) {
-      giver = next.get().id();
-      fetch.mix(next.get(), blocksFrom.getOrDefault(giver, 0), this::weightOf, nowNs);
+      donor = next.get().id();
+      fetch.mix(next.get(), blocksFrom.getOrDefault(donor, 0), this::weightOf, nowNs);
     } else if (learner.isInboxEmpty()) {
       offered = new Mean(random.nextLong() >>> 1 | 1, isDiverged ? 0 : gathered.size() + 1);
     }

@@ -1,6 +1,5 @@
 package dev.starling.cluster.group;
 
-import dev.starling.measure.RunProgressBuilder;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.messages.GroupMessage.Heartbeat;
@@ -9,14 +8,10 @@ import dev.starling.cluster.messages.GroupMessage.Statistics;
 import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
-import dev.starling.measure.Lateness;
-import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerGauges;
-import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
-import dev.starling.measure.StalenessPart;
-import dev.starling.measure.WorstModel;
+import dev.starling.measure.RunProgressBuilder;
 import dev.starling.summary.Spread;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,11 +104,17 @@ final class GroupStatus {
         Spread.of(
             statistics.stream().mapToDouble(Statistics::loss).filter(Double::isFinite).toArray());
     double staleness = statistics.stream().mapToDouble(Statistics::staleness).average().orElse(0);
-    RunProgressBuilder progress = RunProgress.builder(now, gauges).nodes(members.size()).updatesMin(gauges.updatesMin()).updateRate(now.updateRateSince(before)).gossipRate(now.gossipRateSince(before)).stalenessRecent(staleness);
-if (loss != null) {
-progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
-}
-return progress.build();
+    RunProgressBuilder progress =
+        RunProgress.builder(now, gauges)
+            .nodes(members.size())
+            .updatesMin(gauges.updatesMin())
+            .updateRate(now.updateRateSince(before))
+            .gossipRate(now.gossipRateSince(before))
+            .stalenessRecent(staleness);
+    if (loss != null) {
+      progress.lossMin(loss.min()).lossMedian(loss.median()).lossMax(loss.max());
+    }
+    return progress.build();
   }
 
   private NodeStatus node(Peer peer) {

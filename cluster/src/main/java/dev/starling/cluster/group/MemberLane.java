@@ -158,7 +158,7 @@ final class MemberLane implements Agent {
 
   private void onPeers(PeerTable next) {
     peers = next;
-    directory.publish(peers.homes());
+    directory.publish(peers.nodeByLearner());
     learner.onPeersChanged(peers.incarnations());
     gauges.sampleStaleness(peers);
     if (!peers.view().secret().equals(secret)) {

@@ -144,9 +144,9 @@ final class MemberLifecycle {
       shared.set(HeaderWord.STEPS_BEFORE, Math.round(progress));
       beginTraining();
     } else if (status == ModelFetch.Status.IDLE) {
-      Optional<Peer> giver = chooseGiver(view.members());
-      if (giver.isPresent()) {
-        fetch.copy(giver.get(), 0, nowNs);
+      Optional<Peer> donor = chooseDonor(view.members());
+      if (donor.isPresent()) {
+        fetch.copy(donor.get(), 0, nowNs);
       } else if (view.peers().stream()
           .allMatch(peer -> peer.hasModel() || self.isSeniorTo(peer.identity()))) {
         beginTraining();
@@ -155,7 +155,7 @@ final class MemberLifecycle {
   }
 
   /** Prefers a member that can answer now, and draws among equals, so that a retry may differ. */
-  private Optional<Peer> chooseGiver(List<Peer> members) {
+  private Optional<Peer> chooseDonor(List<Peer> members) {
     List<Peer> sane = members.stream().filter(peer -> !peer.state().isDiverged()).toList();
     int first = sane.isEmpty() ? 0 : random.nextInt(sane.size());
     return sane.stream()

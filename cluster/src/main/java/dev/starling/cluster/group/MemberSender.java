@@ -118,7 +118,7 @@ final class MemberSender {
   }
 
   private void answer(int slot, Request request) {
-    if (request.giver() == self
+    if (request.donor() == self
         && !request.equals(answered[slot])
         && lifecycle.holds(request)
         && lifecycle.checkModel()) {

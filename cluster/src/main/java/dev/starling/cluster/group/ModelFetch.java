@@ -8,13 +8,13 @@ import java.util.function.IntToDoubleFunction;
 
 /** One member's request for the whole model of a peer. Used by the lane's thread. */
 final class ModelFetch {
-  /** Time without a frame from the giver after which the request has failed. */
+  /** Time without a frame from the donor after which the request has failed. */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final ExternalLearner learner;
   private final RandomStream random;
   private Request request = Request.NONE;
-  private int giverIncarnation;
+  private int donorIncarnation;
   private long frames;
   private long heardNs;
 
@@ -38,26 +38,26 @@ final class ModelFetch {
   }
 
   /**
-   * Begins to replace θ with the giver's model.
+   * Begins to replace θ with the donor's model.
    *
    * @param mean as {@link Request#mean()}
    */
-  void copy(Peer giver, long mean, long nowNs) {
-    begin(giver, mean, nowNs);
+  void copy(Peer donor, long mean, long nowNs) {
+    begin(donor, mean, nowNs);
     learner.awaitModel(request.number(), 0, block -> 1);
   }
 
-  /** Begins to mix the giver's model in; see {@link ExternalLearner#awaitModel}. */
-  void mix(Peer giver, int firstBlock, IntToDoubleFunction weights, long nowNs) {
-    begin(giver, 0, nowNs);
+  /** Begins to mix the donor's model in; see {@link ExternalLearner#awaitModel}. */
+  void mix(Peer donor, int firstBlock, IntToDoubleFunction weights, long nowNs) {
+    begin(donor, 0, nowNs);
     learner.awaitModel(request.number(), firstBlock, weights);
   }
 
-  private void begin(Peer giver, long mean, long nowNs) {
+  private void begin(Peer donor, long mean, long nowNs) {
     request =
-        new Request(giver.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2, mean);
-    giverIncarnation = giver.state().incarnation();
-    frames = learner.framesFrom(giver.slot());
+        new Request(donor.id(), ExternalLearner.FIRST_REQUEST | random.nextLong() >>> 2, mean);
+    donorIncarnation = donor.state().incarnation();
+    frames = learner.framesFrom(donor.slot());
     heardNs = nowNs;
   }
 
@@ -68,12 +68,12 @@ final class ModelFetch {
     if (learner.hasAwaitedModel()) {
       return learner.isInboxEmpty() ? end(Status.APPLIED) : Status.RUNNING;
     }
-    Peer giver = view.peer(request.giver()).orElse(null);
-    if (giver == null || giver.state().incarnation() != giverIncarnation) {
+    Peer donor = view.peer(request.donor()).orElse(null);
+    if (donor == null || donor.state().incarnation() != donorIncarnation) {
       return end(Status.IDLE);
     }
-    if (learner.framesFrom(giver.slot()) != frames) {
-      frames = learner.framesFrom(giver.slot());
+    if (learner.framesFrom(donor.slot()) != frames) {
+      frames = learner.framesFrom(donor.slot());
       heardNs = nowNs;
     }
     return nowNs - heardNs > TIMEOUT_NS ? end(Status.IDLE) : Status.RUNNING;

@@ -64,7 +64,7 @@ final class PeerTable {
   }
 
   /** Returns the table for a {@link Directory}. Callers must not modify the array. */
-  int[] homes() {
+  int[] nodeByLearner() {
     return homes;
   }
 

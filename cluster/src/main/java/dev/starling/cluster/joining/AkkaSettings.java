@@ -21,7 +21,6 @@ public final class AkkaSettings {
 
   private AkkaSettings() {}
 
-
   /** Returns the configuration of a client that is not a member; port 0 picks a free port. */
   public static Config ofClient(
       String host, int port, Optional<TlsSettings> tls, Config overrides) {

@@ -92,9 +92,9 @@ public record Build(Map<String, String> parts) {
     List<String> phrases = new ArrayList<>();
     for (String name : names) {
       String here = parts.getOrDefault(name, "none");
-      String there = other.parts.getOrDefault(name, "none");
-      if (!here.equals(there)) {
-        phrases.add(name + " " + here + " here and " + there + " there");
+      String otherValue = other.parts.getOrDefault(name, "none");
+      if (!here.equals(otherValue)) {
+        phrases.add(name + " " + here + " here and " + otherValue + " there");
       }
     }
     return phrases;

@@ -173,11 +173,11 @@ public final class BuildGreeter extends AbstractActor {
             getSender().path().address(),
             String.join(", ", differences));
       }
-    } catch (IllegalArgumentException strange) {
+    } catch (IllegalArgumentException malformed) {
       LOG.warn(
           "{} sent an invalid build handshake: {}",
           getSender().path().address(),
-          strange.getMessage());
+          malformed.getMessage());
     }
   }
 }

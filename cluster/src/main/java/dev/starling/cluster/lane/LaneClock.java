@@ -27,7 +27,7 @@ final class LaneClock implements NanoClock {
 
   private final NanoClock machine;
   private boolean leavesStallsOut;
-  private double usualNs = FIRST_GUESS_NS;
+  private double typicalNs = FIRST_GUESS_NS;
   private long lastNs;
   private long nowNs;
   private long cycleNs;
@@ -42,7 +42,7 @@ final class LaneClock implements NanoClock {
   /** Resets the clock for a new run; {@code leavesStallsOut} selects the lane's own time. */
   void reset(boolean leavesStallsOut) {
     this.leavesStallsOut = leavesStallsOut;
-    usualNs = FIRST_GUESS_NS;
+    typicalNs = FIRST_GUESS_NS;
     lastNs = machine.nanoTime();
     nowNs = Math.max(nowNs, lastNs);
     cycleNs = 0;
@@ -90,9 +90,9 @@ final class LaneClock implements NanoClock {
     if (!wasBusy) {
       return Math.min(cycleNs, MAX_IDLE_NS);
     }
-    double most = MAX_STRETCH * usualNs;
+    double most = MAX_STRETCH * typicalNs;
     double kept = Math.min((double) cycleNs, most);
-    usualNs += RECENT * (kept - usualNs);
+    typicalNs += RECENT * (kept - typicalNs);
     return (long) kept;
   }
 }

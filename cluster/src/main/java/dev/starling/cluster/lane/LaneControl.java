@@ -25,7 +25,7 @@ final class LaneControl {
   private final LaneLink link = new LaneLink();
 
   /** The directory's table from which the placement was built. */
-  private int[] homes;
+  private int[] nodeByLearner;
 
   private long reportedNs;
   private long polledNs;
@@ -57,12 +57,12 @@ final class LaneControl {
    */
   @SuppressWarnings("ReferenceEquality") // Each decision is a new object.
   void poll(DataPlane plane, Directory directory, long nowNs, long laneNs) {
-    if (homes == null) {
+    if (nodeByLearner == null) {
       reportedNs = nowNs;
       polledNs = nowNs;
     }
-    if (directory.homes() != homes) {
-      homes = directory.homes();
+    if (directory.nodeByLearner() != nodeByLearner) {
+      nodeByLearner = directory.nodeByLearner();
       place(plane);
     }
     if (link.choice().plan().isActive()) {
@@ -105,11 +105,11 @@ final class LaneControl {
 
   /** Nodes that share a media driver count as one machine, because no link lies between them. */
   private void place(DataPlane plane) {
-    int[] machineOf = new int[homes.length];
-    long[] threadOf = new long[homes.length];
+    int[] machineOf = new int[nodeByLearner.length];
+    long[] threadOf = new long[nodeByLearner.length];
     int hosted = 0;
-    for (int learner = 0; learner < homes.length; learner++) {
-      int node = homes[learner];
+    for (int learner = 0; learner < nodeByLearner.length; learner++) {
+      int node = nodeByLearner[learner];
       machineOf[learner] = Placement.NOWHERE;
       if (node != Directory.UNKNOWN) {
         machineOf[learner] = plane.machineOf(node);

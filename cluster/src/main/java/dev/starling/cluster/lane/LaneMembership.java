@@ -13,17 +13,17 @@ import java.util.Map;
  */
 final class LaneMembership {
   private final SlotTable slots;
-  private final Map<Integer, LearnerSlot> away = new HashMap<>();
+  private final Map<Integer, LearnerSlot> absent = new HashMap<>();
 
   LaneMembership(SlotTable slots) {
     this.slots = slots;
   }
 
   /** Registers a learner's slot, as present or as joining later. */
-  void admit(LearnerSlot slot, boolean isThere) {
-    if (isThere) {
+  void admit(LearnerSlot slot, boolean isPresent) {
+    if (isPresent) {
       slots.enter(slot);
-    } else if (away.putIfAbsent(slot.learnerId(), slot) != null) {
+    } else if (absent.putIfAbsent(slot.learnerId(), slot) != null) {
       throw new IllegalStateException("learner " + slot.learnerId() + " already has a slot");
     }
   }
@@ -31,19 +31,19 @@ final class LaneMembership {
   /** Removes a slot whose actor or lane has stopped. */
   void dismiss(LearnerSlot slot) {
     slots.leave(slot);
-    away.remove(slot.learnerId(), slot);
+    absent.remove(slot.learnerId(), slot);
   }
 
   void dismissAll() {
     slots.forEach(LearnerSlot::leave);
-    List.copyOf(away.values()).forEach(LearnerSlot::leave);
+    List.copyOf(absent.values()).forEach(LearnerSlot::leave);
   }
 
   /** Applies the changes for this lane, and tells present learners which peers are reachable. */
   void apply(List<LearnerChange> changes, BitSet known, LaneRun run, long nowNs) {
     for (LearnerChange change : changes) {
       LearnerSlot present = slots.get(change.learner());
-      LearnerSlot slot = present == null ? away.get(change.learner()) : present;
+      LearnerSlot slot = present == null ? absent.get(change.learner()) : present;
       if (slot != null) {
         apply(change, slot, present != null, run, nowNs);
       }
@@ -59,23 +59,23 @@ final class LaneMembership {
   }
 
   private void apply(
-      LearnerChange change, LearnerSlot slot, boolean isThere, LaneRun run, long nowNs) {
+      LearnerChange change, LearnerSlot slot, boolean isPresent, LaneRun run, long nowNs) {
     switch (change.kind()) {
       case START, AWAIT_MODEL -> {
-        if (!isThere) {
-          away.remove(change.learner());
+        if (!isPresent) {
+          absent.remove(change.learner());
           run.renew(slot, change.incarnation());
           slots.enter(slot);
         }
       }
       case LEAVE -> {
-        if (isThere) {
-          slot.goAway(nowNs);
+        if (isPresent) {
+          slot.markAbsent(nowNs);
           slots.leave(slot);
-          away.put(change.learner(), slot);
+          absent.put(change.learner(), slot);
         }
       }
-      case SPEED -> slot.changeSpeed(change.speed(), isThere, nowNs);
+      case SPEED -> slot.changeSpeed(change.speed(), isPresent, nowNs);
     }
   }
 }

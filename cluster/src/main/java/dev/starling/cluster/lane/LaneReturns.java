@@ -23,9 +23,9 @@ final class LaneReturns {
    * Reports a learner that has obtained its model and not yet used it. A learner in its first
    * incarnation of the run is not reported.
    *
-   * @param giver the peer that pushed the model, or {@link ResumedLearner#NOBODY}
+   * @param donor the peer that pushed the model, or {@link ResumedLearner#NOBODY}
    */
-  void note(LearnerSlot slot, ModelOrigin origin, int giver) {
+  void note(LearnerSlot slot, ModelOrigin origin, int donor) {
     if (slot.incarnation() > prepared.description().checkpoints().firstIncarnation()) {
       Learner learner = slot.learner();
       prepared
@@ -36,7 +36,7 @@ final class LaneReturns {
                   slot.incarnation(),
                   learner.updatesMade(),
                   origin,
-                  giver,
+                  donor,
                   accuracyOf(learner)));
     }
   }

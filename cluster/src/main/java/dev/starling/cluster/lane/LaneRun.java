@@ -155,7 +155,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     finished.clear(learner);
     Learner built = prepared.assembly().newLearner(learner, incarnation, workspace);
     cursors = fresh -> new FrameSender(fresh, plane, directory, lane, this, log, clock);
-    boolean isThere = prepared.liveAtFirst().get(learner);
+    boolean isPresent = prepared.liveAtFirst().get(learner);
     LearnerSlot slot;
     try {
       slot =
@@ -171,12 +171,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
               log,
               cursors.apply(built),
               state.source() == StateSource.CHECKPOINT ? null : logOf(built, incarnation));
-      membership.admit(slot, isThere);
+      membership.admit(slot, isPresent);
     } catch (RuntimeException fault) {
       built.close();
       throw fault;
     }
-    if (begun && isThere) {
+    if (begun && isPresent) {
       slot.begin(known, laneClock.nanoTime());
     }
     return slot;
@@ -229,7 +229,7 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     finished.clear(learner);
     if (slot.learner().state() != LearnerState.CREATED) {
       Learner fresh = prepared.assembly().newLearner(learner, incarnation, workspace);
-      slot.sitDown(fresh, cursors.apply(fresh), logOf(fresh, incarnation));
+      slot.replaceLearner(fresh, cursors.apply(fresh), logOf(fresh, incarnation));
     }
   }
 
@@ -338,13 +338,13 @@ public final class LaneRun implements FrameRun, AutoCloseable {
 
   /** Reports a learner that has stopped waiting and resumes with a peer's model or a fresh one. */
   void onModelAwaited(LearnerSlot slot) {
-    int giver = slot.learner().modelGiver();
-    if (giver == ResumedLearner.NOBODY) {
+    int donor = slot.learner().modelDonor();
+    if (donor == ResumedLearner.NOBODY) {
       log.add(LaneCounter.MODELS_AWAITED_IN_VAIN, 1);
-      returns.note(slot, ModelOrigin.FRESH, giver);
-      prepared.listener().onAlone(slot.learnerId());
+      returns.note(slot, ModelOrigin.FRESH, donor);
+      prepared.listener().onFreshModel(slot.learnerId());
     } else {
-      returns.note(slot, ModelOrigin.PUSH, giver);
+      returns.note(slot, ModelOrigin.PUSH, donor);
     }
   }
 

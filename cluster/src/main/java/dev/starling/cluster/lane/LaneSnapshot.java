@@ -53,7 +53,7 @@ public record LaneSnapshot(
       Learner learner = slot.learner();
       LearnerCounters counters = learner.counters();
       gauges = gauges.plus(LearnerGauges.of(learner, learner.updatesMade(), slot.isQuarantined()));
-      totals.addAll(counters).addAll(learner.draws()).add(LaneCounter.LEARNER_NS, slot.thereNs());
+      totals.addAll(counters).addAll(learner.draws()).add(LaneCounter.LEARNER_NS, slot.presentNs());
       activities.add(slot.activity(busyShare));
     }
     return new LaneSnapshot(gauges, totals, log.copyLateness(), log.copyTickLateness(), activities);

@@ -50,9 +50,9 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   private LearnerInputs inputs;
   private FrameSender cursor;
 
-  private boolean away;
+  private boolean isAbsent;
   private boolean stepQueued;
-  private boolean left;
+  private boolean isClosed;
 
   /**
    * @param updates update count of the model in {@code state}
@@ -93,15 +93,15 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public boolean isTaken() {
-    return !left;
+    return !isClosed;
   }
 
   @Override
   public CompletionStage<Void> handOver() {
     // After the run has ended, the final checkpoints have already been saved.
-    boolean goesOnElsewhere = presence.isRunning() && isSaveable();
+    boolean continuesElsewhere = presence.isRunning() && isSaveable();
     CompletionStage<Void> safe =
-        goesOnElsewhere
+        continuesElsewhere
             ? run.checkpoints().saveLast(this)
             : CompletableFuture.completedFuture(null);
     leave();
@@ -141,8 +141,8 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
    * Returns how long the learner has been present, up to the stop of the clocks; 0 before it
    * starts.
    */
-  long thereNs() {
-    return presence.thereNs();
+  long presentNs() {
+    return presence.presentNs();
   }
 
   /**
@@ -154,7 +154,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
     return LearnerActivity.of(
         learner.id(),
         beginning.countedSince(learner.counters()),
-        presence.thereSeconds(),
+        presence.presentSeconds(),
         run.pacedRate(learner.id()),
         laneBusy,
         run.links().lostShare(learner.id()));
@@ -212,21 +212,21 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   }
 
   /** Closes a departing learner and discards its model. */
-  void goAway(long nowNs) {
-    away = true;
+  void markAbsent(long nowNs) {
+    isAbsent = true;
     closeLearner(nowNs);
   }
 
   /** Installs {@code fresh} as the rejoining learner, with its own sender and input log. */
-  void sitDown(Learner fresh, FrameSender itsCursor, InputLog itsLog) {
-    take(fresh, itsCursor, itsLog);
-    away = false;
+  void replaceLearner(Learner fresh, FrameSender newCursor, InputLog newLog) {
+    take(fresh, newCursor, newLog);
+    isAbsent = false;
   }
 
-  private void take(Learner fresh, FrameSender itsCursor, InputLog itsLog) {
+  private void take(Learner fresh, FrameSender newCursor, InputLog newLog) {
     learner = fresh;
-    cursor = itsCursor;
-    inputs = new LearnerInputs(fresh, itsLog, this);
+    cursor = newCursor;
+    inputs = new LearnerInputs(fresh, newLog, this);
   }
 
   void onPeersChanged(BitSet known, long nowNs) {
@@ -236,14 +236,14 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   /** Hands the node's plan to the learner, unless it has not started or has gone. */
   void onPlan(GossipPlan plan, long nowNs) {
-    if (!away && learner.state() != LearnerState.CREATED) {
+    if (!isAbsent && learner.state() != LearnerState.CREATED) {
       inputs.onPlan(plan, nowNs);
     }
   }
 
   /** Sets the learner's speed to {@code factor} times normal; paced clocks only. */
-  void changeSpeed(double factor, boolean isThere, long nowNs) {
-    if (pace.change(factor, nowNs) && isThere) {
+  void changeSpeed(double factor, boolean isPresent, long nowNs) {
+    if (pace.change(factor, nowNs) && isPresent) {
       run.learnerSlots().wakeAt(this, Wake.STEP, pace.passesNs());
     }
   }
@@ -251,7 +251,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
   @Override
   public void step() {
     stepQueued = false;
-    if (left || away) {
+    if (isClosed || isAbsent) {
       return;
     }
     long before = log.track().turnTo(Occupation.STEP, learner.id(), Span.NOBODY);
@@ -323,10 +323,10 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
 
   @Override
   public void leave() {
-    if (!left) {
-      left = true;
+    if (!isClosed) {
+      isClosed = true;
       run.membership().dismiss(this);
-      if (!away) {
+      if (!isAbsent) {
         closeLearner(laneClock.nanoTime());
       }
     }
@@ -337,7 +337,7 @@ final class LearnerSlot implements LearnerLane.Slot, LearnerEffects, FrameRun.Ta
       // Stop first, so that the learner's incomplete pushes are counted as partial.
       stopLearner(nowNs);
       log.keep(learner.counters());
-      log.add(LaneCounter.LEARNER_NS, thereNs());
+      log.add(LaneCounter.LEARNER_NS, presentNs());
       presence.end();
       inputs.end();
     } finally {

@@ -230,7 +230,7 @@ public final class PreparedRun {
     void onResumed(ResumedLearner learner);
 
     /** Called when a restarted learner received no model from peers and starts from a fresh one. */
-    void onAlone(int learner);
+    void onFreshModel(int learner);
 
     /** Called when a learner throws; returns a line that is safe to send to other machines. */
     String onFailed(int learner, Throwable fault);

@@ -59,11 +59,11 @@ final class SlotPresence {
    * Returns how long the learner has been present, up to the stop of the clocks; 0 before it
    * starts.
    */
-  long thereNs() {
+  long presentNs() {
     return begun ? Math.min(clock.nanoTime(), stoppedNs) - begunNs : 0;
   }
 
-  double thereSeconds() {
-    return thereNs() / NS_PER_SECOND;
+  double presentSeconds() {
+    return presentNs() / NS_PER_SECOND;
   }
 }

@@ -73,7 +73,7 @@ public record NodeStrength(
       String megabits =
           card == null ? "0" : Files.readString(Path.of("/sys/class/net", card.getName(), "speed"));
       return Math.max(0, Long.parseLong(megabits.strip())) * BYTES_PER_MEGABIT;
-    } catch (IOException | NumberFormatException untold) {
+    } catch (IOException | NumberFormatException unreadable) {
       // Loopback, wireless and most virtual interfaces report no speed.
       return 0;
     }

@@ -110,10 +110,11 @@ public final class FrozenNodeCheck extends AbstractBehavior<FrozenNodeCheck.Comm
 
   private Behavior<Command> onAnswered(MemberQuery.Answer answer) {
     memberQuery.end();
-    if (answer.there().isEmpty()) {
+    if (answer.addresses().isEmpty()) {
       return this;
     }
-    boolean isListed = answer.there().contains(NodeAddress.text(cluster.selfMember().address()));
+    boolean isListed =
+        answer.addresses().contains(NodeAddress.text(cluster.selfMember().address()));
     denials = isListed ? 0 : denials + 1;
     if (denials < DENIALS) {
       return this;

@@ -62,7 +62,8 @@ public final class KeepMajorityDowning extends DowningProvider {
    *
    * @param members the number of cluster members
    */
-  static Reachability withoutOldWord(Reachability known, UniqueAddress self, int members) {
+  static Reachability withoutStaleObservations(
+      Reachability known, UniqueAddress self, int members) {
     Set<UniqueAddress> lost = new HashSet<>();
     Set<UniqueAddress> missed = CollectionConverters.asJava(known.allUnreachableOrTerminated());
     // Iterate to a fixed point: a lost node no longer counts as a monitor, so others may turn out
@@ -79,13 +80,15 @@ public final class KeepMajorityDowning extends DowningProvider {
         }
       }
     }
-    return known.filterRecords(word -> !lost.contains(word.observer()));
+    return known.filterRecords(observation -> !lost.contains(observation.observer()));
   }
 
   private static long missedBy(Reachability known, UniqueAddress node, Set<UniqueAddress> lost) {
     return CollectionConverters.asJava(known.records()).stream()
-        .filter(word -> word.subject().equals(node) && !lost.contains(word.observer()))
-        .filter(word -> !known.isReachable(word.observer(), node))
+        .filter(
+            observation ->
+                observation.subject().equals(node) && !lost.contains(observation.observer()))
+        .filter(observation -> !known.isReachable(observation.observer(), node))
         .count();
   }
 
@@ -139,7 +142,7 @@ public final class KeepMajorityDowning extends DowningProvider {
     @Override
     public void setReachability(Reachability known) {
       SortedSet<Member> members = allMembersInDC();
-      Reachability current = withoutOldWord(known, self, members.size());
+      Reachability current = withoutStaleObservations(known, self, members.size());
       super.setReachability(current);
       majority.setReachability(current);
     }
@@ -153,11 +156,11 @@ public final class KeepMajorityDowning extends DowningProvider {
     @Override
     public Decision decide() {
       for (Member member : missed.values()) {
-        boolean isThere =
+        boolean isPresent =
             reachability().isReachable(member.uniqueAddress())
                 && member.status() != MemberStatus.down()
                 && member.status() != MemberStatus.exiting();
-        if (isThere) {
+        if (isPresent) {
           majority.addReachable(member);
         } else {
           majority.addUnreachable(member);

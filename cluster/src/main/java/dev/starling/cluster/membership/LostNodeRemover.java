@@ -92,9 +92,9 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
                 timers -> new LostNodeRemover(context, timers, membership, tryPort)));
   }
 
-  /** Returns whether {@code there} of {@code all} nodes are enough to down the dead ones. */
-  static boolean mayGoOn(int there, int all) {
-    return 2 * there >= all;
+  /** Returns whether {@code present} of {@code all} nodes are enough to down the dead ones. */
+  static boolean mayContinue(int present, int all) {
+    return 2 * present >= all;
   }
 
   @Override
@@ -176,13 +176,13 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
   private Behavior<Command> onTried(Tried tried) {
     Set<UniqueAddress> stillMissed = missed();
     List<Member> ended = new ArrayList<>();
-    int there = 1;
+    int present = 1;
     for (Port port : tried.ports()) {
       UniqueAddress node = port.member().uniqueAddress();
       Address address = port.member().address();
       NodeFailureDetector.of(getContext().getSystem(), address)
           .ifPresent(detector -> detector.onAnswer(address, port.answer()));
-      there += port.answer() == PortAnswer.ACCEPTS ? 1 : 0;
+      present += port.answer() == PortAnswer.ACCEPTS ? 1 : 0;
       if (port.answer() != PortAnswer.REFUSES) {
         refusals.remove(node);
       } else if (refusals.merge(node, 1, Integer::sum) >= REFUSALS && stillMissed.contains(node)) {
@@ -191,7 +191,7 @@ public final class LostNodeRemover extends AbstractBehavior<LostNodeRemover.Comm
     }
     if (tried.isEveryone()
         && ending.getShutdownReason().isEmpty()
-        && mayGoOn(there, 1 + tried.ports().size())) {
+        && mayContinue(present, 1 + tried.ports().size())) {
       ended.forEach(this::giveUp);
     }
     if (tried.isEveryone()) {

@@ -45,7 +45,7 @@ final class MemberQuery<C> {
     asking = true;
     context.pipeToSelf(
         CompletableFuture.supplyAsync(() -> nodesAround.apply(node), blocking),
-        (there, silent) -> tell.apply(new Answer(node, silent == null ? there : Set.of())));
+        (addresses, silent) -> tell.apply(new Answer(node, silent == null ? addresses : Set.of())));
   }
 
   /** Marks the pending query as answered, so that the next may start. */
@@ -56,7 +56,7 @@ final class MemberQuery<C> {
   /**
    * A node's answer.
    *
-   * @param there the members' addresses; empty if the node did not answer
+   * @param addresses the members' addresses; empty if the node did not answer
    */
-  record Answer(HostPort node, Set<String> there) {}
+  record Answer(HostPort node, Set<String> addresses) {}
 }

@@ -40,14 +40,14 @@ public final class Membership {
    * How long a removed node is reported as lost: long enough for an alert to be noticed, but
    * bounded, so that a node that returned elsewhere does not keep the alert firing.
    */
-  private static final long LOST_TOLD_NS = TimeUnit.HOURS.toNanos(1);
+  private static final long LOST_REPORTED_NS = TimeUnit.HOURS.toNanos(1);
 
   private final NanoClock clock;
 
   /** Names by address, for members and for nodes with a recorded absence. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
 
-  private final Map<String, Long> lastWords = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastHeardNsByNode = new ConcurrentHashMap<>();
   private final Deque<HostPort> others = new ConcurrentLinkedDeque<>();
   private final Set<HostPort> heardOf = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Map<String, Absence>> absences = new AtomicReference<>(Map.of());
@@ -69,12 +69,12 @@ public final class Membership {
     public static final Absence UNSEEN = new Absence(NEVER, NEVER, NEVER, "lost");
 
     /** Returns whether the node has left gracefully, or is about to. */
-    public boolean isInGoodOrder() {
+    public boolean isGraceful() {
       return cause.equals("left");
     }
 
     private boolean hasLeft() {
-      return removedNs != NEVER && isInGoodOrder();
+      return removedNs != NEVER && isGraceful();
     }
 
     /**
@@ -82,7 +82,7 @@ public final class Membership {
      * than an hour ago or not yet.
      */
     boolean isMissedAt(long nowNs) {
-      return cause.equals("lost") && (removedNs == NEVER || nowNs - removedNs < LOST_TOLD_NS);
+      return cause.equals("lost") && (removedNs == NEVER || nowNs - removedNs < LOST_REPORTED_NS);
     }
 
     /** Returns a copy with another cause. */
@@ -128,7 +128,7 @@ public final class Membership {
   }
 
   /** Forgets a reported address that turned out to denote a current member. */
-  void unhear(HostPort node) {
+  void forgetReported(HostPort node) {
     heardOf.remove(node);
   }
 
@@ -159,12 +159,12 @@ public final class Membership {
   /** Returns whether a node is in the process of leaving gracefully. */
   public boolean isLeaving(String node) {
     Absence absence = absenceOf(node);
-    return absence.isInGoodOrder() && absence.removedNs() == NEVER;
+    return absence.isGraceful() && absence.removedNs() == NEVER;
   }
 
   /** Records a message from another node; the last message dates the node's absence. */
   public void hear(Address node) {
-    lastWords.put(NodeAddress.text(node), clock.nanoTime());
+    lastHeardNsByNode.put(NodeAddress.text(node), clock.nanoTime());
   }
 
   /** Returns the actor that keeps this record current and logs one line per membership change. */
@@ -242,7 +242,7 @@ public final class Membership {
   /** Records the leave early, because the node's work stops before the cluster removes it. */
   private void onLeaving(ClusterEvent.MemberLeft event) {
     String name = NodeAddress.text(event.member().address());
-    put(name, new Absence(lastWord(name), NEVER, NEVER, "left"));
+    put(name, new Absence(lastHeardNs(name), NEVER, NEVER, "left"));
   }
 
   private void onUnreachable(ClusterEvent.UnreachableMember event, Logger log) {
@@ -252,7 +252,7 @@ public final class Membership {
     }
     log.warn("node {} is unreachable", whois(node));
     String name = NodeAddress.text(node);
-    put(name, new Absence(lastWord(name), clock.nanoTime(), NEVER, "lost"));
+    put(name, new Absence(lastHeardNs(name), clock.nanoTime(), NEVER, "lost"));
   }
 
   private void onReachable(ClusterEvent.ReachableMember event, Logger log) {
@@ -272,11 +272,11 @@ public final class Membership {
     String name = NodeAddress.text(node);
     put(
         name,
-        new Absence(lastWord(name), absenceOf(name).unreachableNs(), clock.nanoTime(), cause));
+        new Absence(lastHeardNs(name), absenceOf(name).unreachableNs(), clock.nanoTime(), cause));
   }
 
-  private long lastWord(String node) {
-    return lastWords.getOrDefault(node, NEVER);
+  private long lastHeardNs(String node) {
+    return lastHeardNsByNode.getOrDefault(node, NEVER);
   }
 
   private void put(String node, Absence absence) {

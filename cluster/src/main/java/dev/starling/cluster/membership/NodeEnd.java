@@ -11,7 +11,7 @@ public enum NodeEnd {
   /** The cluster downed the node; it can only rejoin as a new member. */
   TAKEN_FOR_DEAD,
   /** The node yielded to another reachable partition, which it rejoins as a new member. */
-  GAVE_WAY,
+  YIELDED,
   /** The cluster rejected the node because their configurations are incompatible. */
   REFUSED,
   /** The actor system crashed. */
@@ -28,7 +28,7 @@ public enum NodeEnd {
       return TAKEN_FOR_DEAD;
     }
     if (reason.get() instanceof SplitHealer.GivingWay) {
-      return GAVE_WAY;
+      return YIELDED;
     }
     return reason.get() instanceof CoordinatedShutdown.IncompatibleConfigurationDetectedReason$
         ? REFUSED

@@ -69,7 +69,7 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   }
 
   /** Returns whether the part {@code ours} yields to the disjoint part {@code theirs}. */
-  static boolean givesWay(Set<String> ours, Set<String> theirs) {
+  static boolean yields(Set<String> ours, Set<String> theirs) {
     if (ours.size() != theirs.size()) {
       return ours.size() < theirs.size();
     }
@@ -102,18 +102,18 @@ public final class SplitHealer extends AbstractBehavior<SplitHealer.Command> {
   private Behavior<Command> onAnswered(MemberQuery.Answer answer) {
     memberQuery.end();
     Set<String> ours = ours();
-    if (answer.there().contains(NodeAddress.text(cluster.selfMember().address()))) {
-      membership.unhear(answer.node());
+    if (answer.addresses().contains(NodeAddress.text(cluster.selfMember().address()))) {
+      membership.forgetReported(answer.node());
     }
-    boolean apart = !answer.there().isEmpty() && Collections.disjoint(ours, answer.there());
-    if (!apart || !givesWay(ours, answer.there())) {
+    boolean apart = !answer.addresses().isEmpty() && Collections.disjoint(ours, answer.addresses());
+    if (!apart || !yields(ours, answer.addresses())) {
       return this;
     }
     log.warn(
         "the partition of node {} is reachable again: joining its {} nodes, because"
             + " this partition has {}",
         answer.node(),
-        answer.there().size(),
+        answer.addresses().size(),
         ours.size());
     NodeEnd.endAtOnce(getContext().getSystem(), new GivingWay(answer.node()));
     return Behaviors.stopped();

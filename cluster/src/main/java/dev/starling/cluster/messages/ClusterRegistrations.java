@@ -285,7 +285,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(226, StalenessSum.class)
         .record(227, ReporterMessage.Recorded.class)
         .record(228, OwnVersions.class)
-        .record(229, ReporterMessage.LinksCarried.class)
+        .record(229, ReporterMessage.LinkTraffic.class)
         .record(230, LinkTotals.class)
         .record(231, LinkPart.class)
         .record(232, LinksRead.class)

@@ -46,7 +46,6 @@ public record ClusterStatus(
     sites = List.copyOf(sites);
   }
 
-
   /** Returns the site of a learner, if it has one. */
   public Optional<String> siteOf(int learner) {
     return learner < sites.size() ? Optional.of(sites.get(learner)) : Optional.empty();

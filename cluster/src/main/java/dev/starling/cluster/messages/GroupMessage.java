@@ -96,12 +96,12 @@ public interface GroupMessage extends ControlMessage {
       long meanTaken) {}
 
   /**
-   * Asks the member with the id {@code giver} for its model in full precision.
+   * Asks the member with the id {@code donor} for its model in full precision.
    *
    * @param number the sequence number for the answer
    * @param mean the id of the {@link Mean} that the model must be; 0 for any model
    */
-  record Request(long giver, long number, long mean) {
+  record Request(long donor, long number, long mean) {
     public static final Request NONE = new Request(0, 0, 0);
   }
 

@@ -26,9 +26,9 @@ public interface ReporterMessage extends ControlMessage {
   /**
    * Opens the streams to all nodes and sets the placement. Sent again after each change.
    *
-   * @param homes per learner, the index of its node in {@code routes}, or -1
+   * @param nodeByLearner per learner, the index of its node in {@code routes}, or -1
    */
-  record Connect(String runId, List<Route> routes, int[] homes) implements ReporterMessage {
+  record Connect(String runId, List<Route> routes, int[] nodeByLearner) implements ReporterMessage {
     public Connect {
       routes = List.copyOf(routes);
     }
@@ -121,6 +121,6 @@ public interface ReporterMessage extends ControlMessage {
   record Advanced(String runId, OwnProgress progress) implements ReporterMessage {}
 
   /** Carries the traffic from a node to remote learners to another reporter. */
-  record LinksCarried(String runId, ActorRef<ReporterMessage> from, LinkTotals totals)
+  record LinkTraffic(String runId, ActorRef<ReporterMessage> from, LinkTotals totals)
       implements ReporterMessage {}
 }

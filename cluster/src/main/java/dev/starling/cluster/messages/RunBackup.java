@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * @param accuracies per learner, the accuracy at its last evaluation; NaN without one
  * @param scoredSeconds per learner, the run time of that evaluation
  * @param nodes addresses of the run's nodes
- * @param homes per learner, the index of its node, or -1
+ * @param nodeByLearner per learner, the index of its node, or -1
  * @param names node names, parallel to {@code nodes}
  * @param counted last reported totals, parallel to {@code nodes}
  * @param countedByGone totals of the departed nodes
@@ -46,7 +46,7 @@ public record RunBackup(
     float[] accuracies,
     float[] scoredSeconds,
     List<String> nodes,
-    int[] homes,
+    int[] nodeByLearner,
     List<String> names,
     List<CounterTotals> counted,
     CounterTotals countedByGone,
@@ -60,19 +60,19 @@ public record RunBackup(
     counted = List.copyOf(counted);
   }
 
-  /** Returns the indexes of the nodes whose addresses are not in {@code there}. */
-  public BitSet nodesBeside(Set<String> there) {
+  /** Returns the indexes of the nodes whose addresses are not in {@code present}. */
+  public BitSet nodesBeside(Set<String> present) {
     BitSet absent = new BitSet();
     IntStream.range(0, nodes.size())
-        .filter(node -> !there.contains(nodes.get(node)))
+        .filter(node -> !present.contains(nodes.get(node)))
         .forEach(absent::set);
     return absent;
   }
 
   /** Returns the learners that were on one of {@code someNodes}, or on no node. */
   public IntStream learnersOnNoneBut(BitSet someNodes) {
-    return IntStream.range(0, homes.length)
-        .filter(learner -> homes[learner] < 0 || someNodes.get(homes[learner]));
+    return IntStream.range(0, nodeByLearner.length)
+        .filter(learner -> nodeByLearner[learner] < 0 || someNodes.get(nodeByLearner[learner]));
   }
 
   private LearnerLoss loss(int learner, int node, boolean isHandedOver, double atSeconds) {
@@ -94,7 +94,7 @@ public record RunBackup(
    * @param atSeconds run time of the loss; NaN if this coordinator did not observe it
    */
   public List<LearnerLoss> losses(int node, boolean isHandedOver, double atSeconds) {
-    BitSet liveAtFirst = run.churn().liveAtFirst(homes.length);
+    BitSet liveAtFirst = run.churn().liveAtFirst(nodeByLearner.length);
     return learnersOn(node).stream()
         .filter(liveAtFirst::get)
         .mapToObj(learner -> loss(learner, node, isHandedOver, atSeconds))
@@ -103,8 +103,10 @@ public record RunBackup(
 
   /** Returns the learners that were on the node with this index. */
   public BitSet learnersOn(int node) {
-    BitSet there = new BitSet();
-    IntStream.range(0, homes.length).filter(learner -> homes[learner] == node).forEach(there::set);
-    return there;
+    BitSet present = new BitSet();
+    IntStream.range(0, nodeByLearner.length)
+        .filter(learner -> nodeByLearner[learner] == node)
+        .forEach(present::set);
+    return present;
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.cluster.messages;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
@@ -9,8 +8,8 @@ import dev.starling.cluster.churn.MembershipEvents;
 import dev.starling.measure.LearnerScore;
 import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.RunProgress;
-import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.RunEnd;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,7 @@ import java.util.Set;
  * @param validation validation scores by ascending learner id
  * @param test test scores by ascending learner id
  * @param nodes the nodes that remained at the end
- * @param homes per learner, the index of its node, or -1
+ * @param nodeByLearner per learner, the index of its node, or -1
  * @param membershipEvents joins and departures before the end
  */
 @RecordBuilder
@@ -40,7 +39,7 @@ public record RunResult(
     List<LearnerScore> validation,
     List<LearnerScore> test,
     List<ActorRef<ReporterMessage>> nodes,
-    int[] homes,
+    int[] nodeByLearner,
     MembershipEvents membershipEvents)
     implements ControlMessage {
 
@@ -53,15 +52,24 @@ public record RunResult(
   /** Returns a copy with other scores and another consensus distance. */
   public RunResult scored(
       List<LearnerScore> newValidation, List<LearnerScore> newTest, double newConsensusRms) {
-    return RunResultBuilder.builder(this).consensusRms(newConsensusRms).validation(newValidation).test(newTest).build();
+    return RunResultBuilder.builder(this)
+        .consensusRms(newConsensusRms)
+        .validation(newValidation)
+        .test(newTest)
+        .build();
   }
 
   /** Returns a copy restricted to the given reachable nodes. */
-  public RunResult on(Set<ActorRef<ReporterMessage>> there) {
-    List<ActorRef<ReporterMessage>> left = nodes.stream().filter(there::contains).toList();
-    int[] homesLeft =
-        Arrays.stream(homes).map(home -> home < 0 ? home : left.indexOf(nodes.get(home))).toArray();
-    return RunResultBuilder.builder(this).nodes(left).homes(homesLeft).build();
+  public RunResult on(Set<ActorRef<ReporterMessage>> reachable) {
+    List<ActorRef<ReporterMessage>> remaining = nodes.stream().filter(reachable::contains).toList();
+    int[] remainingPlacement =
+        Arrays.stream(nodeByLearner)
+            .map(home -> home < 0 ? home : remaining.indexOf(nodes.get(home)))
+            .toArray();
+    return RunResultBuilder.builder(this)
+        .nodes(remaining)
+        .nodeByLearner(remainingPlacement)
+        .build();
   }
 
   /**
@@ -69,12 +77,11 @@ public record RunResult(
    *
    * @return HOST:PORT; empty if the learner had no node or its node is this process
    */
-  public Optional<String> homeOf(int learner) {
-    return homes[learner] < 0
+  public Optional<String> hostOf(int learner) {
+    return nodeByLearner[learner] < 0
         ? Optional.empty()
-        : Optional.of(nodes.get(homes[learner]).path().address())
+        : Optional.of(nodes.get(nodeByLearner[learner]).path().address())
             .filter(Address::hasGlobalScope)
             .map(NodeAddress::text);
   }
-
 }

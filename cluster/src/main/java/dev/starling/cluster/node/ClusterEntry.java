@@ -103,27 +103,29 @@ final class ClusterEntry {
   }
 
   private void joinAnother() {
-    SeedProbe roll = new SeedProbe(system, self, settings.tls(), BuildGreeter.TIMEOUT);
-    List<HostPort> there = roll.call(settings.joins()).stream().flatMap(Optional::stream).toList();
-    if (there.isEmpty()) {
-      throw roll.faults().get(0);
+    SeedProbe seedProbe = new SeedProbe(system, self, settings.tls(), BuildGreeter.TIMEOUT);
+    List<HostPort> answering =
+        seedProbe.call(settings.joins()).stream().flatMap(Optional::stream).toList();
+    if (answering.isEmpty()) {
+      throw seedProbe.faults().get(0);
     }
-    joinBy(there);
+    joinBy(answering);
   }
 
   private void bootstrap() throws InterruptedException {
-    SeedProbe roll = new SeedProbe(system, self, settings.tls(), ANSWER_TIMEOUT);
+    SeedProbe seedProbe = new SeedProbe(system, self, settings.tls(), ANSWER_TIMEOUT);
     long startNs = clock.nanoTime();
-    ClusterBootstrap founding = new ClusterBootstrap(self, startNs);
+    ClusterBootstrap bootstrap = new ClusterBootstrap(self, startNs);
     boolean wasListed = false;
     while (!up.isDone() && !isMember()) {
-      SeedRound round = probe(roll);
+      SeedRound round = probe(seedProbe);
       wasListed |= round.found().contains(self);
-      ClusterBootstrap.Step step = founding.next(round.listed(), round.answers(), clock.nanoTime());
+      ClusterBootstrap.Step step =
+          bootstrap.next(round.listed(), round.answers(), clock.nanoTime());
       if (up.isDone() || isMember()) {
         return;
       }
-      if (step == ClusterBootstrap.Step.STAND && isElected(founding, round)) {
+      if (step == ClusterBootstrap.Step.STAND && isElected(bootstrap, round)) {
         LOG.info("forming the cluster, elected by a majority of {} listed nodes", round.listed());
         form();
         return;
@@ -144,17 +146,17 @@ final class ClusterEntry {
     }
   }
 
-  private SeedRound probe(SeedProbe roll) {
+  private SeedRound probe(SeedProbe seedProbe) {
     List<HostPort> entries = SeedList.DNS.distinctNodes(settings.joins(), self);
-    List<HostPort> found = roll.call(entries).stream().flatMap(Optional::stream).toList();
+    List<HostPort> found = seedProbe.call(entries).stream().flatMap(Optional::stream).toList();
     List<SeedState> answers = askAll(found, node -> SeedVoter.state(system, node, ANSWER_TIMEOUT));
-    List<String> faults = roll.faults().stream().map(Throwable::getMessage).toList();
+    List<String> faults = seedProbe.faults().stream().map(Throwable::getMessage).toList();
     SeedRound round = new SeedRound(self, found, answers, faults);
-    round.silent().forEach(roll::forget);
+    round.silent().forEach(seedProbe::forget);
     return round;
   }
 
-  private boolean isElected(ClusterBootstrap founding, SeedRound round) {
+  private boolean isElected(ClusterBootstrap bootstrap, SeedRound round) {
     long askedNs = clock.nanoTime();
     Function<HostPort, CompletableFuture<Optional<SeedState>>> request =
         node -> SeedVoter.requestVote(system, node, self, ANSWER_TIMEOUT);
@@ -163,7 +165,7 @@ final class ClusterEntry {
     if (votes.stream().anyMatch(own -> own.vote().equals(Optional.of(self)))) {
       votes.addAll(askAll(round.answers().stream().map(SeedState::address).toList(), request));
     }
-    return founding.isElected(round.listed(), votes, clock.nanoTime() - askedNs);
+    return bootstrap.isElected(round.listed(), votes, clock.nanoTime() - askedNs);
   }
 
   private static List<SeedState> askAll(

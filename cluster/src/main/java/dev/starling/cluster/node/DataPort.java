@@ -16,7 +16,7 @@ final class DataPort {
   static final int MAX_TRIES = 200;
 
   /** 3 s: the driver of a node that left gracefully exits by then, so no warning is needed. */
-  static final int TRIES_WITHOUT_A_WORD = 30;
+  static final int SILENT_TRIES = 30;
 
   private DataPort() {}
 
@@ -32,12 +32,12 @@ final class DataPort {
     for (int tries = 1; tries < MAX_TRIES; tries++) {
       try {
         int port = UdpPort.choose(host, wanted);
-        if (tries > TRIES_WITHOUT_A_WORD) {
+        if (tries > SILENT_TRIES) {
           say.accept("UDP port " + port + " of " + host + " is free now");
         }
         return port;
       } catch (DataPlaneException taken) {
-        if (tries == TRIES_WITHOUT_A_WORD) {
+        if (tries == SILENT_TRIES) {
           say.accept(
               taken.getMessage()
                   + "; waiting up to "

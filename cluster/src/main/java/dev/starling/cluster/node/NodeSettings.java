@@ -1,17 +1,17 @@
 package dev.starling.cluster.node;
 
-import dev.starling.cluster.aeron.EmbeddedDriver;
-import com.typesafe.config.ConfigFactory;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.site.Site;
 import dev.starling.cluster.tls.TlsSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,7 +62,8 @@ public record NodeSettings(
     Config overrides,
     boolean redactsErrors,
     Optional<AdvertisedAddress> advertised,
-    Optional<Site> site) implements NodeSettingsBuilder.With {
+    Optional<Site> site)
+    implements NodeSettingsBuilder.With {
   public static final String DEFAULT_CLUSTER = "starling";
 
   public static final int MAX_LANES = 256;

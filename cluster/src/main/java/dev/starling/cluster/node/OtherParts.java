@@ -72,18 +72,18 @@ final class OtherParts {
       // The seed list has another spelling of a member of this part.
       return members;
     }
-    ClusterStatus there;
+    ClusterStatus remoteStatus;
     try (ClusterClient client = connect(node)) {
       client.greet(HostPort.parse(NodeAddress.text(Cluster.get(system).selfMember().address()), 0));
-      there = client.status();
+      remoteStatus = client.status();
     }
-    Set<String> part = addresses(there, node, NodeStatus::isReachable);
+    Set<String> part = addresses(remoteStatus, node, NodeStatus::isReachable);
     Optional<ClusterStatus> here = here();
     if (here.isEmpty()) {
       SplitHealer.giveWayWithoutCoordinator(system, node);
       return Set.of();
     }
-    return there.runId().isEmpty() && !here.get().runId().isEmpty() ? Set.of() : part;
+    return remoteStatus.runId().isEmpty() && !here.get().runId().isEmpty() ? Set.of() : part;
   }
 
   /**

@@ -58,19 +58,19 @@ final class SeedProbe {
             .map(entry -> CompletableFuture.supplyAsync(() -> canonical(entry), blocking))
             .toList();
     faults.clear();
-    List<Optional<HostPort>> there = new ArrayList<>();
+    List<Optional<HostPort>> answering = new ArrayList<>();
     for (CompletableFuture<HostPort> answer : answers) {
       try {
-        there.add(Optional.of(answer.join()));
+        answering.add(Optional.of(answer.join()));
       } catch (CompletionException absent) {
         if (!(absent.getCause() instanceof NodeException known)) {
           throw absent;
         }
         faults.add(known);
-        there.add(Optional.empty());
+        answering.add(Optional.empty());
       }
     }
-    return there;
+    return answering;
   }
 
   /** Returns the reason for each node that was absent in the last call. */

@@ -35,7 +35,7 @@ record LaneListener(
   }
 
   @Override
-  public void onAlone(int learner) {
+  public void onFreshModel(int learner) {
     log.warn("learner {} restarted, received no model, and starts with a fresh one", learner);
   }
 

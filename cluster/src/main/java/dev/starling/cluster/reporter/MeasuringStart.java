@@ -43,7 +43,7 @@ final class MeasuringStart<N> {
   }
 
   /** Returns the row to send to the other nodes. */
-  long told() {
+  long rowToSend() {
     return agreed == OPEN ? proposed : agreed;
   }
 

@@ -60,11 +60,12 @@ public record NodeContext(
   boolean openRoutes(ReporterMessage.Connect connect) {
     plane.setRoutes(connect.routes());
     int[] indices = connect.routes().stream().mapToInt(plane::addRoute).toArray();
-    int[] homes = connect.homes().clone();
-    for (int learner = 0; learner < homes.length; learner++) {
-      homes[learner] = homes[learner] < 0 ? Directory.UNKNOWN : indices[homes[learner]];
+    int[] nodeByLearner = connect.nodeByLearner().clone();
+    for (int learner = 0; learner < nodeByLearner.length; learner++) {
+      nodeByLearner[learner] =
+          nodeByLearner[learner] < 0 ? Directory.UNKNOWN : indices[nodeByLearner[learner]];
     }
-    directory.publish(homes);
+    directory.publish(nodeByLearner);
     return true;
   }
 

@@ -122,7 +122,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         .onMessage(ReporterMessage.ReadModel.class, this::onReadModel)
         .onMessage(ReporterMessage.Leave.class, this::onLeave)
         .onMessage(ReporterMessage.Recorded.class, this::onRecorded)
-        .onMessage(ReporterMessage.LinksCarried.class, m -> of(m.runId(), () -> exchange.hear(m)))
+        .onMessage(ReporterMessage.LinkTraffic.class, m -> of(m.runId(), () -> exchange.hear(m)))
         .onMessage(
             ReporterMessage.Advanced.class,
             m -> of(m.runId(), () -> exchange.hear(m, node.clock().nanoTime())))

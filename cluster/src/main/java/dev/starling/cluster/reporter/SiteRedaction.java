@@ -43,7 +43,7 @@ final class SiteRedaction {
         back.incarnation(),
         back.updates(),
         back.origin(),
-        back.giver(),
+        back.donor(),
         Double.NaN);
   }
 

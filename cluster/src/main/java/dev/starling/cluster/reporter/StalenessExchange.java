@@ -96,7 +96,7 @@ final class StalenessExchange {
   void tellLinks(BitSet hosted) {
     if (!others.isEmpty()) {
       LinkTotals totals = run.links().totals(hosted);
-      tell(new ReporterMessage.LinksCarried(run.description().id(), self, totals));
+      tell(new ReporterMessage.LinkTraffic(run.description().id(), self, totals));
     }
   }
 
@@ -118,10 +118,10 @@ final class StalenessExchange {
   }
 
   /** Records the traffic on another node's links. */
-  void hear(ReporterMessage.LinksCarried carried) {
+  void hear(ReporterMessage.LinkTraffic traffic) {
     if (run != null) {
-      LinkTotals before = heard.put(carried.from(), carried.totals());
-      run.links().hear(carried.totals(), before == null ? LinkTotals.NONE : before);
+      LinkTotals before = heard.put(traffic.from(), traffic.totals());
+      run.links().hear(traffic.totals(), before == null ? LinkTotals.NONE : before);
     }
   }
 
@@ -139,7 +139,7 @@ final class StalenessExchange {
 
   private ReporterMessage recorded(boolean isOver, OwnVersions own, long nowNs) {
     return new ReporterMessage.Recorded(
-        run.description().id(), self, run.grid().elapsedNs(nowNs), start.told(), isOver, own);
+        run.description().id(), self, run.grid().elapsedNs(nowNs), start.rowToSend(), isOver, own);
   }
 
   private void tell(ReporterMessage message) {

@@ -64,6 +64,18 @@ class NodeGateTest {
   }
 
   private static ClusterStatus status(String seenBy) {
-    return new ClusterStatus(List.of(), List.of(), "", "", 0, Double.NaN, List.of(), List.of(), List.of(), seenBy, List.of(), false);
+    return new ClusterStatus(
+        List.of(),
+        List.of(),
+        "",
+        "",
+        0,
+        Double.NaN,
+        List.of(),
+        List.of(),
+        List.of(),
+        seenBy,
+        List.of(),
+        false);
   }
 }

@@ -1,6 +1,5 @@
 package dev.starling.cluster.coordinator;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
@@ -34,6 +33,7 @@ import dev.starling.cluster.reporter.NodeReporter;
 import dev.starling.cluster.seal.RunSecret;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 
@@ -190,11 +190,15 @@ class RunCoordinatorTest {
                 .defaultShardAllocationStrategy(ClusterShardingSettings.create(member.system)),
             SystemNanoClock.INSTANCE);
     return member.system.systemActorOf(
-        RunCoordinator.create(new LearnerPlacement(
+        RunCoordinator.create(
+            new LearnerPlacement(
                 learners.getRef(),
                 learners.getRef(),
                 allocation,
-                new SparingAllocation(allocation, member.system.address())), new Membership(SystemNanoClock.INSTANCE), SystemNanoClock.INSTANCE, Optional.empty()),
+                new SparingAllocation(allocation, member.system.address())),
+            new Membership(SystemNanoClock.INSTANCE),
+            SystemNanoClock.INSTANCE,
+            Optional.empty()),
         "coordinator",
         Props.empty());
   }

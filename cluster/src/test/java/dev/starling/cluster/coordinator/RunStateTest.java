@@ -89,7 +89,7 @@ class RunStateTest {
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
         .containsExactly(tuple(2, 4));
     RunBackup record = run.record();
-    assertThat(record.losses(record.homes()[2], false, 9))
+    assertThat(record.losses(record.nodeByLearner()[2], false, 9))
         .extracting(LearnerLoss::learner, LearnerLoss::incarnation)
         .contains(tuple(2, 4));
   }

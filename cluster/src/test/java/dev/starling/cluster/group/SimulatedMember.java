@@ -121,7 +121,7 @@ final class SimulatedMember {
   void answer(SimulatedMember other) {
     Peer peer = roster.view().peer(other.id).orElse(null);
     Request request = peer == null ? Request.NONE : peer.state().request();
-    if (request.giver() == id
+    if (request.donor() == id
         && lifecycle.holds(request)
         && lifecycle.checkModel()
         && answered.add(request.number())) {

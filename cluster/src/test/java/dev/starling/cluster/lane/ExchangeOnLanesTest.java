@@ -1,9 +1,9 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.algorithm.AlgorithmSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.learning.Learner;
 import dev.starling.learning.message.LearnerCounter;
@@ -67,8 +67,23 @@ class ExchangeOnLanesTest {
 
   private static RunDescription exchanges(int learners, double rate) {
     RunDescription pushes = LaneRig.describe(learners, SLOW, rate);
-    return pushes.with().learners(learners).model("mlp:8").commonInit(false).steps(new RunDescription.Steps(
-            1, 1, new OptimizerSettings(StepSchedule.constant(NO_STEP), 0, 0), false, true)).gossip(new RunDescription.Gossip("exchange", "fixed", rate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).build();
+    return pushes
+        .with()
+        .learners(learners)
+        .model("mlp:8")
+        .commonInit(false)
+        .steps(
+            new RunDescription.Steps(
+                1, 1, new OptimizerSettings(StepSchedule.constant(NO_STEP), 0, 0), false, true))
+        .gossip(
+            new RunDescription.Gossip(
+                "exchange",
+                "fixed",
+                rate,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                AlgorithmSettings.GOSSIP))
+        .build();
   }
 
   /** Every learner's model at one moment, as near as lanes that run on can be asked for it. */

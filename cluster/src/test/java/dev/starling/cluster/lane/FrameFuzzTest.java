@@ -1,8 +1,8 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.algorithm.AlgorithmSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.gossiprate.CapacitySettings;
 import dev.starling.gossiprate.ControlSettings;
 import dev.starling.learning.settings.GossipMixingRule;
@@ -92,8 +92,19 @@ class FrameFuzzTest {
     String capacity = words[1];
     String mixing = words[2];
     RunDescription plain = LaneRig.describe(4, PACED, 200);
-    return plain.with().commonInit(false).gossip(new RunDescription.Gossip(protocol, capacity, 200, CapacitySettings.Law.closedLoop(1), rule(mixing), AlgorithmSettings.GOSSIP)
-            .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF)).build();
+    return plain
+        .with()
+        .commonInit(false)
+        .gossip(
+            new RunDescription.Gossip(
+                    protocol,
+                    capacity,
+                    200,
+                    CapacitySettings.Law.closedLoop(1),
+                    rule(mixing),
+                    AlgorithmSettings.GOSSIP)
+                .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF))
+        .build();
   }
 
   private static GossipMixingRule rule(String mixing) {

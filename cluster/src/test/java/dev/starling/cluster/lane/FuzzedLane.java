@@ -222,7 +222,7 @@ final class FuzzedLane implements AutoCloseable {
     public void onResumed(ResumedLearner learner) {}
 
     @Override
-    public void onAlone(int learner) {}
+    public void onFreshModel(int learner) {}
 
     @Override
     public String onFailed(int learner, Throwable fault) {

@@ -36,7 +36,7 @@ class LaneReturnTest {
       assertThat(rig.stateOf(1)).isEqualTo(LearnerState.RUNNING);
       ResumedLearner back = onlyOf(rig);
       assertThat(back.origin()).isEqualTo(ModelOrigin.PUSH);
-      assertThat(back.giver()).as("whose push").isBetween(0, 3).isNotEqualTo(1);
+      assertThat(back.donor()).as("whose push").isBetween(0, 3).isNotEqualTo(1);
       assertThat(back.incarnation()).isEqualTo(1);
       assertThat(back.accuracy())
           .as("with the model of a peer that has trained; a fresh one has 0.1")

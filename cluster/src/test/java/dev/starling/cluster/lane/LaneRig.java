@@ -1,11 +1,5 @@
 package dev.starling.cluster.lane;
 
-import dev.starling.run.DataPlacement;
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.run.RunDescriptionBuilder;
-import dev.starling.run.PrivacySettings;
-import dev.starling.run.Checkpoints;
-import dev.starling.run.ChurnPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -19,6 +13,7 @@ import dev.starling.actor.LearnerActor;
 import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.EmbeddedDriver;
@@ -34,9 +29,14 @@ import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.measure.CounterTotals;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.ChurnPlan;
+import dev.starling.run.DataPlacement;
 import dev.starling.run.InputLogs;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunAssembly;
 import dev.starling.run.RunDescription;
+import dev.starling.run.RunDescriptionBuilder;
 import dev.starling.timeline.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -270,8 +270,39 @@ public final class LaneRig implements AutoCloseable {
 
   public static RunDescription describe(
       int learners, RunDescription.Clock clock, double gossipRate, RunDescription.Faults faults) {
-    return RunDescriptionBuilder.builder().id(RUN).seed(20261120).learners(learners).data(new RunDescription.Data("digits", "iid", DataPlacement.SHARED)).model("softmax").topology("complete").commonInit(true).limits(new RunDescription.Limits(0, 3600, 0, 0)).steps(new RunDescription.Steps(
-            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true)).clock(clock).gossip(new RunDescription.Gossip("push", "fixed", gossipRate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).versions(new VersionSettings(1024, 64)).divergence(DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH)).measuring(new RunDescription.Measuring(1, 0.02, 5, 0, false)).faults(faults).churn(ChurnPlan.NONE).checkpoints(Checkpoints.NONE).from("").stages(1).stageNodes(List.of()).privacy(PrivacySettings.OFF).build();
+    return RunDescriptionBuilder.builder()
+        .id(RUN)
+        .seed(20261120)
+        .learners(learners)
+        .data(new RunDescription.Data("digits", "iid", DataPlacement.SHARED))
+        .model("softmax")
+        .topology("complete")
+        .commonInit(true)
+        .limits(new RunDescription.Limits(0, 3600, 0, 0))
+        .steps(
+            new RunDescription.Steps(
+                1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true))
+        .clock(clock)
+        .gossip(
+            new RunDescription.Gossip(
+                "push",
+                "fixed",
+                gossipRate,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                AlgorithmSettings.GOSSIP))
+        .versions(new VersionSettings(1024, 64))
+        .divergence(
+            DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
+        .measuring(new RunDescription.Measuring(1, 0.02, 5, 0, false))
+        .faults(faults)
+        .churn(ChurnPlan.NONE)
+        .checkpoints(Checkpoints.NONE)
+        .from("")
+        .stages(1)
+        .stageNodes(List.of())
+        .privacy(PrivacySettings.OFF)
+        .build();
   }
 
   static <T> T await(CompletionStage<T> stage) throws Exception {
@@ -316,7 +347,7 @@ public final class LaneRig implements AutoCloseable {
     }
 
     @Override
-    public void onAlone(int learner) {}
+    public void onFreshModel(int learner) {}
 
     @Override
     public String onFailed(int learner, Throwable fault) {

@@ -102,13 +102,13 @@ class LostNodeRemoverTest {
 
   @Test
   void shouldCountAsThereWhoTakesConnections() {
-    assertThat(LostNodeRemover.mayGoOn(1, 2)).isTrue();
-    assertThat(LostNodeRemover.mayGoOn(2, 3)).isTrue();
-    assertThat(LostNodeRemover.mayGoOn(1, 3)).isFalse();
-    assertThat(LostNodeRemover.mayGoOn(2, 5))
+    assertThat(LostNodeRemover.mayContinue(1, 2)).isTrue();
+    assertThat(LostNodeRemover.mayContinue(2, 3)).isTrue();
+    assertThat(LostNodeRemover.mayContinue(1, 3)).isFalse();
+    assertThat(LostNodeRemover.mayContinue(2, 5))
         .as("two of five, of which one is missed yet")
         .isFalse();
-    assertThat(LostNodeRemover.mayGoOn(1, 1)).isTrue();
+    assertThat(LostNodeRemover.mayContinue(1, 1)).isTrue();
   }
 
   private static Membership watch(TestMember member) {

@@ -35,11 +35,11 @@ class SplitHealerTest {
 
   @Test
   void shouldLetTheSmallerPartGiveWayAndOfTwoEqualOnesThatWithoutTheLowestAddress() {
-    assertThat(SplitHealer.givesWay(Set.of("b:1"), Set.of("a:1", "c:1"))).isTrue();
-    assertThat(SplitHealer.givesWay(Set.of("b:1", "d:1"), Set.of("a:1"))).isFalse();
-    assertThat(SplitHealer.givesWay(Set.of("b:1", "d:1"), Set.of("a:1", "e:1"))).isTrue();
-    assertThat(SplitHealer.givesWay(Set.of("a:1", "e:1"), Set.of("b:1", "d:1"))).isFalse();
-    assertThat(SplitHealer.givesWay(Set.of(), Set.of("b:1"))).as("not up yet").isTrue();
+    assertThat(SplitHealer.yields(Set.of("b:1"), Set.of("a:1", "c:1"))).isTrue();
+    assertThat(SplitHealer.yields(Set.of("b:1", "d:1"), Set.of("a:1"))).isFalse();
+    assertThat(SplitHealer.yields(Set.of("b:1", "d:1"), Set.of("a:1", "e:1"))).isTrue();
+    assertThat(SplitHealer.yields(Set.of("a:1", "e:1"), Set.of("b:1", "d:1"))).isFalse();
+    assertThat(SplitHealer.yields(Set.of(), Set.of("b:1"))).as("not up yet").isTrue();
   }
 
   @Test
@@ -60,7 +60,7 @@ class SplitHealerTest {
       apart = false;
       separate(third, List.of(first, second), Unthrottled.getInstance());
       assertThat(third.awaitEnd()).isInstanceOf(SplitHealer.GivingWay.class);
-      assertThat(NodeEnd.of(third.system)).isEqualTo(NodeEnd.GAVE_WAY);
+      assertThat(NodeEnd.of(third.system)).isEqualTo(NodeEnd.YIELDED);
       assertThat(SplitHealer.partAfter(third.system).orElseThrow().port())
           .isIn(first.port(), second.port());
       try (TestMember again = member().join(first).awaitUp()) {

@@ -3,7 +3,6 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.NodeException;
 import java.io.IOException;
 import java.net.InetAddress;

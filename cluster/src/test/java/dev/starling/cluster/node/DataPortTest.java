@@ -35,7 +35,7 @@ class DataPortTest {
 
   @Test
   void shouldSayNothingOfAPortThatADriverHoldsAsItEnds() {
-    assertThat(awaitPortFreeAfter(DataPort.TRIES_WITHOUT_A_WORD - 1)).isEqualTo(port);
+    assertThat(awaitPortFreeAfter(DataPort.SILENT_TRIES - 1)).isEqualTo(port);
     assertThat(said).isEmpty();
   }
 

@@ -3,9 +3,7 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.measure.NodeOutages;
 import dev.starling.run.RunDescription;
@@ -57,7 +55,10 @@ class DriverOutageTest {
   /** With a media driver in a directory of this test alone. */
   private ClusterNode start(String name, ClusterNode... known) {
     NodeSettings settings =
-        NodeSettings.builder(cluster, name, "127.0.0.1").aeronDirectory(drivers).joins(Arrays.stream(known).map(TestRun::addressOf).toList()).build();
+        NodeSettings.builder(cluster, name, "127.0.0.1")
+            .aeronDirectory(drivers)
+            .joins(Arrays.stream(known).map(TestRun::addressOf).toList())
+            .build();
     return ClusterNode.start(
         settings,
         fault -> {

@@ -3,7 +3,6 @@ package dev.starling.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.messages.RunResult;
 import dev.starling.summary.RunEnd;

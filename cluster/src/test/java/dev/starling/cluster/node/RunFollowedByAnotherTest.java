@@ -86,10 +86,10 @@ class RunFollowedByAnotherTest {
         TestRun.awaitNodes(comes, 1);
         RunResult left = TestRun.resultOf(comes.follow("ended", 0, followed.events::add));
         assertThat(left.nodes()).hasSize(1);
-        assertThat(Arrays.stream(left.homes())).containsOnly(0, -1);
+        assertThat(Arrays.stream(left.nodeByLearner())).containsOnly(0, -1);
         assertThat(modelsOf(left, comes))
             .as("what the first node has")
-            .hasSize((int) Arrays.stream(left.homes()).filter(home -> home == 0).count());
+            .hasSize((int) Arrays.stream(left.nodeByLearner()).filter(home -> home == 0).count());
 
         comes.submit(paced("next", UNTIL_STOPPED), submitted.events::add);
         TestRun.awaitStatus(comes, "the next run", status -> status.runId().equals("next"));

@@ -49,7 +49,7 @@ class RunOverNodesTest {
 
       assertThat(result.end()).isEqualTo(RunEnd.UPDATES);
       assertThat(result.nodes()).hasSize(3);
-      assertThat(Arrays.stream(result.homes()).distinct().count())
+      assertThat(Arrays.stream(result.nodeByLearner()).distinct().count())
           .as("nodes with learners")
           .isGreaterThanOrEqualTo(2);
       assertThat(result.test())
@@ -139,7 +139,7 @@ class RunOverNodesTest {
 
         assertThat(result.end()).isEqualTo(RunEnd.STOPPED);
         assertThat(result.nodes()).hasSize(2);
-        assertThat(result.homes()).contains(0, 1);
+        assertThat(result.nodeByLearner()).contains(0, 1);
         assertThat(run.attended)
             .singleElement()
             .extracting(RunEvent.MembershipChange::text)

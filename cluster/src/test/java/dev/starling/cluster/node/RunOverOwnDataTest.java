@@ -1,9 +1,9 @@
 package dev.starling.cluster.node;
 
-import dev.starling.algorithm.AlgorithmSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.messages.RunEvent;
@@ -101,7 +101,7 @@ class RunOverOwnDataTest {
       assertThat(result.test()).extracting(LearnerScore::learner).containsExactly(3, 4, 5, 6);
       assertThat(result.test()).allMatch(score -> score.updates() >= 500);
       assertThat(result.progress().learners()).isEqualTo(4);
-      assertThat(Arrays.stream(result.homes()).limit(3)).containsOnly(-1);
+      assertThat(Arrays.stream(result.nodeByLearner()).limit(3)).containsOnly(-1);
       assertThat(result.membershipEvents().departures()).hasSize(1);
       assertThat(result.membershipEvents().departures().get(0).learners()).isEqualTo(3);
       assertThat(result.membershipEvents().departures().get(0).live()).isZero();
@@ -190,7 +190,7 @@ class RunOverOwnDataTest {
 
   /** For each learner the index of its node among {@code nodes}, or -1. */
   private static int[] homesByName(RunResult result, ClusterNode... nodes) {
-    return Arrays.stream(result.homes())
+    return Arrays.stream(result.nodeByLearner())
         .map(home -> home < 0 ? -1 : indexOf(addressOf(result, home), nodes))
         .toArray();
   }
@@ -227,6 +227,18 @@ class RunOverOwnDataTest {
     RunDescription base =
         TestRun.describe(
             id, learners, source, new RunDescription.Limits(updates, 0, 0, 0), TestRun.paced(40));
-    return base.with().id(id).learners(learners).data(new RunDescription.Data(source, "iid", DataPlacement.LOCAL)).gossip(new RunDescription.Gossip("push", capacity, rate, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).build();
+    return base.with()
+        .id(id)
+        .learners(learners)
+        .data(new RunDescription.Data(source, "iid", DataPlacement.LOCAL))
+        .gossip(
+            new RunDescription.Gossip(
+                "push",
+                capacity,
+                rate,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                AlgorithmSettings.GOSSIP))
+        .build();
   }
 }

@@ -1,20 +1,12 @@
 package dev.starling.cluster.node;
 
-import dev.starling.run.DataPlacement;
-import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.run.RunDescriptionBuilder;
-import dev.starling.run.PrivacySettings;
-import dev.starling.run.Checkpoints;
-import dev.starling.run.ChurnPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.DataPlane;
-import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.messages.RunResult;
@@ -25,7 +17,12 @@ import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.learning.settings.VersionSettings;
 import dev.starling.measure.RunProgress;
+import dev.starling.run.Checkpoints;
+import dev.starling.run.ChurnPlan;
+import dev.starling.run.DataPlacement;
+import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
+import dev.starling.run.RunDescriptionBuilder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,7 +69,10 @@ public final class TestRun {
   static ClusterNode startStandingOver(
       Path data, String cluster, String name, ClusterNode... known) {
     NodeSettings settings =
-        NodeSettings.builder(cluster, name, "127.0.0.1").data(Optional.ofNullable(data)).joins(Arrays.stream(known).map(TestRun::addressOf).toList()).build();
+        NodeSettings.builder(cluster, name, "127.0.0.1")
+            .data(Optional.ofNullable(data))
+            .joins(Arrays.stream(known).map(TestRun::addressOf).toList())
+            .build();
     return ClusterNode.start(
         settings,
         fault -> {
@@ -94,8 +94,39 @@ public final class TestRun {
       String data,
       RunDescription.Limits limits,
       RunDescription.Clock clock) {
-    return RunDescriptionBuilder.builder().id(id).seed(7).learners(learners).data(new RunDescription.Data(data, "iid", DataPlacement.SHARED)).model("softmax").topology("complete").commonInit(true).limits(limits).steps(new RunDescription.Steps(
-            1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true)).clock(clock).gossip(new RunDescription.Gossip("push", "law", 0, CapacitySettings.Law.feedForward(1), GossipMixingRule.half(), AlgorithmSettings.GOSSIP)).versions(new VersionSettings(1024, 64)).divergence(DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH)).measuring(new RunDescription.Measuring(0.1, 0.02, 5, 0, false)).faults(RunDescription.Faults.NONE).churn(ChurnPlan.NONE).checkpoints(Checkpoints.NONE).from("").stages(1).stageNodes(List.of()).privacy(PrivacySettings.OFF).build();
+    return RunDescriptionBuilder.builder()
+        .id(id)
+        .seed(7)
+        .learners(learners)
+        .data(new RunDescription.Data(data, "iid", DataPlacement.SHARED))
+        .model("softmax")
+        .topology("complete")
+        .commonInit(true)
+        .limits(limits)
+        .steps(
+            new RunDescription.Steps(
+                1, 32, new OptimizerSettings(StepSchedule.constant(0.1), 0, 0), false, true))
+        .clock(clock)
+        .gossip(
+            new RunDescription.Gossip(
+                "push",
+                "law",
+                0,
+                CapacitySettings.Law.feedForward(1),
+                GossipMixingRule.half(),
+                AlgorithmSettings.GOSSIP))
+        .versions(new VersionSettings(1024, 64))
+        .divergence(
+            DivergenceSettings.withDefaultBounds(DivergenceSettings.Recovery.RESTART_FROM_PUSH))
+        .measuring(new RunDescription.Measuring(0.1, 0.02, 5, 0, false))
+        .faults(RunDescription.Faults.NONE)
+        .churn(ChurnPlan.NONE)
+        .checkpoints(Checkpoints.NONE)
+        .from("")
+        .stages(1)
+        .stageNodes(List.of())
+        .privacy(PrivacySettings.OFF)
+        .build();
   }
 
   /**

@@ -21,10 +21,10 @@ class MeasuringStartTest {
     start.hear("c", 30);
     start.propose(12);
     assertThat(start.agreed()).as("b has not proposed").isEqualTo(MeasuringStart.OPEN);
-    assertThat(start.told()).isEqualTo(12);
+    assertThat(start.rowToSend()).isEqualTo(12);
     start.hear("b", 20);
     assertThat(start.agreed()).isEqualTo(30);
-    assertThat(start.told()).isEqualTo(30);
+    assertThat(start.rowToSend()).isEqualTo(30);
   }
 
   @Test

@@ -47,7 +47,7 @@ final class ClassNames {
   private static String plain(String name) {
     try {
       return name == null ? null : new BigDecimal(name).stripTrailingZeros().toPlainString();
-    } catch (NumberFormatException word) {
+    } catch (NumberFormatException notANumber) {
       return null;
     }
   }

@@ -4,10 +4,8 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.NodePorts;
-import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.JvmFlags;
 import dev.starling.cluster.node.NodeSettings;
@@ -135,7 +133,18 @@ public final class StarlingNode implements AutoCloseable {
   private static NodeSettings settings(NodeOptions options) {
     int port = options.port();
     List<HostPort> joins = JoinList.parse(options.joins(), options.host(), port);
-    return NodeSettings.builder(options.cluster(), new HostPort(options.host(), Math.max(1, port)).toString(), options.host()).port(port).dataPort(port == 0 ? 0 : NodePorts.data(port)).lanes(options.lanes()).mtu(UdpMtu.ofInterface(options.host())).standing(!joins.isEmpty()).joins(joins).redactsErrors(!joins.isEmpty()).build();
+    return NodeSettings.builder(
+            options.cluster(),
+            new HostPort(options.host(), Math.max(1, port)).toString(),
+            options.host())
+        .port(port)
+        .dataPort(port == 0 ? 0 : NodePorts.data(port))
+        .lanes(options.lanes())
+        .mtu(UdpMtu.ofInterface(options.host()))
+        .standing(!joins.isEmpty())
+        .joins(joins)
+        .redactsErrors(!joins.isEmpty())
+        .build();
   }
 
   /**

@@ -132,12 +132,12 @@ public final class Training {
       Future<Void> before) {
     RemoteTrainer remote =
         new RemoteTrainer(request, () -> reach(cluster), SilentConsole.CONSOLE, interruption);
-    Trainer told =
+    Trainer observed =
         (assembly, directory, rows, finished) ->
             remote.train(assembly, directory, new ProgressForwarder(rows, this::tell), finished);
     try (folder) {
       before.get();
-      new TrainingRun(request, told, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
+      new TrainingRun(request, observed, () -> RunDisplay.NONE, SilentConsole.CONSOLE, interruption)
           .execute();
       result.complete(readResult(request.directory()));
     } catch (InterruptedException | ExecutionException | RuntimeException | Error fault) {

@@ -36,7 +36,7 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
     String line =
         fault instanceof UnmatchedArgumentException unmatched
             ? unknown(unmatched)
-            : withoutShouting(decapitalised(fault.getMessage()));
+            : lowerCaseChoices(decapitalised(fault.getMessage()));
     command
         .getErr()
         .println(
@@ -49,7 +49,7 @@ final class OneLineErrors implements IParameterExceptionHandler, IExecutionExcep
   }
 
   /** Converts the enum choices in a picocli message to lower case, as users type them. */
-  private static String withoutShouting(String text) {
+  private static String lowerCaseChoices(String text) {
     return CHOICES
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(found.group(1).toLowerCase(Locale.ROOT)));

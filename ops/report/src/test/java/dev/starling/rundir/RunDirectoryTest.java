@@ -14,8 +14,6 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RunDirectoryTest {
   @TempDir Path directory;
@@ -50,7 +48,6 @@ class RunDirectoryTest {
         .isThrownBy(() -> RunDirectory.create(file))
         .withMessageContaining("is a file");
   }
-
 
   @Test
   void shouldReplaceAFileAsAWholeAndLeaveNothingBeside() throws Exception {

@@ -150,8 +150,9 @@ public final class ExperimentFile {
     SweepEngine engine =
         engines.get(file.choice("engine", "staleness", List.copyOf(engines.keySet())));
     List<SweptFigure> figures = figures(engine);
-    boolean isTold = file.choice("refusals", "end", List.of("end", "told")).equals("told");
-    SweepPoints made = new SweepPoints(file, engine, Set.copyOf(figures), seedsForAll, isTold);
+    boolean reportsRefusals = file.choice("refusals", "end", List.of("end", "told")).equals("told");
+    SweepPoints made =
+        new SweepPoints(file, engine, Set.copyOf(figures), seedsForAll, reportsRefusals);
     List<SweepPoint> points = made.all();
     List<SweepKey> keys = engine.keys(made.mentioned());
     String across =

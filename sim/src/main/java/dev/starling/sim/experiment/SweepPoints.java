@@ -27,20 +27,21 @@ final class SweepPoints {
   private final SweepEngine engine;
   private final Set<SweptFigure> wanted;
   private final OptionalInt seedsForAll;
-  private final boolean tellsRefusals;
+  private final boolean reportsRefusals;
   private final Set<String> refused = new LinkedHashSet<>();
   private final Set<String> mentioned = new HashSet<>();
 
   /**
-   * @param tellsRefusals whether to skip and report a point that cannot be run, instead of failing
+   * @param reportsRefusals whether to skip and report a point that cannot be run, instead of
+   *     failing
    */
   SweepPoints(
       ExperimentText file,
       SweepEngine engine,
       Set<SweptFigure> wanted,
       OptionalInt seedsForAll,
-      boolean tellsRefusals) {
-    this.tellsRefusals = tellsRefusals;
+      boolean reportsRefusals) {
+    this.reportsRefusals = reportsRefusals;
     this.file = file;
     this.engine = engine;
     this.wanted = wanted;
@@ -73,7 +74,7 @@ final class SweepPoints {
         try {
           points.add(point(label, settings, rules, seeds));
         } catch (RunConfigException refusal) {
-          if (!tellsRefusals) {
+          if (!reportsRefusals) {
             throw refusal;
           }
           refused.add(label + refusal(settings, refusal));

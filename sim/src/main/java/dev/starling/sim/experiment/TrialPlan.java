@@ -52,7 +52,6 @@ public record TrialPlan(
     }
   }
 
-
   /** Returns a copy with one more override and no learning-rate search. */
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);

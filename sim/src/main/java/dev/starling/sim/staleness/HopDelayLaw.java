@@ -48,5 +48,4 @@ public final class HopDelayLaw {
   public static double ageEstimate(int learners, double gossipRate, double hopDelay) {
     return StrictMath.log(learners) / growthRate(gossipRate, hopDelay);
   }
-
 }

@@ -35,7 +35,7 @@ public record MeasuringWindow(double burnIn, double duration, double interval) {
   }
 
   /** Returns a window of the given duration with derived burn-in and interval. */
-  public static MeasuringWindow lasting(double duration) {
+  public static MeasuringWindow ofDuration(double duration) {
     return new MeasuringWindow(DERIVED, duration, DERIVED);
   }
 

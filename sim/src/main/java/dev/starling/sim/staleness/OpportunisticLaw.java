@@ -35,7 +35,6 @@ public final class OpportunisticLaw {
     return gossipRate / (gossipRate + updateRate * (learners - 1));
   }
 
-
   /**
    * Returns the bound E[S] ≥ (r·(n−1)/(q·λ) − 1)/2 on the mean over ordered pairs, valid for
    * Poisson updates and every causal scheme.

@@ -20,7 +20,6 @@ public record RenewalLaw(RateProfile rate, double shift) {
     return new RenewalLaw(RateProfile.equal(rate), 0);
   }
 
-
   /** Returns whether the superposed ticks of all learners form a Poisson process. */
   boolean isPoisson() {
     return shift == 0;

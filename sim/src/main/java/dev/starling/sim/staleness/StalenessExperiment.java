@@ -62,11 +62,10 @@ public record StalenessExperiment(
         RenewalLaw.poisson(1),
         RenewalLaw.poisson(gossipRate),
         0,
-        MeasuringWindow.lasting(DEFAULT_DURATION),
+        MeasuringWindow.ofDuration(DEFAULT_DURATION),
         false,
         1);
   }
-
 
   /** Returns the tracked origins. */
   public Origins origins() {

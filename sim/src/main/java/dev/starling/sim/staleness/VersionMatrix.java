@@ -45,7 +45,6 @@ public final class VersionMatrix {
     rows = new PackedRows(origins.learners(), width, births ? Integer.SIZE : Byte.SIZE);
   }
 
-
   /** Records one update by {@code learner}. */
   public void update(int learner) {
     int column = columnOf[learner];

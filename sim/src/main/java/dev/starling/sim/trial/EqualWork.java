@@ -31,19 +31,19 @@ final class EqualWork {
     }
     ChurnOptions churn = VirtualOptionsReader.read(config.virtual(), run).churn();
     if (!run.gossip().isInRounds()) {
-      return lasting(seconds(run, churn), plan).config(seed);
+      return ofDuration(seconds(run, churn), plan).config(seed);
     }
-    if (!churn.takesLearnersAway()) {
+    if (!churn.hasAbsences()) {
       return config;
     }
     // No formula gives the time that rounds wait for absent learners, so a pilot run with tiny
     // batches measures it.
     double guess = seconds(run, churn);
-    double made = meanUpdates(lasting(guess, plan).under("steps.batch=1").config(seed));
-    return lasting(guess * run.limits().updates() / Math.max(1, made), plan).config(seed);
+    double made = meanUpdates(ofDuration(guess, plan).under("steps.batch=1").config(seed));
+    return ofDuration(guess * run.limits().updates() / Math.max(1, made), plan).config(seed);
   }
 
-  private static TrialPlan lasting(double seconds, TrialPlan plan) {
+  private static TrialPlan ofDuration(double seconds, TrialPlan plan) {
     return plan.under("run.updates=0", "run.seconds=" + seconds);
   }
 

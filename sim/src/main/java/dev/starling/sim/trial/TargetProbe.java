@@ -49,17 +49,17 @@ final class TargetProbe implements AutoCloseable {
   }
 
   private boolean isReached(VirtualCluster cluster) {
-    boolean isAnybodyThere = false;
+    boolean hasListener = false;
     for (int looked = 0; looked < cluster.size(); looked++) {
       Learner learner = cluster.learner(suspect);
       if (learner != null && learner.state() != LearnerState.AWAITING_MODEL) {
         if (!(workspace.evaluate(learner.model(), test).accuracy() >= ACCURACY)) {
           return false;
         }
-        isAnybodyThere = true;
+        hasListener = true;
       }
       suspect = (suspect + 1) % cluster.size();
     }
-    return isAnybodyThere;
+    return hasListener;
   }
 }

@@ -37,7 +37,7 @@ public final class VirtualTrials implements TrialHost {
     RunConfig config = plan.config(0);
     RunDescription run = config.describe(ID);
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
-    if (plan.figures().contains(LearnerFigure.DECAY) && options.churn().takesLearnersAway()) {
+    if (plan.figures().contains(LearnerFigure.DECAY) && options.churn().hasAbsences()) {
       throw new IllegalArgumentException(
           (run.churn().events().isEmpty() ? "churn.mean-up" : "churn.events")
               + " must not remove learners to measure "

@@ -29,7 +29,9 @@ class ComparisonExperimentsTest {
 
   @Test
   void shouldMeanPlainGossipIfNoAlgorithmIsNamed() {
-    TrialPlan plan = new TrialPlan(List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(), 0, null);
+    TrialPlan plan =
+        new TrialPlan(
+            List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(), 0, null);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

@@ -28,7 +28,10 @@ class StalenessByTopologyTest {
     StalenessExperiment experiment =
         StalenessExperiment.push(LEARNERS, StrictMath.log(LEARNERS))
             .withTrackedOrigins(LEARNERS)
-            .with().topology(topology).window(new MeasuringWindow(60, 150, 0.5)).build();
+            .with()
+            .topology(topology)
+            .window(new MeasuringWindow(60, 150, 0.5))
+            .build();
 
     Estimate measured = SeedSweep.run(experiment, SEEDS, 2).measured(StalenessFigures::mean);
 

@@ -84,7 +84,8 @@ class StalenessEngineTest {
     SeedSweep doubled = sweep(experiment(100, 0, 60).withUpdates(RenewalLaw.poisson(2)));
     assertAgrees(doubled, StalenessFigures::mean, 2.249);
     // Shift 0.5 and Exp(2): one update per time unit, but a narrower law. Var simulated 0.557.
-    SeedSweep shifted = sweep(experiment(100, 5, 60).withUpdates(new RenewalLaw(RateProfile.equal(2), 0.5)));
+    SeedSweep shifted =
+        sweep(experiment(100, 5, 60).withUpdates(new RenewalLaw(RateProfile.equal(2), 0.5)));
     assertAgrees(shifted, StalenessFigures::mean, 1.0355);
     assertAgrees(shifted, StalenessFigures::variance, 0.557);
   }
@@ -98,7 +99,8 @@ class StalenessEngineTest {
   void shouldStayBelowTheEstimateWhenGossipIsShifted(
       int n, double mean, double estimate, double duration) {
     // Shift 0.1 and Exp(10): five pushes per time unit.
-    SeedSweep sweep = sweep(experiment(n, 5, duration).withGossip(new RenewalLaw(RateProfile.equal(10), 0.1)));
+    SeedSweep sweep =
+        sweep(experiment(n, 5, duration).withGossip(new RenewalLaw(RateProfile.equal(10), 0.1)));
     assertAgrees(sweep, StalenessFigures::mean, mean);
     assertThat(sweep.outcomes().get(0).theoryKind()).isEqualTo(StalenessTheory.Kind.ESTIMATE);
     assertThat(sweep.theory(StalenessFigures::mean)).isCloseTo(estimate, within(5e-5));
@@ -142,7 +144,8 @@ class StalenessEngineTest {
     int n = 20;
     double lambda = 3;
     MeasuringWindow window = new MeasuringWindow(60, 300, 1);
-    SeedSweep sweep = sweep(experiment(n, lambda, 1).with().topology("ring").window(window).build());
+    SeedSweep sweep =
+        sweep(experiment(n, lambda, 1).with().topology("ring").window(window).build());
     assertAgrees(sweep, StalenessFigures::mean, ringAge(n, lambda));
     assertThat(sweep.outcomes().get(0).theoryKind()).isEqualTo(StalenessTheory.Kind.NONE);
     assertThat(sweep.theory(StalenessFigures::mean)).isNaN();
@@ -171,7 +174,7 @@ class StalenessEngineTest {
 
   private static StalenessExperiment experiment(int n, double rate, double duration) {
     return StalenessExperiment.push(n, rate == 0 ? StrictMath.log(n) : rate)
-        .withWindow(MeasuringWindow.lasting(duration));
+        .withWindow(MeasuringWindow.ofDuration(duration));
   }
 
   private static SeedSweep sweep(StalenessExperiment experiment) {

@@ -20,10 +20,11 @@ class StalenessExperimentTest {
     assertRefused(() -> PUSH.withTrackedOrigins(0), "tracked origins must be at least 1, was 0");
     assertRefused(() -> StalenessExperiment.push(10, 0), "a rate must be above 0", "was 0.0");
     assertRefused(() -> StalenessExperiment.push(10, Double.NaN), "was NaN");
-    assertRefused(() -> new RenewalLaw(RateProfile.equal(1), -1), "a shift must be 0 or more", "-1.0");
+    assertRefused(
+        () -> new RenewalLaw(RateProfile.equal(1), -1), "a shift must be 0 or more", "-1.0");
     assertRefused(() -> PUSH.withHopDelay(-0.5), "hop delay must be 0 or more, was -0.5");
-    assertRefused(() -> MeasuringWindow.lasting(0), "duration must be above 0", "was 0.0");
-    assertRefused(() -> MeasuringWindow.lasting(Double.NaN), "duration", "NaN");
+    assertRefused(() -> MeasuringWindow.ofDuration(0), "duration must be above 0", "was 0.0");
+    assertRefused(() -> MeasuringWindow.ofDuration(Double.NaN), "duration", "NaN");
     assertRefused(() -> new MeasuringWindow(-1, 1, 1), "burn-in must be from 0", "-1.0");
     assertRefused(() -> new MeasuringWindow(1, 1, 0), "interval must be above 0", "0.0");
     assertRefused(() -> SeedSweep.run(PUSH, 0, 1), "at least 1 seed and 1 thread, not 0 and 1");
@@ -32,7 +33,8 @@ class StalenessExperimentTest {
   @Test
   void shouldRefuseWhatDoesNotGoTogether() {
     assertRefused(
-        () -> PUSH.withScheme(Scheme.FRESHEST).withGossip(new RenewalLaw(RateProfile.equal(2), 0.1)),
+        () ->
+            PUSH.withScheme(Scheme.FRESHEST).withGossip(new RenewalLaw(RateProfile.equal(2), 0.1)),
         "scheme freshest",
         "shift must be 0");
     assertRefused(
@@ -40,12 +42,20 @@ class StalenessExperimentTest {
         "scheme last-updater",
         "hop delay");
     assertRefused(
-        () -> PUSH.with().topology("ring").window(MeasuringWindow.lasting(1)).build(), "topology ring", "set both");
+        () -> PUSH.with().topology("ring").window(MeasuringWindow.ofDuration(1)).build(),
+        "topology ring",
+        "set both");
     assertRefused(
-        () -> PUSH.withScheme(Scheme.OWN_MODEL).with().topology("ring").window(new MeasuringWindow(1, 1, 1)).build(),
+        () ->
+            PUSH.withScheme(Scheme.OWN_MODEL)
+                .with()
+                .topology("ring")
+                .window(new MeasuringWindow(1, 1, 1))
+                .build(),
         "own-model",
         "ring");
-    StalenessExperiment unknown = PUSH.with().topology("donut").window(new MeasuringWindow(1, 1, 1)).build();
+    StalenessExperiment unknown =
+        PUSH.with().topology("donut").window(new MeasuringWindow(1, 1, 1)).build();
     assertRefused(() -> StalenessEngine.run(unknown), "donut", "complete, ring");
   }
 
@@ -61,7 +71,7 @@ class StalenessExperimentTest {
 
   @Test
   void shouldDeriveItsTimesFromTheMeanAge() {
-    MeasuringWindow window = PUSH.withWindow(MeasuringWindow.lasting(10)).resolvedWindow();
+    MeasuringWindow window = PUSH.withWindow(MeasuringWindow.ofDuration(10)).resolvedWindow();
     // H(99)/2 = 2.58869.
     assertThat(window.burnIn()).isCloseTo(5 * 2.58869, within(1e-4));
     assertThat(window.interval()).isCloseTo(2.58869 / 4, within(1e-5));

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class StalenessRunTest {
-  private static final MeasuringWindow SHORT = MeasuringWindow.lasting(3);
+  private static final MeasuringWindow SHORT = MeasuringWindow.ofDuration(3);
 
   @ParameterizedTest
   @EnumSource(Scheme.class)
@@ -42,7 +42,7 @@ class StalenessRunTest {
         StalenessEngine.run(
             StalenessExperiment.push(2, 1)
                 .withScheme(scheme)
-                .withWindow(MeasuringWindow.lasting(200)));
+                .withWindow(MeasuringWindow.ofDuration(200)));
     assertThat(outcome.measured().mean()).as("seed 1").isBetween(0.3, 1.7);
     assertThat(outcome.measured().worstHolder()).isEqualTo(outcome.measured().freshestHolder());
   }
@@ -77,7 +77,7 @@ class StalenessRunTest {
   @Test
   void shouldCarryDelayedModelsInTheOrderOfTheirArrival() {
     StalenessExperiment experiment =
-        StalenessExperiment.push(30, 4).withHopDelay(2).withWindow(MeasuringWindow.lasting(40));
+        StalenessExperiment.push(30, 4).withHopDelay(2).withWindow(MeasuringWindow.ofDuration(40));
     for (Scheme scheme : List.of(Scheme.PUSH, Scheme.PULL, Scheme.EXCHANGE, Scheme.OWN_MODEL)) {
       StalenessOutcome outcome = StalenessEngine.run(experiment.withScheme(scheme).withAges(true));
       assertThat(outcome.measured().ageMean()).as("%s, seed 1", scheme).isGreaterThan(2);
@@ -101,7 +101,10 @@ class StalenessRunTest {
   void shouldHandOnWhatARunThrows() {
     StalenessExperiment missing =
         StalenessExperiment.push(4, 1)
-            .with().topology("edges:no-such-file.txt").window(new MeasuringWindow(1, 1, 1)).build();
+            .with()
+            .topology("edges:no-such-file.txt")
+            .window(new MeasuringWindow(1, 1, 1))
+            .build();
     assertThatThrownBy(() -> SeedSweep.run(missing, 2, 2)).hasMessageContaining("no-such-file");
   }
 }

@@ -101,7 +101,10 @@ class LearnerExperimentTest {
             "churn.events=15s join 4-39"));
     Set<LearnerFigure> figures = Set.of(LearnerFigure.SETTLING, LearnerFigure.OVERSHOOT);
     double[] measured =
-        new VirtualTrials().run(new TrialPlan(growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null), SEED);
+        new VirtualTrials()
+            .run(
+                new TrialPlan(growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null),
+                SEED);
     // Who has come stays in the window of 5 s, so it cannot be sooner.
     assertThat(of(measured, LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
     assertThat(of(measured, LearnerFigure.OVERSHOOT)).as("seed %d", SEED).isBetween(0.1, 1.0);
@@ -129,7 +132,8 @@ class LearnerExperimentTest {
   }
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {
-    return new TrialPlan(overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null);
+    return new TrialPlan(
+        overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

@@ -159,7 +159,7 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
 
   /** Lets the attack, if any, observe the message, then calls {@link #take}. */
   public final void receive(ParameterVector theta, int source, Contents message, Outbox out) {
-    attack().hear(message.from(), message.part());
+    attack().observe(message.from(), message.part());
     take(theta, source, message, out);
   }
 
@@ -209,7 +209,7 @@ public abstract class AsyncAlgorithm extends LocalAlgorithm {
    * Returns whether the algorithm gives fast learners no extra weight. If false, the learning rate
    * of fast learners is scaled down to compensate.
    */
-  public boolean isFairToSpeeds() {
+  public boolean correctsForSpeed() {
     return false;
   }
 

@@ -45,7 +45,6 @@ public final class CompressedPush extends AsyncAlgorithm {
   /** Null unless the algorithm is anchored gossip. */
   private final Anchor anchor;
 
-
   /**
    * @param anchor also receives each model; borrowed, and null for plain gossip
    */

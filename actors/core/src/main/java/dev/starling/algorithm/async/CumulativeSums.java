@@ -45,16 +45,16 @@ public final class CumulativeSums implements SavedPart {
       sum.set(message);
       return false;
     }
-    double told = message.number();
-    double start = told - told % SPAN;
+    double received = message.number();
+    double start = received - received % SPAN;
     if (sum.number < start) {
       sum.clear();
       sum.number = start;
     }
-    message.setNumber(told - sum.number);
+    message.setNumber(received - sum.number);
     Kernels.axpy(-1, sum.vector, message.vector());
     Kernels.axpy(1, message.vector(), sum.vector);
-    sum.number = told;
+    sum.number = received;
     return true;
   }
 
@@ -62,7 +62,7 @@ public final class CumulativeSums implements SavedPart {
    * Marks all sums as unsure after a restart: this learner may have consumed more than it
    * remembers.
    */
-  void doubt() {
+  void markUnsure() {
     sums.all().forEach(each -> each.number = UNSURE);
   }
 

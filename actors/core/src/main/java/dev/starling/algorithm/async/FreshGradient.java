@@ -52,7 +52,7 @@ public final class FreshGradient extends AsyncAlgorithm {
   }
 
   @Override
-  public boolean isFairToSpeeds() {
+  public boolean correctsForSpeed() {
     return true;
   }
 }

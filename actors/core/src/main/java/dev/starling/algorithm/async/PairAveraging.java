@@ -94,7 +94,7 @@ public final class PairAveraging extends AsyncAlgorithm {
   public void onReturned() {
     waitUpdates = 0;
     owed.clear();
-    paid.doubt();
+    paid.markUnsure();
   }
 
   @Override

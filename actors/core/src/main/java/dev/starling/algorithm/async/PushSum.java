@@ -48,7 +48,7 @@ public final class PushSum extends AsyncAlgorithm {
   private final PeerVectors given = peerVectors();
   private final CumulativeSums taken;
   private double weight = 1;
-  private double gift;
+  private double sentShare;
   private int poorFor;
 
   /** Whether mass may have been lost because a learner left or restarted. */
@@ -88,7 +88,7 @@ public final class PushSum extends AsyncAlgorithm {
       poorFor = 0;
     }
     int[] targets = super.targets(update);
-    gift = weight / (targets.length + 1);
+    sentShare = weight / (targets.length + 1);
     return targets;
   }
 
@@ -140,7 +140,7 @@ public final class PushSum extends AsyncAlgorithm {
     isLossy = true;
     weight = 1;
     given.clear();
-    taken.doubt();
+    taken.markUnsure();
   }
 
   @Override
@@ -162,7 +162,7 @@ public final class PushSum extends AsyncAlgorithm {
   /** Moves a share of the model and weight into {@code sum}; {@code scratch} is as long as θ. */
   private void give(ParameterVector theta, PeerVectors.Kept sum, ParameterVector scratch) {
     double before = weight;
-    weight -= Math.max(0, Math.min(gift, weight - LEAST_WEIGHT));
+    weight -= Math.max(0, Math.min(sentShare, weight - LEAST_WEIGHT));
     sum.number += before - weight;
     // float32 rounding grows with the sum, so subtract exactly what the sum grew by.
     scratch.copyFrom(sum.vector);

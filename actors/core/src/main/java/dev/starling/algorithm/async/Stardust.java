@@ -137,7 +137,7 @@ public final class Stardust extends AsyncAlgorithm {
   }
 
   @Override
-  public boolean isFairToSpeeds() {
+  public boolean correctsForSpeed() {
     return true;
   }
 

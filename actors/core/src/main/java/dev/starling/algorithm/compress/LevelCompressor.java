@@ -30,7 +30,6 @@ final class LevelCompressor extends BlockCompressor {
     }
   }
 
-
   @Override
   public double boldness() {
     return damping < 4 ? 1 : 1 / damping;

@@ -211,7 +211,9 @@ public final class AlgorithmSpec {
   /** Returns the default of a setting under an aggregation rule. */
   public double defaultOf(Setting setting, String mixing) {
     boolean isRobustPeriod =
-        setting.equals(mixingPeriod) && has(Capability.ROBUST_MIXING) && RobustRules.isWary(mixing);
+        setting.equals(mixingPeriod)
+            && has(Capability.ROBUST_MIXING)
+            && RobustRules.isRobust(mixing);
     return isRobustPeriod ? ROBUST_MIXING_PERIOD : setting.defaultValue();
   }
 

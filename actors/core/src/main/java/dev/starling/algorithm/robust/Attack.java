@@ -17,7 +17,7 @@ public interface Attack extends AutoCloseable {
   void alter(ParameterVector sent);
 
   /** Observes a chunk of a peer's model that starts at parameter {@code offset}. */
-  default void hear(int offset, ParameterView received) {}
+  default void observe(int offset, ParameterView received) {}
 
   default void save(StateWriter out) {}
 

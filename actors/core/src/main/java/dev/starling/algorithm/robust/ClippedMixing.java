@@ -8,15 +8,15 @@ import java.util.stream.IntStream;
  *
  * <pre>  x_i ← x_i + Σ_j w_ij·(x_j − x_i)·min(1, τ / ‖x_j − x_i‖)</pre>
  *
- * <p>The clipping radius τ is the largest distance left after dropping the f = {@code liars}
+ * <p>The clipping radius τ is the largest distance left after dropping the f = {@code byzantine}
  * largest, so f = 0 is plain mixing. Source: He, Karimireddy and Jaggi, "Byzantine-robust
  * decentralized learning via ClippedGossip".
  */
 final class ClippedMixing extends WeighedMixing {
-  private final int liars;
+  private final int byzantine;
 
-  ClippedMixing(int liars) {
-    this.liars = liars;
+  ClippedMixing(int byzantine) {
+    this.byzantine = byzantine;
   }
 
   @Override
@@ -27,7 +27,7 @@ final class ClippedMixing extends WeighedMixing {
             .toArray();
     double[] sorted = distances.clone();
     Arrays.sort(sorted);
-    double limit = sorted.length == 0 ? 0 : sorted[Math.max(0, sorted.length - 1 - liars)];
+    double limit = sorted.length == 0 ? 0 : sorted[Math.max(0, sorted.length - 1 - byzantine)];
     double[] weights = new double[models.count()];
     weights[0] = 1;
     for (int other = 0; other < distances.length; other++) {

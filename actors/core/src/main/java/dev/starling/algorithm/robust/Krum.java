@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 final class Krum extends WeighedMixing {
   private static final int FEWEST = 3;
 
-  private final int liars;
+  private final int byzantine;
 
-  Krum(int liars) {
-    this.liars = liars;
+  Krum(int byzantine) {
+    this.byzantine = byzantine;
   }
 
   @Override
@@ -36,7 +36,7 @@ final class Krum extends WeighedMixing {
     if (count < FEWEST) {
       return new double[0];
     }
-    int near = count - 2 - Math.min(liars, (count - FEWEST) / 2);
+    int near = count - 2 - Math.min(byzantine, (count - FEWEST) / 2);
     return IntStream.range(0, count)
         .mapToDouble(
             model ->

@@ -41,13 +41,13 @@ final class LittleAttack implements Attack {
   }
 
   @Override
-  public void hear(int offset, ParameterView received) {
+  public void observe(int offset, ParameterView received) {
     for (int i = 0; i < received.length(); i++) {
       int at = offset + i;
       float count = Math.min(MEMORY, heard.get(at) + 1);
-      float surprise = received.get(i) - mean.get(at);
-      mean.set(at, mean.get(at) + surprise / count);
-      variance.set(at, (1 - 1 / count) * (variance.get(at) + surprise * surprise / count));
+      float residual = received.get(i) - mean.get(at);
+      mean.set(at, mean.get(at) + residual / count);
+      variance.set(at, (1 - 1 / count) * (variance.get(at) + residual * residual / count));
       heard.set(at, count);
     }
   }

@@ -19,16 +19,16 @@ public final class RobustRules {
   static {
     ALL.put("clipped", ClippedMixing::new);
     ALL.put("trimmed", TrimmedMean::new);
-    ALL.put("median", liars -> TrimmedMean.median());
+    ALL.put("median", byzantine -> TrimmedMean.median());
     ALL.put("krum", Krum::new);
-    ALL.put("geometric-median", liars -> new GeometricMedian());
-    ALL.put(TRUSTING, liars -> new SpreadKeeping());
+    ALL.put("geometric-median", byzantine -> new GeometricMedian());
+    ALL.put(TRUSTING, byzantine -> new SpreadKeeping());
   }
 
   private RobustRules() {}
 
   /** Returns whether {@code text} names a Byzantine-robust rule. */
-  public static boolean isWary(String text) {
+  public static boolean isRobust(String text) {
     return !text.equals(NONE) && !text.equals(TRUSTING);
   }
 
@@ -50,15 +50,15 @@ public final class RobustRules {
           "there is no mixing '%s'; choose %s, %s"
               .formatted(text, NONE, String.join(", ", ALL.keySet())));
     }
-    int defaultValue = isWary(text) ? 1 : 0;
-    int liars = parts.length == 1 ? defaultValue : liars(text, parts[1]);
-    RobustRule rule = maker.apply(liars);
+    int defaultValue = isRobust(text) ? 1 : 0;
+    int byzantine = parts.length == 1 ? defaultValue : byzantine(text, parts[1]);
+    RobustRule rule = maker.apply(byzantine);
     return Optional.of(
         (theta, others, weights) ->
-            others.size() > liars ? rule.mix(theta, others, weights) : new BitSet());
+            others.size() > byzantine ? rule.mix(theta, others, weights) : new BitSet());
   }
 
-  private static int liars(String text, String number) {
+  private static int byzantine(String text, String number) {
     boolean isNumber = number.matches("\\d{1,6}");
     if (!isNumber || text.contains("median") || text.startsWith(TRUSTING)) {
       throw new IllegalArgumentException(

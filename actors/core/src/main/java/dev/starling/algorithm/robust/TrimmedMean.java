@@ -5,18 +5,18 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Coordinate-wise trimmed mean of all models, including the local one: drops the f = {@code liars}
- * largest and f smallest values of each parameter. If nothing would remain, the result is the
- * coordinate-wise median. Source: Yin et al., "Byzantine-robust distributed learning: towards
- * optimal statistical rates".
+ * Coordinate-wise trimmed mean of all models, including the local one: drops the f = {@code
+ * byzantine} largest and f smallest values of each parameter. If nothing would remain, the result
+ * is the coordinate-wise median. Source: Yin et al., "Byzantine-robust distributed learning:
+ * towards optimal statistical rates".
  */
 final class TrimmedMean implements RobustRule {
   private static final int BLOCK = 1024;
 
-  private final int liars;
+  private final int byzantine;
 
-  TrimmedMean(int liars) {
-    this.liars = liars;
+  TrimmedMean(int byzantine) {
+    this.byzantine = byzantine;
   }
 
   static TrimmedMean median() {
@@ -58,7 +58,7 @@ final class TrimmedMean implements RobustRule {
   }
 
   private float trimmedMeanOf(float[] sorted) {
-    int dropped = Math.min(liars, (sorted.length - 1) / 2);
+    int dropped = Math.min(byzantine, (sorted.length - 1) / 2);
     double sum = 0;
     for (int i = dropped; i < sorted.length - dropped; i++) {
       sum += sorted[i];

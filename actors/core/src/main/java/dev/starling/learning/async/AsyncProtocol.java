@@ -312,10 +312,10 @@ public final class AsyncProtocol implements UpdateDrivenProtocol {
   }
 
   private void askForWhole(long nowNs, LearnerEffects effects) {
-    int giver = peers.draw();
-    if (giver >= 0 && !sender.isSending()) {
-      whole.expectFrom(giver);
-      sender.ask(giver);
+    int donor = peers.draw();
+    if (donor >= 0 && !sender.isSending()) {
+      whole.expectFrom(donor);
+      sender.ask(donor);
       sender.sendNext(effects);
     }
     effects.wakeAt(Wake.GOSSIP, timeout.nextNs(nowNs));

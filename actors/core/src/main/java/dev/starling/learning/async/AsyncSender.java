@@ -108,14 +108,14 @@ final class AsyncSender implements Outbox, AutoCloseable {
     outbox.remove(PeerMessage.Type.SHARE);
   }
 
-  /** Queues a request for the whole model of {@code giver}. */
-  void ask(int giver) {
-    outbox.addOnce(PeerMessage.Type.REQUEST, giver, WHOLE_MODEL, 0);
+  /** Queues a request for the whole model of {@code donor}. */
+  void ask(int donor) {
+    outbox.addOnce(PeerMessage.Type.REQUEST, donor, WHOLE_MODEL, 0);
   }
 
-  /** Queues the whole model for {@code asker}. */
-  void give(int asker) {
-    outbox.addOnce(PeerMessage.Type.MODEL, asker, WHOLE_MODEL, 0);
+  /** Queues the whole model for {@code requester}. */
+  void give(int requester) {
+    outbox.addOnce(PeerMessage.Type.MODEL, requester, WHOLE_MODEL, 0);
   }
 
   /** Sends the next queued message, unless one is in flight. */

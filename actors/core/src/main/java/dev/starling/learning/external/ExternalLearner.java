@@ -241,7 +241,7 @@ public final class ExternalLearner implements LearnerView, AutoCloseable {
   }
 
   /**
-   * The giver of a requested model has checked the mean magnitude of the whole. A single frame may
+   * The donor of a requested model has checked the mean magnitude of the whole. A single frame may
    * exceed that bound, and refusing the frame would repeat the request forever.
    */
   private boolean isAcceptable(FrameView frame) {

@@ -118,9 +118,9 @@ public record TensorLayout(List<Tensor> shared, List<Tensor> frozen) {
     List<String> own = description();
     for (int i = 0; i < Math.max(own.size(), other.size()); i++) {
       String here = i < own.size() ? "'" + own.get(i) + "'" : "missing";
-      String there = i < other.size() ? "'" + other.get(i) + "'" : "missing";
-      if (!here.equals(there)) {
-        return Optional.of("tensor %d is %s here and %s there".formatted(i, here, there));
+      String otherTensor = i < other.size() ? "'" + other.get(i) + "'" : "missing";
+      if (!here.equals(otherTensor)) {
+        return Optional.of("tensor %d is %s here and %s there".formatted(i, here, otherTensor));
       }
     }
     return Optional.empty();

@@ -16,14 +16,14 @@ public final class FirstModels {
   public static final int WANTED = 8;
   public static final long MAX_GATHERING_NS = 2_000_000_000;
 
-  /** Value of {@link #giver()} if no peer has supplied a model. */
+  /** Value of {@link #donor()} if no peer has supplied a model. */
   public static final int NOBODY = -1;
 
   private final int wanted;
   private int taken;
   private boolean gathering;
   private long deadlineNs;
-  private int giver = NOBODY;
+  private int donor = NOBODY;
 
   public FirstModels(GossipSettings gossip) {
     // An exchange conserves the sum of two models, so the learner cannot choose its weights. In
@@ -64,7 +64,7 @@ public final class FirstModels {
    * @return the deadline for the next model; {@code nowNs} if there are enough
    */
   public long take(int source, int peers, long nowNs) {
-    giver = source;
+    donor = source;
     taken++;
     if (taken == 1) {
       deadlineNs = nowNs + MAX_GATHERING_NS;
@@ -78,7 +78,7 @@ public final class FirstModels {
   }
 
   /** Returns the peer that supplied the last model. */
-  public int giver() {
-    return giver;
+  public int donor() {
+    return donor;
   }
 }

@@ -28,7 +28,7 @@ public final class GossipProcess {
   private final UpdateRateEstimator rates;
   private final LivePeers peers;
   private final LearnerCounters counters;
-  private final boolean lawful;
+  private final boolean followsLaw;
   private final double readersPerEvent;
   private final BackPressureLimiter clamp = new BackPressureLimiter();
   private RandomStream windows;
@@ -41,7 +41,7 @@ public final class GossipProcess {
 
   /**
    * @param windows random stream for the gossip windows, if the rate policy uses windows
-   * @param lawful whether the staleness law holds on this topology
+   * @param followsLaw whether the staleness law holds on this topology
    * @param readersPerEvent number of learners that receive a model per tick: 1 or 2
    */
   public GossipProcess(
@@ -51,7 +51,7 @@ public final class GossipProcess {
       LivePeers peers,
       LearnerCounters counters,
       RandomStream windows,
-      boolean lawful,
+      boolean followsLaw,
       double readersPerEvent) {
     this.clock = clock;
     this.capacity = capacity;
@@ -59,7 +59,7 @@ public final class GossipProcess {
     this.peers = peers;
     this.counters = counters;
     this.windows = windows;
-    this.lawful = lawful;
+    this.followsLaw = followsLaw;
     this.readersPerEvent = readersPerEvent;
   }
 
@@ -175,7 +175,7 @@ public final class GossipProcess {
    */
   public double predictedStaleness() {
     double rate = readersPerEvent * clampedRate();
-    if (!lawful || plan.isActive()) {
+    if (!followsLaw || plan.isActive()) {
       return Double.NaN;
     }
     return relaysVersions()

@@ -92,7 +92,7 @@ public final class RoundTimeout {
   }
 
   /** Restarts the timer and resets the backoff: expected data arrived, so any next loss is new. */
-  public void hearNext(long nowNs) {
+  public void onProgress(long nowNs) {
     heardNs = nowNs;
     resetBackoff();
   }
@@ -111,14 +111,14 @@ public final class RoundTimeout {
   }
 
   /** Raises the base timeout after a duplicate, which suggests a premature retransmission. */
-  public void hearAgain() {
+  public void onDuplicate() {
     raisedNs = Math.max(raisedNs, reachedNs);
     timeoutNs = Math.max(timeoutNs, baseNs());
     reachedNs = 0;
   }
 
   /** Decays the base timeout after a completed exchange. */
-  public void ease() {
+  public void decay() {
     raisedNs -= raisedNs / 8;
     resetBackoff();
   }

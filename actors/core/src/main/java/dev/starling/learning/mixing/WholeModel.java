@@ -18,7 +18,7 @@ public final class WholeModel {
   private final ParameterVector arriving;
   private final SourceMetadata metadata = new SourceMetadata();
   private final long[] versions;
-  private int giver = NOBODY;
+  private int donor = NOBODY;
   private boolean hasMetadata;
   private int taken;
 
@@ -34,18 +34,18 @@ public final class WholeModel {
 
   /** Starts a new transfer from {@code learner}, beginning with the first frame. */
   public void expectFrom(int learner) {
-    giver = learner;
+    donor = learner;
     hasMetadata = false;
     taken = 0;
   }
 
   /** Whether {@code learner} is the expected sender. */
   public boolean isFrom(int learner) {
-    return learner == giver;
+    return learner == donor;
   }
 
   public void forget() {
-    giver = NOBODY;
+    donor = NOBODY;
   }
 
   /**
@@ -54,7 +54,7 @@ public final class WholeModel {
    * @return whether the transfer is complete and θ has been replaced
    */
   public boolean take(FrameView frame, LearnerEffects effects) {
-    if (frame.source() != giver) {
+    if (frame.source() != donor) {
       return false;
     }
     if (frame.carriesVersions()) {

@@ -56,10 +56,10 @@ public final class LagSampler {
     int count = 0;
     for (int column = 0; column < frame.length(); column++) {
       long here = known.column(column);
-      long there = frame.version(column);
-      if (areComparable(here, frame.sourceVersion()) && areComparable(there, known.own())) {
+      long senderVersion = frame.version(column);
+      if (areComparable(here, frame.sourceVersion()) && areComparable(senderVersion, known.own())) {
         receiverLag += (double) (frame.sourceVersion() - here);
-        senderLag += (double) (known.own() - there);
+        senderLag += (double) (known.own() - senderVersion);
         count++;
       }
     }

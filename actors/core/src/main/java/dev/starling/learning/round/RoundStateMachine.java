@@ -144,7 +144,7 @@ final class RoundStateMachine {
   /** Completes as many exchanges as possible without waiting. */
   void advance() {
     while (isDue() && isOffering() && exchange.isComplete() && isUseful()) {
-      timeout.ease();
+      timeout.decay();
       isBack = isBack && reading.isAlone();
       exchange.finish();
       if (plan.isFirstStage() && (!isResting || plan.isDue())) {
@@ -203,9 +203,9 @@ final class RoundStateMachine {
       case MODEL_VERSIONS, MODEL_PARAMETERS, PACKED_MODEL -> {
         boolean isKnown = reading.has(frame);
         if (reading.add(frame)) {
-          timeout.hearNext(nowNs);
+          timeout.onProgress(nowNs);
         } else if (isKnown) {
-          timeout.hearAgain();
+          timeout.onDuplicate();
         }
       }
       case RECEIPT -> offer.onReceipt(frame.source(), frame.pushSequence(), timeout, nowNs);

@@ -163,7 +163,7 @@ final class RoundSum implements AutoCloseable {
       if (versionsTaken[at] < versions.length || frame.offset() != taken[at]) {
         return false;
       }
-      attack.hear(frame.offset(), frame.parameters());
+      attack.observe(frame.offset(), frame.parameters());
       if (isKeeping) {
         kept.get(at).copyFrom(frame.offset(), frame.parameters());
       } else {

@@ -261,10 +261,10 @@ public final class RoundsProtocol implements UpdateDrivenProtocol {
   }
 
   private void askForWhole(long nowNs, LearnerEffects effects) {
-    int giver = peers.draw();
-    if (giver >= 0) {
-      whole.expectFrom(giver);
-      sender.addOnce(PeerMessage.Type.REQUEST, giver, RoundSender.WHOLE_MODEL, 0);
+    int donor = peers.draw();
+    if (donor >= 0) {
+      whole.expectFrom(donor);
+      sender.addOnce(PeerMessage.Type.REQUEST, donor, RoundSender.WHOLE_MODEL, 0);
       sender.sendNext(nowNs, effects);
     }
   }

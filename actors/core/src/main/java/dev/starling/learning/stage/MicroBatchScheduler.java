@@ -81,7 +81,6 @@ public final class MicroBatchScheduler implements AutoCloseable {
     return place;
   }
 
-
   /** Returns the gradient of the last backward pass. */
   public ParameterVector gradient() {
     return gradient;

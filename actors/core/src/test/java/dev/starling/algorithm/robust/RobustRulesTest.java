@@ -148,7 +148,7 @@ class RobustRulesTest {
         ParameterVector model = ParameterVector.allocate(1)) {
       for (int heard = 1; heard <= 5; heard++) {
         model.fill(heard);
-        little.hear(0, new ParameterView().wrap(model, 0, 1));
+        little.observe(0, new ParameterView().wrap(model, 0, 1));
       }
       little.alter(model);
       assertThat(model.get(0)).isCloseTo((float) (3 - 1.5 * Math.sqrt(2)), within(1e-5f));

@@ -25,7 +25,7 @@ class RoundTimeoutTest {
   void shouldBeAsQuickAsEverAfterALoss() {
     for (int exchange = 0; exchange < 20; exchange++) {
       waitInVain(2);
-      timeout.ease();
+      timeout.decay();
       assertThat(timeoutMs()).isEqualTo(SHORTEST_MS);
     }
   }
@@ -33,12 +33,12 @@ class RoundTimeoutTest {
   @Test
   void shouldLearnThatALinkIsSlowFromWhatComesTwice() {
     waitInVain(3);
-    timeout.ease();
-    timeout.hearAgain();
+    timeout.decay();
+    timeout.onDuplicate();
     assertThat(timeoutMs()).isEqualTo(8 * SHORTEST_MS);
-    timeout.ease();
+    timeout.decay();
     // A copy that the network made says nothing of the link.
-    timeout.hearAgain();
+    timeout.onDuplicate();
     assertThat(timeoutMs()).isEqualTo(7 * SHORTEST_MS);
   }
 
@@ -46,11 +46,11 @@ class RoundTimeoutTest {
   void shouldFollowTheFormulaOfRfc6298() {
     RoundTimeout measured = RoundTimeout.measured(1_000_000_000);
     measured.sample(80_000_000);
-    measured.ease();
+    measured.decay();
     assertThat(measured.nextNs(0)).as("80 + 4·40 ms").isEqualTo(240_000_000);
 
     measured.sample(160_000_000);
-    measured.ease();
+    measured.decay();
     assertThat(measured.nextNs(0)).as("90 + 4·50 ms").isEqualTo(290_000_000);
   }
 
@@ -58,7 +58,7 @@ class RoundTimeoutTest {
   void shouldBackOffFromAMeasuredTimeoutAfterItsLinearRetries() {
     RoundTimeout measured = RoundTimeout.measured(1_000_000_000);
     measured.sample(1_000);
-    measured.hearNext(0);
+    measured.onProgress(0);
     for (int retry = 0; retry <= RoundTimeout.LINEAR_RETRIES; retry++) {
       assertThat(measured.nextNs(0)).isEqualTo(RoundTripEstimator.MIN_NS);
       assertThat(measured.endsWait(measured.deadlineNs())).isTrue();

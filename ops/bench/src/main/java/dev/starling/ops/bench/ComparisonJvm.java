@@ -39,7 +39,7 @@ final class ComparisonJvm {
             String.valueOf(index),
             String.valueOf(pace.rounds()),
             String.valueOf(pace.seconds()));
-    try (ChildJvm child = ChildJvm.startSpeaking(ComparisonJvm.class, arguments)) {
+    try (ChildJvm child = ChildJvm.startWithInheritedErrors(ComparisonJvm.class, arguments)) {
       int contenders = Integer.parseInt(child.answer());
       List<Interleaving.Measurements> figures = new ArrayList<>();
       for (int i = 0; i < contenders; i++) {

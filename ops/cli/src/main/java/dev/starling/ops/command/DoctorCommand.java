@@ -197,7 +197,7 @@ public final class DoctorCommand implements Callable<Integer> {
           String.format(
               Locale.ROOT,
               "%-8s %-18s %s%s\n",
-              word(finding.level()),
+              label(finding.level()),
               finding.subject(),
               finding.text(),
               finding.remedy().isEmpty() ? "" : "; " + finding.remedy()));
@@ -220,7 +220,7 @@ public final class DoctorCommand implements Callable<Integer> {
     for (Finding finding : findings) {
       ObjectNode check = checks.addObject();
       check.put("check", finding.subject());
-      check.put("level", word(finding.level()));
+      check.put("level", label(finding.level()));
       check.put("text", finding.text());
       if (!finding.remedy().isEmpty()) {
         check.put("remedy", finding.remedy());
@@ -229,7 +229,7 @@ public final class DoctorCommand implements Callable<Integer> {
     return root.toString();
   }
 
-  private static String word(Level level) {
+  private static String label(Level level) {
     return level.name().toLowerCase(Locale.ROOT);
   }
 

@@ -142,15 +142,15 @@ public final class EvaluateCommand implements Callable<Integer> {
   }
 
   private void printScores(SavedModel saved, DataSet samples) {
-    Target told = saved.description().data().target();
+    Target savedTarget = saved.description().data().target();
     String kind = saved.description().model();
     ModelScore score =
-        new EvaluationSet(samples, told).evaluate(saved.description().spec(), saved.theta());
+        new EvaluationSet(samples, savedTarget).evaluate(saved.description().spec(), saved.theta());
     if (format == OutputFormat.JSON) {
       console.result().print(SummaryJson.write(score) + "\n");
     } else {
       print(kind, samples, score);
-      console.result().print(ScoreText.details(score, told));
+      console.result().print(ScoreText.details(score, savedTarget));
     }
   }
 

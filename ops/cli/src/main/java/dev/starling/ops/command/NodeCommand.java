@@ -1,6 +1,5 @@
 package dev.starling.ops.command;
 
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
@@ -323,12 +322,25 @@ public final class NodeCommand implements Callable<Integer> {
     Optional<TlsSettings> identity =
         tls.settings().or(() -> Optional.ofNullable(site).flatMap(TlsSettings::in));
     Optional<Site> opened = openSite(identity, host, outside.map(HostPort::host).orElse(host));
-    String nodeName = opened
-                    .map(this::nameOf)
-                    .or(() -> Optional.ofNullable(name))
-                    .orElseGet(
-                        () -> outside.orElse(new HostPort(host, Math.max(1, port))).toString());
-NodeSettings settings = NodeSettings.builder(clusterName, nodeName, host).port(port).dataPort(dataPort()).lanes(lanes == null ? defaultLanes(clusterName, host) : lanes).data(Optional.ofNullable(data)).aeronDirectory(driverParent()).mtu(mtu == null ? UdpMtu.ofInterface(host) : mtu).joins(ways).onSplit(onSplit).tls(identity).redactsErrors(!fullErrors).advertised(advertised()).build();
+    String nodeName =
+        opened
+            .map(this::nameOf)
+            .or(() -> Optional.ofNullable(name))
+            .orElseGet(() -> outside.orElse(new HostPort(host, Math.max(1, port))).toString());
+    NodeSettings settings =
+        NodeSettings.builder(clusterName, nodeName, host)
+            .port(port)
+            .dataPort(dataPort())
+            .lanes(lanes == null ? defaultLanes(clusterName, host) : lanes)
+            .data(Optional.ofNullable(data))
+            .aeronDirectory(driverParent())
+            .mtu(mtu == null ? UdpMtu.ofInterface(host) : mtu)
+            .joins(ways)
+            .onSplit(onSplit)
+            .tls(identity)
+            .redactsErrors(!fullErrors)
+            .advertised(advertised())
+            .build();
     return opened.map(settings::asSite).orElse(settings);
   }
 

@@ -51,7 +51,7 @@ public final class StatusCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     CountDownLatch stop = new CountDownLatch(1);
     try (WatchedCluster watched =
-        new WatchedCluster(cluster.connect(), cluster::connect, this::tellPeople)) {
+        new WatchedCluster(cluster.connect(), cluster::connect, this::printForUser)) {
       interruption.answerWith(stop::countDown);
       do {
         console.result().print(text(watched.status()));
@@ -68,7 +68,7 @@ public final class StatusCommand implements Callable<Integer> {
     return (watch && console.isTerminal() ? CLEAR_SCREEN : "") + StatusText.of(status);
   }
 
-  private void tellPeople(String line) {
+  private void printForUser(String line) {
     console.people().println("starling: " + line);
   }
 }

@@ -1,11 +1,10 @@
 package dev.starling.ops.doctor;
 
-import java.util.OptionalLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.function.Function;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -69,10 +68,12 @@ final class ControlGroups {
         .lines()
         .map(line -> line.split(":", 3))
         .filter(parts -> parts.length == 3)
-        .filter(parts -> parts[1].isEmpty() || List.of(parts[1].split(",", -1)).contains(controller))
+        .filter(
+            parts -> parts[1].isEmpty() || List.of(parts[1].split(",", -1)).contains(controller))
         .flatMap(
             parts -> {
-              boolean isLinked = !parts[1].isEmpty() && Files.isDirectory(mounted.resolve(controller));
+              boolean isLinked =
+                  !parts[1].isEmpty() && Files.isDirectory(mounted.resolve(controller));
               Path top = mounted.resolve(isLinked ? controller : parts[1]);
               Path below = Path.of("/").relativize(Path.of("/").resolve(parts[2]).normalize());
               return Stream.iterate(top.resolve(below), at -> at.startsWith(top), Path::getParent);

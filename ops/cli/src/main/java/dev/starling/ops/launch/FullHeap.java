@@ -99,7 +99,7 @@ public final class FullHeap {
   private void tell() {
     try {
       people.write(line);
-    } catch (IOException nobodyReads) {
+    } catch (IOException pipeClosed) {
       // The exit code still reports the failure.
     }
   }

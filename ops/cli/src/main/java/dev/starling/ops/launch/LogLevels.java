@@ -7,7 +7,7 @@ public final class LogLevels {
   private static final String FORM = "starling.log.form";
 
   /** Environment variable for the log format: {@code json} selects one JSON object per line. */
-  private static final String WISH = "STARLING_LOG";
+  private static final String FORMAT_VARIABLE = "STARLING_LOG";
 
   private LogLevels() {}
 
@@ -15,7 +15,8 @@ public final class LogLevels {
    * Configures a one-off command. Logs little, because the summary tells the user everything once.
    */
   public static void ofCommand(boolean verbose) {
-    System.setProperty(FORM, "json".equalsIgnoreCase(System.getenv(WISH)) ? "JSON" : "TEXT");
+    System.setProperty(
+        FORM, "json".equalsIgnoreCase(System.getenv(FORMAT_VARIABLE)) ? "JSON" : "TEXT");
     System.setProperty(LEVEL, verbose ? "INFO" : "WARN");
     System.setProperty(CLUSTER, verbose ? "INFO" : "ERROR");
   }

@@ -161,7 +161,6 @@ public final class LocalCluster implements AutoCloseable {
     return ClusterClient.connect(name, first, Optional.empty(), ConfigFactory.empty());
   }
 
-
   /** Asks all JVMs to leave, and kills any that takes over {@value #MAX_LEAVING_SECONDS} s. */
   @Override
   public void close() {

@@ -94,8 +94,6 @@ public final class LocalJvm {
     }
   }
 
-
-
   /** Closes the node's standard input, which makes it leave the cluster. */
   void askToEnd() {
     try {

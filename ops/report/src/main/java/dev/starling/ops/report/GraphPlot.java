@@ -37,7 +37,7 @@ public final class GraphPlot {
         name
             + (size == 1 ? ", 1 learner" : ", " + size + " learners")
             + (shown == 1 ? "" : ", rounds 1 to " + shown)
-            + (shown == rounds.period() ? "" : " of " + told(rounds.period()));
+            + (shown == rounds.period() ? "" : " of " + periodText(rounds.period()));
     return new Plot(
         "topology",
         title,
@@ -49,7 +49,7 @@ public final class GraphPlot {
         });
   }
 
-  private static String told(int period) {
+  private static String periodText(int period) {
     return period == 0 ? "a random sequence" : Integer.toString(period);
   }
 

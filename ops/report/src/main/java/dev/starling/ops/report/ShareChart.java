@@ -19,7 +19,7 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  * the line charts. The last bin includes all larger values. Stateless.
  */
 final class ShareChart {
-  private static final double AIR = 1.08;
+  private static final double HEADROOM = 1.08;
 
   private ShareChart() {}
 
@@ -87,7 +87,7 @@ final class ShareChart {
     styler.setXAxisMin(xMin);
     styler.setXAxisMax(xMax);
     styler.setYAxisMin(0.0);
-    styler.setYAxisMax(100 * AIR * highest);
+    styler.setYAxisMax(100 * HEADROOM * highest);
     return chart;
   }
 

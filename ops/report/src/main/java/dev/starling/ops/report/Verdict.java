@@ -45,7 +45,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
   }
 
   static Verdict of(RunSummary summary) {
-    Verdict verdict = ofScores(summary).with(heldBack(summary.gossip()));
+    Verdict verdict = ofScores(summary).with(backPressureNotice(summary.gossip()));
     int diverged = summary.learnersDiverged();
     if (diverged > 0) {
       return new Verdict(
@@ -69,7 +69,7 @@ record Verdict(Outcome outcome, String headline, String detail) {
     return new Verdict(outcome, headline, sentence.isEmpty() ? detail : detail + " " + sentence);
   }
 
-  private static String heldBack(GossipSummary gossip) {
+  private static String backPressureNotice(GossipSummary gossip) {
     if (gossip == null || !gossip.isHeldBack()) {
       return "";
     }
@@ -143,11 +143,11 @@ record Verdict(Outcome outcome, String headline, String detail) {
             .formatted(NumberFormats.precise(loss.median())));
   }
 
-  private static Outcome outcome(boolean close, boolean betterThanAlone) {
+  private static Outcome outcome(boolean close, boolean beatsLocalOnly) {
     if (close) {
-      return betterThanAlone ? Outcome.WORKED : Outcome.NOT_NEEDED;
+      return beatsLocalOnly ? Outcome.WORKED : Outcome.NOT_NEEDED;
     }
-    return betterThanAlone ? Outcome.HELPED : Outcome.FAILED;
+    return beatsLocalOnly ? Outcome.HELPED : Outcome.FAILED;
   }
 
   private static String headline(Outcome outcome) {

@@ -207,9 +207,9 @@ public final class RunBoard {
     if (cluster != null) {
       NodesJson.write(json.putArray("nodes"), cluster);
     }
-    ArrayNode told = json.putArray("events");
+    ArrayNode eventsJson = json.putArray("events");
     for (Event event : events) {
-      told.addObject().put("seconds", event.seconds()).put("text", event.text());
+      eventsJson.addObject().put("seconds", event.seconds()).put("text", event.text());
     }
     ArrayNode offered = json.putArray("files");
     files.forEach(file -> offered.addObject().put("name", file.name()).put("what", file.what()));

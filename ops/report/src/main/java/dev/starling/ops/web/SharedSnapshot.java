@@ -28,9 +28,9 @@ final class SharedSnapshot {
    */
   synchronized byte[] get() {
     long nowNs = clock.nanoTime();
-    long told = board.changes();
-    if (latest == null || (told != changes && nowNs - madeNs >= PERIOD_NS)) {
-      changes = told;
+    long changeCount = board.changes();
+    if (latest == null || (changeCount != changes && nowNs - madeNs >= PERIOD_NS)) {
+      changes = changeCount;
       madeNs = nowNs;
       latest = ("data: " + board.json() + "\n\n").getBytes(StandardCharsets.UTF_8);
     }

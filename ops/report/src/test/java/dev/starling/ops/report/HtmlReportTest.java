@@ -78,7 +78,17 @@ class HtmlReportTest {
     String evil = "<b>\"&'";
     ReportInput sample = SampleRun.input();
     ReportInput input =
-        new ReportInput(sample.summary(), new MetricsSeries(evil, sample.metrics().rows()), List.of(new MetricsSeries(evil, List.of())), new SplitTable(evil, List.of(evil), new int[][] {{1}}), List.of(new LearnerRow(0, 1L, 1, null, null, null, null, evil)), evil, evil, evil, null, List.of());
+        new ReportInput(
+            sample.summary(),
+            new MetricsSeries(evil, sample.metrics().rows()),
+            List.of(new MetricsSeries(evil, List.of())),
+            new SplitTable(evil, List.of(evil), new int[][] {{1}}),
+            List.of(new LearnerRow(0, 1L, 1, null, null, null, null, evil)),
+            evil,
+            evil,
+            evil,
+            null,
+            List.of());
 
     assertThat(render(input)).doesNotContain("<b>").contains("&lt;b&gt;&quot;&amp;&#39;");
   }
@@ -117,7 +127,17 @@ class HtmlReportTest {
                 new ClassesSummary(evil, 0.6, 0.75, List.of(new ClassScore(evil, 4, 0.5, null))))
             .build();
     ReportInput input =
-        new ReportInput(summary, new MetricsSeries("run", List.of()), List.of(), new SplitTable("iid", List.of(evil, "b"), filled(2)), List.of(), "", "", null, null, List.of());
+        new ReportInput(
+            summary,
+            new MetricsSeries("run", List.of()),
+            List.of(),
+            new SplitTable("iid", List.of(evil, "b"), filled(2)),
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
 
     assertThat(render(input))
         .doesNotContain("<b>")
@@ -134,7 +154,17 @@ class HtmlReportTest {
             "one", 1, "0.1.0", "virtual", 1, 1, 0, 0, "seconds", null, null, null, null, null,
             null);
     ReportInput input =
-        new ReportInput(RunSummary.builder(run).build(), new MetricsSeries("run", List.of()), List.of(), null, List.of(), "", "", null, null, List.of());
+        new ReportInput(
+            RunSummary.builder(run).build(),
+            new MetricsSeries("run", List.of()),
+            List.of(),
+            null,
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
 
     assertThat(HtmlReport.render(input, Plots.all(input)))
         .contains("No score", "1 learner ·", "of virtual time")
@@ -153,7 +183,17 @@ class HtmlReportTest {
             .unlisted(new UnlistedEvents(2, 1, 0))
             .build();
     ReportInput input =
-        new ReportInput(summary, sample.metrics(), sample.others(), sample.split(), sample.learners(), sample.config(), sample.versions(), sample.command(), null, List.of());
+        new ReportInput(
+            summary,
+            sample.metrics(),
+            sample.others(),
+            sample.split(),
+            sample.learners(),
+            sample.config(),
+            sample.versions(),
+            sample.command(),
+            null,
+            List.of());
 
     assertThat(render(input))
         .contains("node b was lost: detected after 6.1 s, removed after 6.2 s more (at 9.0 s)")
@@ -171,9 +211,29 @@ class HtmlReportTest {
   void shouldDrawTheSplitWhenItsTableWouldBeTooLong() {
     ReportInput sample = SampleRun.input();
     ReportInput input =
-        new ReportInput(sample.summary(), sample.metrics(), List.of(), new SplitTable("iid", List.of("0", "1"), new int[100][2]), List.of(), "", "", null, null, List.of());
+        new ReportInput(
+            sample.summary(),
+            sample.metrics(),
+            List.of(),
+            new SplitTable("iid", List.of("0", "1"), new int[100][2]),
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
     ReportInput filled =
-        new ReportInput(sample.summary(), sample.metrics(), List.of(), new SplitTable("iid", List.of("0", "1"), filled(100)), List.of(), "", "", null, null, List.of());
+        new ReportInput(
+            sample.summary(),
+            sample.metrics(),
+            List.of(),
+            new SplitTable("iid", List.of("0", "1"), filled(100)),
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
 
     assertThat(Plots.split(input)).as("a split of no samples").isEmpty();
     assertThat(render(filled))
@@ -189,7 +249,17 @@ class HtmlReportTest {
             1.0, null, null, null, null, null, null, null, null, null, null, null, true, null, null,
             null, null);
     ReportInput input =
-        new ReportInput(RunSummary.builder(sample.run()).loss(sample.loss()).staleness(few).build(), new MetricsSeries("run", List.of()), List.of(), null, List.of(), "", "", null, null, List.of());
+        new ReportInput(
+            RunSummary.builder(sample.run()).loss(sample.loss()).staleness(few).build(),
+            new MetricsSeries("run", List.of()),
+            List.of(),
+            null,
+            List.of(),
+            "",
+            "",
+            null,
+            null,
+            List.of());
 
     assertThat(render(input)).contains("Too short: fewer than 500 updates per learner");
   }

@@ -54,7 +54,17 @@ class PlotsTest {
   private static String accuracyWith(BaselineSummary bounds) {
     ReportInput run = SampleRun.input();
     ReportInput input =
-        new ReportInput(run.summary().toBuilder().bounds(bounds).build(), run.metrics(), run.others(), run.split(), run.learners(), run.config(), run.versions(), run.command(), null, List.of());
+        new ReportInput(
+            run.summary().toBuilder().bounds(bounds).build(),
+            run.metrics(),
+            run.others(),
+            run.split(),
+            run.learners(),
+            run.config(),
+            run.versions(),
+            run.command(),
+            null,
+            List.of());
     return Plots.accuracy(input, XAxis.SECONDS).orElseThrow().toSvg();
   }
 
@@ -186,7 +196,17 @@ class PlotsTest {
 
   private static ReportInput input(List<MetricsRow> rows) {
     ReportInput sample = SampleRun.input();
-    return new ReportInput(sample.summary(), new MetricsSeries("run", rows), List.of(), sample.split(), sample.learners(), "", "", null, null, List.of());
+    return new ReportInput(
+        sample.summary(),
+        new MetricsSeries("run", rows),
+        List.of(),
+        sample.split(),
+        sample.learners(),
+        "",
+        "",
+        null,
+        null,
+        List.of());
   }
 
   private static Document parse(String svg) throws Exception {

@@ -1,6 +1,5 @@
 package dev.starling.ops.report;
 
-import java.util.stream.IntStream;
 import dev.starling.metrics.MetricsColumn;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.metrics.MetricsSeries;
@@ -12,6 +11,7 @@ import dev.starling.summary.SampleSummary;
 import dev.starling.summary.Spread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A run as the defaults would leave it, made up: 16 learners, Dirichlet(0.1), ten classes. */
 public final class SampleRun {
@@ -22,7 +22,17 @@ public final class SampleRun {
   private SampleRun() {}
 
   static ReportInput input() {
-    return new ReportInput(SampleSummary.whole(), new MetricsSeries("cosine step", rows(0.005, 7)), List.of(new MetricsSeries("constant step", rows(0.08, 8))), split(), learners(), "run {\n  learners = 16\n  data = \"fashion-mini\"\n  model = \"mlp:64\"\n  seed = 7\n}\n", "starling 0.1.0\njava 17.0.15\nakka 2.8.5\naeron 1.51.0\nnd4j 1.0.0-M2.1\nseed 7\n", "starling train --seed 7", null, List.of());
+    return new ReportInput(
+        SampleSummary.whole(),
+        new MetricsSeries("cosine step", rows(0.005, 7)),
+        List.of(new MetricsSeries("constant step", rows(0.08, 8))),
+        split(),
+        learners(),
+        "run {\n  learners = 16\n  data = \"fashion-mini\"\n  model = \"mlp:64\"\n  seed = 7\n}\n",
+        "starling 0.1.0\njava 17.0.15\nakka 2.8.5\naeron 1.51.0\nnd4j 1.0.0-M2.1\nseed 7\n",
+        "starling train --seed 7",
+        null,
+        List.of());
   }
 
   /** A learning curve with the given spread over learners at its end. */
@@ -97,7 +107,8 @@ public final class SampleRun {
         learner[label] = (int) (520 * u * u * u * u * u * u * u * u);
       }
     }
-    return new SplitTable("dirichlet:0.1", IntStream.range(0, CLASSES).mapToObj(Integer::toString).toList(), samples);
+    return new SplitTable(
+        "dirichlet:0.1", IntStream.range(0, CLASSES).mapToObj(Integer::toString).toList(), samples);
   }
 
   private static List<LearnerRow> learners() {

@@ -18,7 +18,19 @@ import org.junit.jupiter.api.Test;
 
 class ClusterPageTest {
   private static final ClusterStatus RUNNING =
-      new ClusterStatus(List.of(), List.of(), "a-run", "RUNNING", 16, 1, List.of(LiveLineTest.progress(12, 1000, 0)), List.of(), List.of(), "", List.of(), false);
+      new ClusterStatus(
+          List.of(),
+          List.of(),
+          "a-run",
+          "RUNNING",
+          16,
+          1,
+          List.of(LiveLineTest.progress(12, 1000, 0)),
+          List.of(),
+          List.of(),
+          "",
+          List.of(),
+          false);
 
   private final BlockingQueue<String> stopped = new LinkedBlockingQueue<>();
 

@@ -50,7 +50,9 @@ class PrometheusTextTest {
             node("n5", 5, false),
             node("n5", 5, true));
     List<NodeStatus> lost = List.of(node("n4", 3, false));
-    board.add(new ClusterStatus(nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), "", List.of(), false));
+    board.add(
+        new ClusterStatus(
+            nodes, lost, "", "", 4, 1, List.of(), List.of(), List.of(), "", List.of(), false));
     assertThat(linesOf(board))
         .contains(
             "starling_node_up{address=\"host:1\",node=\"ward \\\"3\\\"\"} 1.0",

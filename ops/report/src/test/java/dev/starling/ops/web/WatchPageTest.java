@@ -53,7 +53,19 @@ class WatchPageTest {
 
       board.add(row(3, 61));
       board.add(
-          new ClusterStatus(List.of(lost(MARKUP), lost("n2")), List.of(), "", "", 0, 1, List.of(), List.of(), List.of(), "", List.of(), false));
+          new ClusterStatus(
+              List.of(lost(MARKUP), lost("n2")),
+              List.of(),
+              "",
+              "",
+              0,
+              1,
+              List.of(),
+              List.of(),
+              List.of(),
+              "",
+              List.of(),
+              false));
       browser.await("document.querySelector('#phase').textContent.includes('61 % done')");
       browser.await("document.querySelectorAll('.node.unwell').length === 2");
       browser.reload();

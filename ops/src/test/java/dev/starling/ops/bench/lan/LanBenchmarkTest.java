@@ -1,12 +1,12 @@
 package dev.starling.ops.bench.lan;
 
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.starling.ops.bench.comparison.ComparisonResult;
 import dev.starling.ops.bench.comparison.Interleaving;
 import dev.starling.ops.bench.comparison.Pace;
+import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

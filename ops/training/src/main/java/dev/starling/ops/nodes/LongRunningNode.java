@@ -49,7 +49,6 @@ public final class LongRunningNode {
    */
   private record Event(NodeEnd end, Throwable fault) {}
 
-
   /**
    * @param timeline receives the lanes' trace spans
    * @param whenUp called with the node after each start
@@ -81,14 +80,14 @@ public final class LongRunningNode {
       throw new RunFailedException("the node failed: " + event.fault(), event.fault());
     }
     return switch (event.end()) {
-      case LEFT, TAKEN_FOR_DEAD, GAVE_WAY -> ExitCode.OK;
+      case LEFT, TAKEN_FOR_DEAD, YIELDED -> ExitCode.OK;
       case REFUSED -> ExitCode.ENVIRONMENT;
       case BROKEN -> ExitCode.FAILED;
     };
   }
 
   private static boolean comesBack(NodeEnd end) {
-    return end == NodeEnd.TAKEN_FOR_DEAD || end == NodeEnd.GAVE_WAY;
+    return end == NodeEnd.TAKEN_FOR_DEAD || end == NodeEnd.YIELDED;
   }
 
   private Event comeBack(NodeEnd end) throws InterruptedException {

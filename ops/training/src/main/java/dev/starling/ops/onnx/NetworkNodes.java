@@ -36,8 +36,8 @@ final class NetworkNodes {
       values = ended(end, sums("layer " + (i + 1), model.layers().get(i), values));
     }
     switch (end) {
-      case SOFTMAX -> tellClass(highest(values), values);
-      case SIGMOID -> tellClass(secondOfTwo(values), both(values));
+      case SOFTMAX -> addClassOutputs(highest(values), values);
+      case SIGMOID -> addClassOutputs(secondOfTwo(values), both(values));
       default -> tellNumber(values);
     }
   }
@@ -89,7 +89,7 @@ final class NetworkNodes {
     return graph.node("both", "Concat", List.of(other, probability), Tensors.attribute("axis", 1));
   }
 
-  private void tellClass(String index, String probabilities) {
+  private void addClassOutputs(String index, String probabilities) {
     List<String> classes = model.classes();
     String names = graph.constant("classes", Tensors.list(classes));
     graph.compute(graph.output("label", DataType.STRING), "Gather", List.of(names, index));

@@ -41,7 +41,7 @@ final class CsvPredictions implements PredictionWriter {
     for (Cell cell : cells) {
       value(cell.text(), cell.isNumber()).append(decimal.separator());
     }
-    value(answers.told(row), !answers.classifies());
+    value(answers.prediction(row), !answers.classifies());
     for (int i = 0; i < answers.classes().size(); i++) {
       String probability = NumberOutput.toString(answers.probability(row, i), true);
       out.append(decimal.separator()).append(decimal.number(probability));

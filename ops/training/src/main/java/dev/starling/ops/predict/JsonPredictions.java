@@ -52,7 +52,7 @@ final class JsonPredictions implements PredictionWriter {
       writeValue(cells.get(i).text(), cells.get(i).isNumber());
     }
     out.writeFieldName(prediction);
-    writeValue(answers.told(row), !answers.classifies());
+    writeValue(answers.prediction(row), !answers.classifies());
     if (answers.classifies()) {
       writeProbabilities(answers, row);
     }

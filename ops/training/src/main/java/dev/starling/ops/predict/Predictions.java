@@ -49,7 +49,6 @@ public final class Predictions {
     features = new float[predictor.maxRows() * width];
   }
 
-
   /**
    * Predicts and writes all rows, deciding between two classes by {@code threshold} if given.
    *

@@ -54,11 +54,11 @@ public final class Predictor implements AutoCloseable {
   private void requireAllClasses() {
     boolean isSecondOfTwo = model.outputs() == 1 && classes.size() == 2;
     if (model.classifies() && !isSecondOfTwo && model.outputs() != classes.size()) {
-      int told = model.outputs();
+      int modelOutputs = model.outputs();
       model.close();
       throw new DataException(
           "%s predicts %d classes, but its data have %d"
-              .formatted(description.model(), told, classes.size()));
+              .formatted(description.model(), modelOutputs, classes.size()));
     }
   }
 
@@ -119,7 +119,7 @@ public final class Predictor implements AutoCloseable {
   }
 
   /** Returns the prediction for sample {@code row} as text; "" if the model has diverged. */
-  String told(int row) {
+  String prediction(int row) {
     if (classifies()) {
       return label(row);
     }
@@ -132,8 +132,8 @@ public final class Predictor implements AutoCloseable {
     BigDecimal exact = BigDecimal.valueOf(number);
     BigDecimal smallest = BigDecimal.valueOf(step);
     int decimals = Math.max(0, smallest.scale() - smallest.precision() + 1);
-    BigDecimal told = step == 0 ? exact : exact.setScale(decimals, RoundingMode.HALF_EVEN);
-    return told.stripTrailingZeros().toPlainString();
+    BigDecimal rounded = step == 0 ? exact : exact.setScale(decimals, RoundingMode.HALF_EVEN);
+    return rounded.stripTrailingZeros().toPlainString();
   }
 
   @Override

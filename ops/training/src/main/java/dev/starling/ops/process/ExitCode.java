@@ -3,7 +3,6 @@ package dev.starling.ops.process;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The exit codes of the process; scripts rely on the numbers. */
@@ -16,7 +15,6 @@ public enum ExitCode {
   DIVERGED(5, "a learner's model diverged; the results are written"),
   INTERRUPTED(
       130, "stopped by Ctrl-C or a signal; the results are written if training had started");
-
 
   private final int number;
   private final String meaning;
@@ -40,5 +38,4 @@ public enum ExitCode {
                 (first, second) -> first,
                 LinkedHashMap::new));
   }
-
 }

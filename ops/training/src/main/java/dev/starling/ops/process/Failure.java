@@ -21,7 +21,7 @@ public record Failure(ExitCode code, String line) {
   public static Failure of(Throwable thrown) {
     Throwable fault = unwrapped(thrown);
     OutOfMemoryError full = shortage(fault);
-    if (full != null && !isTold(fault)) {
+    if (full != null && !mentionsHeapSize(fault)) {
       long heap = Runtime.getRuntime().maxMemory();
       return new Failure(ExitCode.ENVIRONMENT, HeapFullException.line(full, heap));
     }
@@ -76,13 +76,13 @@ public record Failure(ExitCode code, String line) {
   }
 
   /** Returns whether the message already recommends a heap size, possibly for another node. */
-  private static boolean isTold(Throwable fault) {
+  private static boolean mentionsHeapSize(Throwable fault) {
     return fault.getMessage() != null && HeapFullException.isOutOfMemoryMessage(fault.getMessage());
   }
 
   /** Returns the exit code of an exception with a user-facing message; null for any other. */
   private static ExitCode code(Throwable fault) {
-    if (isTold(fault)) {
+    if (mentionsHeapSize(fault)) {
       return ExitCode.ENVIRONMENT;
     }
     if (fault instanceof DataException && !(fault instanceof UnknownDataException)) {

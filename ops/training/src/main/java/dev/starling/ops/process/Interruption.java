@@ -43,11 +43,11 @@ public final class Interruption {
     answerWith(() -> {});
   }
 
-  /** Makes future requests run the cleanup {@code tidying} and then exit the process. */
-  public synchronized void endAfter(Runnable tidying) {
+  /** Makes future requests run the cleanup {@code cleanup} and then exit the process. */
+  public synchronized void endAfter(Runnable cleanup) {
     answer =
         () -> {
-          tidying.run();
+          cleanup.run();
           atOnce.run();
         };
   }

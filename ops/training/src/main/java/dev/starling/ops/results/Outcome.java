@@ -66,7 +66,7 @@ public record Outcome(
     Map<Integer, String> nodeOfLearner = new HashMap<>();
     if (result.nodes().size() > 1) {
       for (LearnerScore score : result.test()) {
-        result.homeOf(score.learner()).ifPresent(node -> nodeOfLearner.put(score.learner(), node));
+        result.hostOf(score.learner()).ifPresent(node -> nodeOfLearner.put(score.learner(), node));
       }
     }
     return new RunMeasurements.Host(

@@ -28,7 +28,7 @@ public final class ProblemDetector {
   private static final int FEW_UPDATES = 50;
 
   /** A loss above this multiple of an uninformed model's loss means that training made it worse. */
-  private static final double LED_AWAY = 1.05;
+  private static final double RISEN_LOSS_FACTOR = 1.05;
 
   /** The margin, in accuracy or R², by which a baseline must beat the trivial predictor. */
   private static final double CLEARLY = 0.02;
@@ -140,7 +140,7 @@ public final class ProblemDetector {
     return ("no better than guessing: %s has a test accuracy of %s; always predicting"
             + " '%s' gives %s%s")
         .formatted(
-            who(accuracy.median() > classes.largestShare()),
+            affectedLearners(accuracy.median() > classes.largestShare()),
             NumberFormats.share(
                 accuracy.median() > classes.largestShare() ? accuracy.min() : accuracy.median()),
             TextCell.cut(classes.largest(), NAME_COLUMNS_MAX),
@@ -154,15 +154,15 @@ public final class ProblemDetector {
             evaluationSet.target().name().isEmpty()
                 ? ""
                 : " of" + name(evaluationSet.target().name()),
-            who(r2.median() > 0),
+            affectedLearners(r2.median() > 0),
             NumberFormats.fixed(r2.median() > 0 ? r2.min() : r2.median(), 3),
             fewSamples());
   }
 
-  private String who(boolean worstAlone) {
+  private String affectedLearners(boolean isOnlyWorst) {
     return run.learners() == 1
         ? "the learner"
-        : worstAlone ? "the worst learner" : "the median learner";
+        : isOnlyWorst ? "the worst learner" : "the median learner";
   }
 
   private static String name(String column) {
@@ -180,9 +180,9 @@ public final class ProblemDetector {
    * Diagnoses a model that is no better than the trivial predictor. Each cause, in order, excludes
    * the later ones.
    *
-   * @param worstAlone whether the median learner does beat the trivial predictor
+   * @param isOnlyWorst whether the median learner does beat the trivial predictor
    */
-  private Problem useless(String what, boolean worstAlone) {
+  private Problem useless(String what, boolean isOnlyWorst) {
     if (summary.run().isInterrupted()) {
       return new Problem(
           what,
@@ -190,7 +190,7 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "let the run finish");
     }
-    if (run.learners() > 1 && summary.gossip() == null && (worstAlone || isPooledBetter())) {
+    if (run.learners() > 1 && summary.gossip() == null && (isOnlyWorst || isPooledBetter())) {
       return new Problem(
           what,
           "gossip is off, so each learner trains only on its own partition",
@@ -198,7 +198,7 @@ public final class ProblemDetector {
     }
     boolean hasBegun = summary.run().updatesPerLearner() >= FEW_UPDATES;
     // A randomly initialised model is itself worse than the trivial predictor.
-    if (hasBegun && isLedAway() && hasNotMoved()) {
+    if (hasBegun && hasLossRisen() && hasNotMoved()) {
       return new Problem(
           what,
           "the learning rate %s is too low: the validation loss has not changed"
@@ -214,7 +214,7 @@ public final class ProblemDetector {
           "check the target column and the features, try another --model, or lower"
               + " --step-size");
     }
-    if (hasBegun && isLedAway()) {
+    if (hasBegun && hasLossRisen()) {
       return new Problem(
           what,
           "the learning rate %s made the loss worse than that of an untrained model"
@@ -222,7 +222,7 @@ public final class ProblemDetector {
           SMALLER_STEPS);
     }
     // The loss of a collapsed model still falls as the learning rate decays, so this comes first.
-    Optional<String> collapse = hasBegun && !worstAlone ? collapse() : Optional.empty();
+    Optional<String> collapse = hasBegun && !isOnlyWorst ? collapse() : Optional.empty();
     if (collapse.isPresent()) {
       return new Problem(
           what,
@@ -236,7 +236,7 @@ public final class ProblemDetector {
               .formatted(NumberFormats.count(summary.run().updatesPerLearner())),
           "more --updates");
     }
-    if (worstAlone || isPooledBetter()) {
+    if (isOnlyWorst || isPooledBetter()) {
       return new Problem(
           what,
           "too little gossip for strongly non-IID partitions",
@@ -273,9 +273,9 @@ public final class ProblemDetector {
         : evaluationSet.r2(bound) > CLEARLY;
   }
 
-  private boolean isLedAway() {
+  private boolean hasLossRisen() {
     return summary.loss() != null
-        && summary.loss().median() > LED_AWAY * evaluationSet.lossOfNothing();
+        && summary.loss().median() > RISEN_LOSS_FACTOR * evaluationSet.lossOfNothing();
   }
 
   /** Returns whether all learners had the same loss in all of at least two evaluations. */
@@ -309,7 +309,7 @@ public final class ProblemDetector {
               .formatted(NumberFormats.precise(best), NumberFormats.precise(last)));
     }
     double peak = scored.stream().mapToDouble(row -> row.loss().max()).max().orElseThrow();
-    return isConstantClassifier() && peak > LED_AWAY * evaluationSet.lossOfNothing()
+    return isConstantClassifier() && peak > RISEN_LOSS_FACTOR * evaluationSet.lossOfNothing()
         ? Optional.of(
             "the validation loss rose to %s, and the prediction is now constant"
                 .formatted(NumberFormats.precise(peak)))

@@ -28,7 +28,7 @@ public record ResumeNote(
   /** Creates the note of a part that is about to start. */
   public static ResumeNote of(RunDescription run, Optional<ResumeSummary> resumed) {
     return new ResumeNote(
-        run.id(), Versions.starling(), run.checkpoints().part(), run.data().print(), resumed);
+        run.id(), Versions.starling(), run.checkpoints().part(), run.data().fingerprint(), resumed);
   }
 
   /**

@@ -47,7 +47,6 @@ public final class RunStore {
         .toList();
   }
 
-
   /**
    * Returns the directory of one run.
    *

@@ -124,7 +124,7 @@ public final class SitesRun {
   }
 
   private RunResult train(RunDescription run, SiteGroup sites) throws InterruptedException {
-    RunFollower follower = RunFollower.patient(run.measuring().evaluationSeconds());
+    RunFollower follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
     interruption.answerWith(() -> sites.stopRun(run.id(), () -> cluster.endRun(run.id())));
     cluster.submit(run, follower::onEvent);
     RunResult result =
@@ -180,8 +180,8 @@ public final class SitesRun {
 
   private SortedMap<String, SiteMessage.Outcome> collect(RunResult result) {
     Set<String> hosts =
-        IntStream.range(0, result.homes().length)
-            .mapToObj(result::homeOf)
+        IntStream.range(0, result.nodeByLearner().length)
+            .mapToObj(result::hostOf)
             .flatMap(Optional::stream)
             .collect(Collectors.toSet());
     SortedMap<String, String> addresses = new TreeMap<>();

@@ -8,14 +8,15 @@ import java.util.Set;
 public final class AlignedTable {
   private static final String GAP = "  ";
 
-  private final Set<Integer> left;
+  private final Set<Integer> leftAligned;
   private final List<List<String>> rows = new ArrayList<>();
 
   /**
-   * @param left indices of the left-aligned text columns, from 0; all others are right-aligned
+   * @param leftAligned indices of the left-aligned text columns, from 0; all others are
+   *     right-aligned
    */
-  public AlignedTable(Set<Integer> left) {
-    this.left = Set.copyOf(left);
+  public AlignedTable(Set<Integer> leftAligned) {
+    this.leftAligned = Set.copyOf(leftAligned);
   }
 
   /** Adds a row, which must have as many cells as the others. Control characters become "?". */
@@ -31,7 +32,8 @@ public final class AlignedTable {
       for (int column = 0; column < row.size(); column++) {
         String blanks = " ".repeat(width(column) - row.get(column).length());
         line.append(column == 0 ? "" : GAP);
-        line.append(left.contains(column) ? row.get(column) + blanks : blanks + row.get(column));
+        line.append(
+            leftAligned.contains(column) ? row.get(column) + blanks : blanks + row.get(column));
       }
       text.append(line.toString().stripTrailing()).append('\n');
     }

@@ -22,7 +22,6 @@ public final class ScoreText {
 
   private ScoreText() {}
 
-
   /**
    * Returns the metrics besides accuracy and loss, as newline-terminated lines.
    *

@@ -64,7 +64,12 @@ public final class ClusterTrainer implements Trainer {
 
   private NodeSettings nodeSettings() {
     Path directory = request.config().aeronDirectory().orElseGet(EmbeddedDriver::defaultParent);
-    return NodeSettings.singleNode(request.config().clusterName(), request.config().clusterHost()).port(request.config().clusterPort()).lanes(lanes(directory)).aeronDirectory(directory).overrides(akka()).build();
+    return NodeSettings.singleNode(request.config().clusterName(), request.config().clusterHost())
+        .port(request.config().clusterPort())
+        .lanes(lanes(directory))
+        .aeronDirectory(directory)
+        .overrides(akka())
+        .build();
   }
 
   /**

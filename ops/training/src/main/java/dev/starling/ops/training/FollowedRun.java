@@ -35,7 +35,7 @@ final class FollowedRun implements AutoCloseable {
     this.interruption = interruption;
     this.console = console;
     run = request.run();
-    follower = RunFollower.patient(run.measuring().evaluationSeconds());
+    follower = RunFollower.withReportInterval(run.measuring().evaluationSeconds());
     view = new LiveView(console, run, request.quiet(), request.verbose());
   }
 

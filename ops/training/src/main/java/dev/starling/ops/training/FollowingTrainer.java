@@ -50,7 +50,7 @@ public final class FollowingTrainer implements Trainer {
   }
 
   @Override
-  public boolean goesOnAlone() {
+  public boolean outlivesClient() {
     return true;
   }
 }

@@ -75,13 +75,13 @@ final class LearnerModels {
         .ifPresent(
             learner ->
                 directory.writeModel(directory.model(), NpyFile.read(directory.model(learner))));
-    List<Integer> sound =
+    List<Integer> healthy =
         validation.stream()
             .filter(score -> !score.quarantined())
             .map(LearnerScore::learner)
             .toList();
-    if (average && !sound.isEmpty()) {
-      directory.writeModel(directory.root().resolve(AVERAGE), mean(sound));
+    if (average && !healthy.isEmpty()) {
+      directory.writeModel(directory.root().resolve(AVERAGE), mean(healthy));
     }
   }
 

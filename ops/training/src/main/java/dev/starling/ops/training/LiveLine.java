@@ -162,20 +162,20 @@ final class LiveLine implements ProgressLine {
         Double.isNaN(now.gossipRateRequired()) ? now.gossipRateAsked() : now.gossipRateRequired();
     String rate =
         "λ " + NumberFormats.compact(now.gossipRate()) + " of " + NumberFormats.compact(asked);
-    return now.carried().clamped() == 0 ? rate : rate + clamped(now.carried());
+    return now.achieved().clamped() == 0 ? rate : rate + clamped(now.achieved());
   }
 
   /** Formats the gossip rate achieved under back-pressure and the staleness that it predicts. */
-  private static String clamped(AchievedGossip carried) {
+  private static String clamped(AchievedGossip achieved) {
     String share =
-        carried.clamped() == carried.learners()
+        achieved.clamped() == achieved.learners()
             ? ""
-            : " " + carried.clamped() + "/" + carried.learners();
-    double predicted = carried.predictedStaleness();
+            : " " + achieved.clamped() + "/" + achieved.learners();
+    double predicted = achieved.predictedStaleness();
     return ", limited%s to %s%s"
         .formatted(
             share,
-            NumberFormats.compact(carried.rate()),
+            NumberFormats.compact(achieved.rate()),
             Double.isNaN(predicted) ? "" : ": S≈" + NumberFormats.fixed(predicted, 2));
   }
 

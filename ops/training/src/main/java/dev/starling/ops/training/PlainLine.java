@@ -46,7 +46,7 @@ final class PlainLine implements ProgressLine {
               + NumberFormats.learners(learners)
               + " online");
     }
-    heldBack(now.carried()).ifPresent(parts::add);
+    backPressureNotice(now.achieved()).ifPresent(parts::add);
     parts.add(NumberFormats.count(now.updatesMin()) + " updates each");
     while (parts.size() > 1 && String.join(GAP, parts).length() > width) {
       parts.remove(parts.size() - 1);
@@ -67,11 +67,11 @@ final class PlainLine implements ProgressLine {
   }
 
   /** Returns a notice that links or lanes limit the gossip rate, with the predicted staleness. */
-  private static Optional<String> heldBack(AchievedGossip carried) {
-    double lag = carried.predictedStaleness();
-    boolean isWorthTelling =
-        carried.clamped() > 0 && HICCUP * carried.clamped() >= carried.learners();
-    return isWorthTelling && Double.isFinite(lag)
+  private static Optional<String> backPressureNotice(AchievedGossip achieved) {
+    double lag = achieved.predictedStaleness();
+    boolean isSignificant =
+        achieved.clamped() > 0 && HICCUP * achieved.clamped() >= achieved.learners();
+    return isSignificant && Double.isFinite(lag)
         ? Optional.of(
             "gossip is limited by back-pressure; expected staleness "
                 + NumberFormats.fixed(lag, 1)

@@ -44,7 +44,7 @@ public final class RemoteTrainer implements Trainer {
   }
 
   @Override
-  public boolean goesOnAlone() {
+  public boolean outlivesClient() {
     return true;
   }
 }

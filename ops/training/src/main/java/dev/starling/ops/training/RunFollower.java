@@ -39,7 +39,7 @@ public final class RunFollower {
   }
 
   /** Returns a follower for a run that normally reports every {@code evaluationSeconds}. */
-  public static RunFollower patient(double evaluationSeconds) {
+  public static RunFollower withReportInterval(double evaluationSeconds) {
     long missed = (long) Math.ceil(EVALUATIONS_MISSED * evaluationSeconds);
     return new RunFollower(START_TIMEOUT_SECONDS, Math.max(TIMEOUT_SECONDS, missed));
   }
@@ -82,8 +82,8 @@ public final class RunFollower {
         hasBegun = true;
       } else if (event instanceof RunEvent.Progressed step) {
         progress.accept(step.progress());
-      } else if (event instanceof RunEvent.MembershipChange attended) {
-        membershipEvents.accept(attended);
+      } else if (event instanceof RunEvent.MembershipChange change) {
+        membershipEvents.accept(change);
       } else if (event instanceof RunEvent.Scoring end) {
         scoring.accept(end.share());
       } else if (event instanceof RunEvent.Finished end) {

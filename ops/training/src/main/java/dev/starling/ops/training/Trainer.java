@@ -25,7 +25,7 @@ public interface Trainer {
       throws InterruptedException;
 
   /** Returns whether the run continues if this process exits. */
-  default boolean goesOnAlone() {
+  default boolean outlivesClient() {
     return false;
   }
 }

@@ -139,7 +139,7 @@ public final class TrainingRun {
     } catch (RuntimeException fault) {
       if (results != null) {
         text.println(where(directory));
-      } else if (fault instanceof LostContactException lost && trainer.goesOnAlone()) {
+      } else if (fault instanceof LostContactException lost && trainer.outlivesClient()) {
         tellHowToFollow(directory, lost);
       } else if (rows.isEmpty()) {
         discard(directory, fault);
@@ -206,7 +206,7 @@ public final class TrainingRun {
 
   /** Saves what a later resume or reattach needs, in case this process dies. */
   private void prepareToGoOn(RunDescription submitted, RunDirectory directory) {
-    if (run.checkpoints().isOn() || trainer.goesOnAlone()) {
+    if (run.checkpoints().isOn() || trainer.outlivesClient()) {
       directory.write(directory.config(), request.config().render());
       ResumeNote.of(submitted, request.resumed()).write(directory);
     }

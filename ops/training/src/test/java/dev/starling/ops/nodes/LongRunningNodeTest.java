@@ -1,11 +1,11 @@
 package dev.starling.ops.nodes;
 
-import dev.starling.timeline.Timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
+import dev.starling.timeline.Timeline;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,12 @@ class LongRunningNodeTest {
   @Test
   void shouldLeaveWhenItIsAskedInTheMomentInWhichItTellsWhereItIs() throws Exception {
     LongRunningNode node =
-        new LongRunningNode(nodes.settings("ward-1", List.of()), new Console(interruptingAt("add nodes with"), silent(), 0), interruption, Timeline.NONE, started -> {});
+        new LongRunningNode(
+            nodes.settings("ward-1", List.of()),
+            new Console(interruptingAt("add nodes with"), silent(), 0),
+            interruption,
+            Timeline.NONE,
+            started -> {});
     CompletableFuture<ExitCode> end =
         CompletableFuture.supplyAsync(
             () -> {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.client.ClusterClient;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.ClusterStatus.NodeStatus;
 import dev.starling.cluster.node.ClusterNode;
@@ -49,7 +47,11 @@ public record NodesHere(String cluster, Path folder) {
 
   /** Returns the settings of a node with a port that is known before the node starts. */
   NodeSettings settings(String name, int port, List<HostPort> joins) {
-    return NodeSettings.builder(cluster, name, "127.0.0.1").port(port).aeronDirectory(folder).joins(joins).build();
+    return NodeSettings.builder(cluster, name, "127.0.0.1")
+        .port(port)
+        .aeronDirectory(folder)
+        .joins(joins)
+        .build();
   }
 
   /**

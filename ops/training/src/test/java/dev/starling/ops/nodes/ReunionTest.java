@@ -1,6 +1,5 @@
 package dev.starling.ops.nodes;
 
-import dev.starling.timeline.Timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.HostPort;
@@ -8,6 +7,7 @@ import dev.starling.cluster.client.ClusterClient;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
+import dev.starling.timeline.Timeline;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -75,7 +75,12 @@ class ReunionTest {
         };
     Interruption interruption = new Interruption(() -> {});
     LongRunningNode node =
-        new LongRunningNode(nodes.settings(name, at.port(), joins), new Console(lines, lines, 0), interruption, Timeline.NONE, started -> {});
+        new LongRunningNode(
+            nodes.settings(name, at.port(), joins),
+            new Console(lines, lines, 0),
+            interruption,
+            Timeline.NONE,
+            started -> {});
     CompletableFuture<ExitCode> ended =
         CompletableFuture.supplyAsync(
             () -> {

@@ -84,7 +84,19 @@ class StatusTextTest {
   }
 
   private static ClusterStatus status(NodeStatus... nodes) {
-    return new ClusterStatus(List.of(nodes), List.of(), "a-run", "RUNNING", 16, 1, List.of(LiveLineTest.progress(12, 1000, 0)), List.of(), List.of(new NodeOutages("n1", 1, 1.2)), "", List.of(), false);
+    return new ClusterStatus(
+        List.of(nodes),
+        List.of(),
+        "a-run",
+        "RUNNING",
+        16,
+        1,
+        List.of(LiveLineTest.progress(12, 1000, 0)),
+        List.of(),
+        List.of(new NodeOutages("n1", 1, 1.2)),
+        "",
+        List.of(),
+        false);
   }
 
   private static NodeStatus node(String name, boolean isReachable, double silentSeconds) {

@@ -1,6 +1,5 @@
 package dev.starling.ops.predict;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +52,8 @@ class PredictionsTest {
     StringWriter out = new StringWriter();
     PredictionInput rows =
         input(WEIGHT, "note;height\n1.5 m, or so;-0,1\na;b;0\n".replace("a;b", "\"a;b\""));
-    Predictions.write(WEIGHT, rows, Predictions.Format.CSV, DecimalMark.COMMA, Optional.empty(), out);
+    Predictions.write(
+        WEIGHT, rows, Predictions.Format.CSV, DecimalMark.COMMA, Optional.empty(), out);
     assertThat(out).hasToString("note;height;prediction\n1.5 m, or so;-0,1;68,75\n\"a;b\";0;70\n");
   }
 
@@ -115,7 +116,13 @@ class PredictionsTest {
 
   private static void predictTo(ResultStream results, String rows) throws IOException {
     Writer out = new OutputStreamWriter(results, StandardCharsets.UTF_8);
-    Predictions.write(WEIGHT, input(WEIGHT, rows), Predictions.Format.CSV, DecimalMark.POINT, Optional.empty(), out);
+    Predictions.write(
+        WEIGHT,
+        input(WEIGHT, rows),
+        Predictions.Format.CSV,
+        DecimalMark.POINT,
+        Optional.empty(),
+        out);
   }
 
   @Test
@@ -128,7 +135,13 @@ class PredictionsTest {
                 OutputFile.write(
                     file,
                     out ->
-                        Predictions.write(WEIGHT, wrong, Predictions.Format.CSV, DecimalMark.POINT, Optional.empty(), out)))
+                        Predictions.write(
+                            WEIGHT,
+                            wrong,
+                            Predictions.Format.CSV,
+                            DecimalMark.POINT,
+                            Optional.empty(),
+                            out)))
         .isInstanceOf(DataException.class)
         .hasMessageContaining("row 4, height contains 'tall'");
     assertThat(file).hasContent("old");

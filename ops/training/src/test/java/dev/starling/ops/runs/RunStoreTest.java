@@ -52,7 +52,9 @@ class RunStoreTest {
   void shouldKnowARunThatIsUnderWayByItsLock() throws IOException {
     RunDirectory directory = RunDirectory.at(folder.resolve("seed"));
     Files.createFile(directory.lock());
-    assertThat(StoredRun.read(store.find("seed")).isUnderWay()).as("a file that was left behind").isFalse();
+    assertThat(StoredRun.read(store.find("seed")).isUnderWay())
+        .as("a file that was left behind")
+        .isFalse();
     try (RunLock held = RunLock.take(directory)) {
       assertThat(StoredRun.read(store.find("seed")).isUnderWay()).isTrue();
     }
@@ -66,7 +68,7 @@ class RunStoreTest {
 
   @Test
   void shouldForgetARunThatIsRemoved() {
-    store.get("2029").remove();
+    StoredRun.read(store.find("2029")).remove();
     assertThat(store.all())
         .extracting(StoredRun::name)
         .doesNotContain("20261219-202917-seed7")

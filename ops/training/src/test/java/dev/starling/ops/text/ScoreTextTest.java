@@ -49,8 +49,7 @@ class ScoreTextTest {
             rmse        5.77  in units of price in €
             R²          0.875  1 is perfect, 0 no better than predicting the mean
             """);
-    assertThat(ScoreText.details(new ModelScore(4, null, null, null, null, null), price))
-        .isEmpty();
+    assertThat(ScoreText.details(new ModelScore(4, null, null, null, null, null), price)).isEmpty();
   }
 
   @Test

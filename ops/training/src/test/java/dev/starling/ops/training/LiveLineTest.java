@@ -8,10 +8,8 @@ import dev.starling.measure.AgeSummary;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LaneCounter;
-import dev.starling.measure.Lateness;
 import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.LearnerGauges;
-import dev.starling.measure.NodeMemory;
 import dev.starling.measure.RunProgress;
 import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
@@ -124,7 +122,33 @@ public class LiveLineTest {
     totals.add(LaneCounter.BYTES_SENT, (long) (412e6 * seconds));
     totals.add(LaneCounter.DROPPED_ABSENT, 2);
     totals.add(LaneCounter.DROPPED_FOREIGN, 1);
-    return RunProgress.builder(CounterSnapshot.ofLanes(seconds, totals, false), new LearnerGauges(16, 16, 0, updates, updates + 1, 16 * updates + 8, 16 * 276.9, carried)).nodes(1).updatesMin(updates).updateRate(83.4).gossipRate(276.1).gossipRateRequired(276.7).accuracyMin(0.8121 + offset).accuracyMedian(0.8456 + offset).accuracyMax(0.861 + offset).lossMin(0.412).lossMedian(0.433).lossMax(0.461).consensusRms(0.002).burnInOver(true).staleness(staleness()).stalenessLaw(1.002).stalenessLocal(0.997).stalenessRecent(1.004).stalenessSteps(1.004 * stepsPerUpdate).stalest(new LearnerDiagnosis(12, 100, 1.93, 1000, 1001, Symptom.UNSENT_PUSHES, 0.31)).slowest(new LearnerDiagnosis(3, 100, 1.0, 990, 1001, Symptom.NONE, 0)).worst(new WorstModel(7, false, true, 0.03, 0.01, 1000, 990, 1001)).laneBusy(new double[2]).build();
+    return RunProgress.builder(
+            CounterSnapshot.ofLanes(seconds, totals, false),
+            new LearnerGauges(
+                16, 16, 0, updates, updates + 1, 16 * updates + 8, 16 * 276.9, carried))
+        .nodes(1)
+        .updatesMin(updates)
+        .updateRate(83.4)
+        .gossipRate(276.1)
+        .gossipRateRequired(276.7)
+        .accuracyMin(0.8121 + offset)
+        .accuracyMedian(0.8456 + offset)
+        .accuracyMax(0.861 + offset)
+        .lossMin(0.412)
+        .lossMedian(0.433)
+        .lossMax(0.461)
+        .consensusRms(0.002)
+        .burnInOver(true)
+        .staleness(staleness())
+        .stalenessLaw(1.002)
+        .stalenessLocal(0.997)
+        .stalenessRecent(1.004)
+        .stalenessSteps(1.004 * stepsPerUpdate)
+        .stalest(new LearnerDiagnosis(12, 100, 1.93, 1000, 1001, Symptom.UNSENT_PUSHES, 0.31))
+        .slowest(new LearnerDiagnosis(3, 100, 1.0, 990, 1001, Symptom.NONE, 0))
+        .worst(new WorstModel(7, false, true, 0.03, 0.01, 1000, 990, 1001))
+        .laneBusy(new double[2])
+        .build();
   }
 
   private static StalenessSummary staleness() {

@@ -26,7 +26,7 @@ class RunFollowerTest {
 
   @Test
   void shouldPassProgressOnUntilTheRunBreaksOff() {
-    RunFollower follower = RunFollower.patient(0.25);
+    RunFollower follower = RunFollower.withReportInterval(0.25);
     RunProgress progress = LiveLineTest.progress(1, 10, 0);
     follower.onEvent(new RunEvent.Begun(1, 16));
     follower.onEvent(new RunEvent.Progressed(progress));
@@ -47,7 +47,7 @@ class RunFollowerTest {
 
   @Test
   void shouldEndWhenTheNodeBreaksDownAndKeepTheCause() {
-    RunFollower follower = RunFollower.patient(0.25);
+    RunFollower follower = RunFollower.withReportInterval(0.25);
     IllegalStateException fault = new IllegalStateException("driver gone");
     follower.onFault(fault);
     assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
@@ -58,7 +58,7 @@ class RunFollowerTest {
 
   @Test
   void shouldSayWhenItHasLostSightOfARunThatMayGoOn() {
-    RunFollower superseded = RunFollower.patient(0.25);
+    RunFollower superseded = RunFollower.withReportInterval(0.25);
     superseded.onEvent(new RunEvent.Begun(1, 16));
     superseded.onEvent(new RunEvent.Superseded("x"));
     assertThatThrownBy(() -> superseded.follow(progress -> {}, events -> {}, share -> {}))
@@ -74,7 +74,7 @@ class RunFollowerTest {
 
   @Test
   void shouldSayWhyARunCannotStart() {
-    RunFollower follower = RunFollower.patient(0.25);
+    RunFollower follower = RunFollower.withReportInterval(0.25);
     follower.onEvent(new RunEvent.Refused("run x is under way"));
     assertThatThrownBy(() -> follower.follow(progress -> {}, events -> {}, share -> {}))
         .hasMessage("the run cannot start: run x is under way");

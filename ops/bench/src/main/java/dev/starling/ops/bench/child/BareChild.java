@@ -73,11 +73,11 @@ public final class BareChild {
         ExclusivePublication out =
             aeron.addExclusivePublication(arguments[2], Integer.parseInt(arguments[3]))) {
       theta.fill(0.5f);
-      Orders.take("ready", new BareChild(theta, out, in)::obey);
+      Orders.take("ready", new BareChild(theta, out, in)::execute);
     }
   }
 
-  private String obey(List<String> words) {
+  private String execute(List<String> words) {
     String role = words.get(1);
     double seconds = Double.parseDouble(words.get(2));
     work(role, seconds * WARMUP);

@@ -1,9 +1,6 @@
 package dev.starling.ops.bench.child;
 
-import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.EmbeddedDriver;
-import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -52,7 +49,7 @@ public final class NodeChild {
     try (ClusterNode node =
         ClusterNode.start(settings(arguments), fault -> fault.printStackTrace())) {
       NodeChild child = new NodeChild(node);
-      Orders.take(node.address(), child::obey);
+      Orders.take(node.address(), child::execute);
     } catch (Throwable fault) {
       fault.printStackTrace();
       Runtime.getRuntime().halt(1);
@@ -62,10 +59,13 @@ public final class NodeChild {
 
   private static NodeSettings settings(String[] arguments) {
     String join = arguments[4];
-    return NodeSettings.builder(arguments[0], arguments[1], arguments[2]).mtu(Integer.parseInt(arguments[3])).joins(join.equals("-") ? List.of() : List.of(HostPort.parse(join, 0))).build();
+    return NodeSettings.builder(arguments[0], arguments[1], arguments[2])
+        .mtu(Integer.parseInt(arguments[3]))
+        .joins(join.equals("-") ? List.of() : List.of(HostPort.parse(join, 0)))
+        .build();
   }
 
-  private String obey(List<String> words) throws InterruptedException {
+  private String execute(List<String> words) throws InterruptedException {
     return switch (words.get(0)) {
       case "run" -> begin(words.subList(1, words.size()), false);
       case "run-sealed" -> begin(words.subList(1, words.size()), true);

@@ -14,23 +14,23 @@ public final class Orders {
 
   /** A command handler. */
   @FunctionalInterface
-  interface Obedience {
+  interface Handler {
     /**
      * Executes one command.
      *
      * @param words the command line, split at spaces
      * @return the reply, one line
      */
-    String obey(List<String> words) throws Exception;
+    String execute(List<String> words) throws Exception;
   }
 
   /** Prints the greeting, then replies to each line of standard input until EOF. */
-  static void take(String greeting, Obedience obedience) throws Exception {
+  static void take(String greeting, Handler handler) throws Exception {
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     answer(greeting);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      answer(obedience.obey(List.of(line.split(" "))));
+      answer(handler.execute(List.of(line.split(" "))));
     }
   }
 

@@ -52,7 +52,6 @@ final class ShapedLan implements AutoCloseable {
     }
   }
 
-
   /** Returns the IP address of a machine, numbered from 0. */
   static String address(int machine) {
     return NETWORK + (machine + 1);

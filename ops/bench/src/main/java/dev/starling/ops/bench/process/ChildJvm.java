@@ -66,7 +66,7 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /** Starts {@code main} with this JVM's standard error, so that the user sees its errors. */
-  public static ChildJvm startSpeaking(Class<?> main, List<String> arguments) {
+  public static ChildJvm startWithInheritedErrors(Class<?> main, List<String> arguments) {
     try {
       ProcessBuilder builder =
           builder(main.getName(), System.getProperty("java.class.path"), arguments)

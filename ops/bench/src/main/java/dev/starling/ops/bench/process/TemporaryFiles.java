@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Tracks the benchmarks' temporary files, so that they are deleted even after Ctrl-C. Thread-safe.
  */
 public final class TemporaryFiles {
-  private static final Set<Path> THERE = ConcurrentHashMap.newKeySet();
+  private static final Set<Path> EXISTING = ConcurrentHashMap.newKeySet();
 
   private TemporaryFiles() {}
 
@@ -29,19 +29,19 @@ public final class TemporaryFiles {
   }
 
   private static Path noted(Path file) {
-    THERE.add(file);
+    EXISTING.add(file);
     return file;
   }
 
   /** Exempts a file from cleanup, because a message refers the user to it. */
   public static Path keep(Path file) {
-    THERE.remove(file);
+    EXISTING.remove(file);
     return file;
   }
 
   /** Deletes a file, or a folder recursively. A missing file is not an error. */
   public static void remove(Path file) {
-    THERE.remove(file);
+    EXISTING.remove(file);
     if (!Files.exists(file)) {
       return;
     }
@@ -56,7 +56,7 @@ public final class TemporaryFiles {
 
   /** Deletes all tracked files when a benchmark is aborted, and ignores failures. */
   public static void removeAll() {
-    for (Path file : List.copyOf(THERE)) {
+    for (Path file : List.copyOf(EXISTING)) {
       try {
         remove(file);
       } catch (UncheckedIOException busy) {

@@ -27,7 +27,7 @@ final class LearnerSteps implements Contender {
   private final ParameterVector gradient;
   private final Batch batch;
   private final Learner learner;
-  private final LearnerEffects effects = new Deaf();
+  private final LearnerEffects effects = new IgnoredEffects();
   private long nowNs;
 
   /**
@@ -77,7 +77,7 @@ final class LearnerSteps implements Contender {
   }
 
   /** Ignores effects: a single learner requests only its next step, which the loop runs anyway. */
-  private static final class Deaf implements LearnerEffects {
+  private static final class IgnoredEffects implements LearnerEffects {
     @Override
     public void push(int peer) {
       throw new IllegalStateException("a single learner has no peer " + peer);

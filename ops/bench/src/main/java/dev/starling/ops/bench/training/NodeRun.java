@@ -1,8 +1,6 @@
 package dev.starling.ops.bench.training;
 
 import com.sun.management.ThreadMXBean;
-import com.typesafe.config.ConfigFactory;
-import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -51,8 +49,7 @@ final class NodeRun implements AutoCloseable {
 
   /** Starts a node and the run, and blocks until the learners' clocks are running. */
   static NodeRun start(RunDescription run, int lanes) {
-    NodeSettings settings =
-        NodeSettings.singleNode("bench", "127.0.0.1").lanes(lanes).build();
+    NodeSettings settings = NodeSettings.singleNode("bench", "127.0.0.1").lanes(lanes).build();
     NodeRun started =
         new NodeRun(ClusterNode.start(settings, Throwable::printStackTrace), run.id());
     try {
