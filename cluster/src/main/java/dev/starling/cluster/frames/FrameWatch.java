@@ -4,9 +4,9 @@ import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A test hook that observes the memory address of each frame's parameters as they are sent and
- * mixed, so that a test can verify zero-copy transfer against the mappings of Aeron's log buffers.
- * Called on the lane's thread.
+ * A hook that observes the memory address of each frame's parameters as they are sent and mixed, so
+ * that a test can verify zero-copy transfer against the mappings of Aeron's log buffers. The
+ * transfer benchmark counts and times frames with it. Called on the lane's thread.
  */
 public interface FrameWatch {
   /** A no-op hook. */

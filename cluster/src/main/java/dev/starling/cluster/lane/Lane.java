@@ -8,6 +8,7 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.IdleWait;
 import dev.starling.cluster.frames.FrameReceiver;
+import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.measure.OwnProgress;
 import dev.starling.data.DataSet;
@@ -61,6 +62,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
   /** The run that the node has prepared; written by the control plane. */
   private volatile PreparedRun prepared;
 
+  private volatile FrameWatch watch = FrameWatch.NONE;
   private volatile boolean closed;
   private PreparedRun placedRun;
   private LaneRun run;
@@ -193,7 +195,7 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       placedRun = prepared;
       laneClock.reset(!placedRun.description().clock().isPaced());
       log.track().begin(placedRun.key());
-      run = new LaneRun(placedRun, lanes, clock, laneClock, log);
+      run = new LaneRun(placedRun, lanes, clock, laneClock, log, watch);
       receiver.listenTo(run);
       if (placedRun.hasBegun()) {
         // This node's clocks started before the lane had a learner.
@@ -201,6 +203,11 @@ public final class Lane implements Agent, Executor, LearnerLane, AutoCloseable {
       }
     }
     return run.take(learner, incarnation, state, self, plane, directory, index);
+  }
+
+  /** Shows {@code watch} the frames of every run that gets its first learner here from now on. */
+  public void watchFrames(FrameWatch watch) {
+    this.watch = watch;
   }
 
   /** Starts the clocks of the learners that have a slot now or take one later. */

@@ -70,12 +70,18 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   private long nextGridIndex;
   private StalenessGrid grid;
 
-  LaneRun(PreparedRun prepared, int lanes, NanoClock clock, LaneClock laneClock, LaneLog log) {
+  LaneRun(
+      PreparedRun prepared,
+      int lanes,
+      NanoClock clock,
+      LaneClock laneClock,
+      LaneLog log,
+      FrameWatch watch) {
     this.prepared = prepared;
     this.clock = clock;
     this.laneClock = laneClock;
     this.log = log;
-    watch = prepared.watch();
+    this.watch = watch;
     know(prepared.liveAtFirst());
     workspace = prepared.assembly().newNodeWorkspace();
     slots = new SlotTable(prepared.description().learners(), lanes, laneClock);

@@ -4,7 +4,6 @@ import dev.starling.actor.StartingState;
 import dev.starling.checkpoint.CheckpointFiles;
 import dev.starling.checkpoint.CheckpointQueue;
 import dev.starling.cluster.frames.EgressLimit;
-import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.frames.InjectedFaults;
 import dev.starling.cluster.frames.VersionLimits;
 import dev.starling.cluster.seal.RunSeal;
@@ -37,7 +36,6 @@ public final class PreparedRun {
   private final CheckpointQueue saver;
 
   private final BitSet liveAtFirst;
-  private volatile FrameWatch watch = FrameWatch.NONE;
   private volatile StalenessGrid grid;
   private volatile boolean measuring;
   private final EgressLimit egress;
@@ -109,15 +107,6 @@ public final class PreparedRun {
    */
   public LinkLog links() {
     return links;
-  }
-
-  /** Installs {@code watch} on every lane that gets its first learner after this call. */
-  void watchFrames(FrameWatch watch) {
-    this.watch = watch;
-  }
-
-  FrameWatch watch() {
-    return watch;
   }
 
   /** Returns whether staleness rows are being recorded. */

@@ -13,6 +13,7 @@ import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.client.EventForwarder;
+import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.LaneGroup;
@@ -164,6 +165,11 @@ public final class ClusterNode implements AutoCloseable {
         system.systemActorOf(
             EventForwarder.create(listener), "submitter-" + UUID.randomUUID(), Props.empty());
     coordinator.tell(new CoordinatorMessage.Submit(run, isSealed, submitter));
+  }
+
+  /** Shows {@code watch} the frames that this node's lanes send and mix in later runs. */
+  public void watchFrames(FrameWatch watch) {
+    lanes.all().forEach(lane -> lane.watchFrames(watch));
   }
 
   /** Asks the coordinator to end a run early, with a result. */

@@ -9,6 +9,7 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.frames.FrameReceiver;
+import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.measure.LaneLog;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.learning.message.LearnerCounter;
@@ -96,7 +97,7 @@ final class FuzzedLane implements AutoCloseable {
   /** PlacementTable new learners in the place of those before, and starts their clocks. */
   void learnerSlot() {
     unseat();
-    run = new LaneRun(prepared, 1, clock, laneClock, log);
+    run = new LaneRun(prepared, 1, clock, laneClock, log, FrameWatch.NONE);
     for (int learner = 0; learner < prepared.description().learners(); learner++) {
       TestInbox<LearnerMessage> mailbox = TestInbox.create();
       LearnerSlot slot =

@@ -109,7 +109,7 @@ class ZeroCopyTest {
   /** Lets four learners on two lanes push for a while; where the logs are mapped. */
   private static Map<Long, Long> gossip(Watch watch) throws Exception {
     try (LaneRig rig = new LaneRig(2, LaneRig.describe(4, SLOW, 500))) {
-      rig.run.watchFrames(watch);
+      rig.lanes.all().forEach(lane -> lane.watchFrames(watch));
       rig.begin();
       rig.awaitMore(LearnerCounter.PUSHES_MIXED, 2_000);
       return mappedLogs();

@@ -3,6 +3,7 @@ package dev.starling.ops.bench;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.lan.LanBenchmark;
 import dev.starling.ops.bench.nodes.GossipBenchmark;
+import dev.starling.ops.bench.nodes.LanTransferBenchmark;
 import dev.starling.ops.bench.nodes.RoundsBenchmark;
 import dev.starling.ops.bench.nodes.TransferBenchmark;
 import dev.starling.ops.bench.nodes.UdpTransferBenchmark;
@@ -21,6 +22,7 @@ final class BenchCatalogue {
       List.of(
           new TransferBenchmark(),
           new UdpTransferBenchmark(),
+          new LanTransferBenchmark(),
           new GossipBenchmark(),
           new RoundsBenchmark(),
           new NodeBenchmark(),

@@ -38,7 +38,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "Benchmarks to run, or 'list'. Default: all but lan")
+      description = "Benchmarks to run, or 'list'. Default: all but lan and transfer-lan")
   private List<String> names;
 
   @Option(
@@ -51,7 +51,8 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "S",
       description =
-          "Duration of one measurement in seconds. Default: 1; for lan, a time limit of 120")
+          "Duration of one measurement in seconds. Default: 1; for transfer-lan, 1.5; for lan, a"
+              + " time limit of 120")
   private Double seconds;
 
   @Option(

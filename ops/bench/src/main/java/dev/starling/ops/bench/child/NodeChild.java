@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -23,7 +26,10 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * <pre>
  * run KEY=VALUE …   submits a run and replies once its clocks are running; sent to one node only
- * read              replies with the clock in nanoseconds, local learners, pushes mixed, steps
+ * meter AGES        counts the frames of later runs, and times them if AGES is true
+ * read              replies with the clock in nanoseconds, local learners, pushes mixed, steps,
+ *                   metered bytes, and the median and 99th percentile of the frames' ages since
+ *                   the last read, in nanoseconds
  * end               ends the run and, once it has finished, replies with the lanes' time breakdown
  * </pre>
  */
@@ -33,6 +39,7 @@ public final class NodeChild {
 
   private final ClusterNode node;
   private final BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
+  private FrameMeter meter = new FrameMeter(SystemNanoClock.INSTANCE, false);
   private int runs;
   private String run;
 
@@ -69,6 +76,7 @@ public final class NodeChild {
     return switch (words.get(0)) {
       case "run" -> begin(words.subList(1, words.size()), false);
       case "run-sealed" -> begin(words.subList(1, words.size()), true);
+      case "meter" -> meter(Boolean.parseBoolean(words.get(1)));
       case "read" -> read();
       case "end" -> end();
       default -> throw new IllegalArgumentException("unknown command " + words);
@@ -86,6 +94,12 @@ public final class NodeChild {
     return "begun";
   }
 
+  private String meter(boolean measuresAge) {
+    meter = new FrameMeter(SystemNanoClock.INSTANCE, measuresAge);
+    node.watchFrames(meter);
+    return "metering";
+  }
+
   private String read() {
     long[] sums = new long[3];
     node.readLearners(
@@ -94,7 +108,19 @@ public final class NodeChild {
           sums[1] += learner.counters().get(LearnerCounter.PUSHES_MIXED);
           sums[2] += learner.counters().get(LearnerCounter.STEPS);
         });
-    return SystemNanoClock.INSTANCE.nanoTime() + " " + sums[0] + " " + sums[1] + " " + sums[2];
+    long nowNs = SystemNanoClock.INSTANCE.nanoTime();
+    long bytes = meter.mixedBytes();
+    Histogram agesNs = meter.takeAgesNs();
+    return LongStream.of(
+            nowNs,
+            sums[0],
+            sums[1],
+            sums[2],
+            bytes,
+            agesNs.getValueAtPercentile(50),
+            agesNs.getValueAtPercentile(99))
+        .mapToObj(Long::toString)
+        .collect(Collectors.joining(" "));
   }
 
   private String end() throws InterruptedException {

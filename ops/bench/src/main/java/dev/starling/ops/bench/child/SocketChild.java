@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.locks.LockSupport;
@@ -19,12 +21,14 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class SocketChild {
   private static final int PIECE = 16_384;
   private static final int SOCKET_BYTES = 2 << 20;
-  private static final long PARK_NS = 1_000;
+  private static final long RETRY_NS = 10_000_000;
+  private static final long MAX_WAIT_MS = 5;
   private static final long MAX_START_NS = 30_000_000_000L;
   private static final double NANOS = 1e9;
   private static final double WARMUP = 0.1;
 
   private final SocketChannel channel;
+  private final Selector selector;
   private final FloatModel model;
   private final ByteBuffer out = direct();
   private final ByteBuffer in = direct();
@@ -33,7 +37,8 @@ public final class SocketChild {
   private int mixed;
   private long receivedBytes;
 
-  private SocketChild(SocketChannel channel, int parameters) {
+  private SocketChild(SocketChannel channel, Selector selector, int parameters) {
+    this.selector = selector;
     this.channel = channel;
     model = new FloatModel(parameters);
     out.flip();
@@ -44,39 +49,50 @@ public final class SocketChild {
    * Answers each line {@code go peer SECONDS} with the model bytes received per second, until
    * standard input ends.
    *
-   * @param arguments parameters, own port, port of the other: the lower one is listened to
+   * @param arguments parameters, own port, port of the other: the lower one is listened to; and
+   *     optionally the listener's address on a link other than loopback
    */
   public static void main(String[] arguments) throws Exception {
     int own = Integer.parseInt(arguments[1]);
     int other = Integer.parseInt(arguments[2]);
-    try (SocketChannel channel = own < other ? accept(own) : connect(other)) {
+    boolean isLoopback = arguments.length == 3;
+    InetSocketAddress listener =
+        new InetSocketAddress(
+            isLoopback ? InetAddress.getLoopbackAddress() : InetAddress.getByName(arguments[3]),
+            Math.min(own, other));
+    try (SocketChannel channel = own < other ? accept(listener) : connect(listener);
+        Selector selector = Selector.open()) {
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      channel.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BYTES);
-      channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BYTES);
+      // On other links the kernel's autotuning follows the round trip.
+      if (isLoopback) {
+        channel.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BYTES);
+        channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BYTES);
+      }
       channel.configureBlocking(false);
-      SocketChild child = new SocketChild(channel, Integer.parseInt(arguments[0]));
+      channel.register(selector, SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+      SocketChild child = new SocketChild(channel, selector, Integer.parseInt(arguments[0]));
       Orders.take("ready", words -> Double.toString(child.work(Double.parseDouble(words.get(2)))));
     }
   }
 
-  private static SocketChannel accept(int port) throws IOException {
+  private static SocketChannel accept(InetSocketAddress listener) throws IOException {
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
-      server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      server.bind(listener);
       server.socket().setSoTimeout((int) (MAX_START_NS / 1_000_000));
       return server.socket().accept().getChannel();
     }
   }
 
-  private static SocketChannel connect(int port) throws IOException {
+  private static SocketChannel connect(InetSocketAddress listener) throws IOException {
     long untilNs = SystemNanoClock.INSTANCE.nanoTime() + MAX_START_NS;
     while (true) {
       try {
-        return SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        return SocketChannel.open(listener);
       } catch (IOException notThereYet) {
         if (SystemNanoClock.INSTANCE.nanoTime() > untilNs) {
           throw notThereYet;
         }
-        LockSupport.parkNanos(PARK_NS);
+        LockSupport.parkNanos(RETRY_NS);
       }
     }
   }
@@ -98,7 +114,7 @@ public final class SocketChild {
     try {
       while (SystemNanoClock.INSTANCE.nanoTime() < untilNs) {
         if (write() + read() == 0) {
-          LockSupport.parkNanos(PARK_NS);
+          selector.select(ready -> {}, MAX_WAIT_MS);
         }
       }
     } catch (IOException fault) {

@@ -2,21 +2,19 @@ package dev.starling.ops.bench.lan;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Network namespaces on one bridge, with a token bucket on each one's outgoing link. Each namespace
- * is anonymous and held by a process that exits with this JVM, so nothing is left after a crash.
- * Needs Linux, root, iproute2 and util-linux. Used by one thread.
+ * Network namespaces on one bridge, with a token bucket on each one's outgoing link. Needs Linux,
+ * root, iproute2 and util-linux. Used by one thread.
  */
 final class ShapedLan implements AutoCloseable {
   /** A subnet of the address range reserved for network benchmarks. */
   private static final String NETWORK = "198.18.0.";
 
   /** The bridge's namespace, then that of each machine. */
-  private final List<Process> holders = new ArrayList<>();
+  private final List<NetworkNamespace> namespaces = new ArrayList<>();
 
   /**
    * Builds the network.
@@ -25,20 +23,18 @@ final class ShapedLan implements AutoCloseable {
    */
   ShapedLan(int machines, int megabitsPerSecond) {
     try {
-      Process bridge = addNamespace();
-      run(bridge, "ip link add bridge up type bridge");
+      NetworkNamespace bridge = addNamespace();
+      bridge.run("ip link add bridge up type bridge");
       for (int machine = 0; machine < machines; machine++) {
-        Process own = addNamespace();
-        run(
-            bridge,
+        NetworkNamespace own = addNamespace();
+        bridge.run(
             "ip link add port%d type veth peer name eth0 netns %d".formatted(machine, own.pid()));
-        run(bridge, "ip link set port%d master bridge up".formatted(machine));
-        run(own, "ip address add %s/24 dev eth0".formatted(address(machine)));
-        run(own, "ip link set eth0 up");
-        run(own, "ip link set lo up");
+        bridge.run("ip link set port%d master bridge up".formatted(machine));
+        own.run("ip address add %s/24 dev eth0".formatted(address(machine)));
+        own.run("ip link set eth0 up");
+        own.run("ip link set lo up");
         if (megabitsPerSecond > 0) {
-          run(
-              own,
+          own.run(
               "tc qdisc add dev eth0 root tbf rate %dmbit burst 128kb latency 50ms"
                   .formatted(megabitsPerSecond));
         }
@@ -59,39 +55,17 @@ final class ShapedLan implements AutoCloseable {
 
   /** Returns the words that precede a command to run it on a machine. */
   List<String> prefix(int machine) {
-    return prefix(holders.get(machine + 1));
+    return namespaces.get(machine + 1).prefix();
   }
 
-  private static List<String> prefix(Process holder) {
-    return List.of("nsenter", "--net", "--target", Long.toString(holder.pid()));
-  }
-
-  private Process addNamespace() throws IOException {
-    Process holder =
-        new ProcessBuilder("unshare", "--net", "sh", "-c", "echo; exec cat")
-            .redirectErrorStream(true)
-            .start();
-    holders.add(holder);
-    // The empty line proves that the namespace exists; before it, commands would change the host's.
-    String line = holder.inputReader(StandardCharsets.UTF_8).readLine();
-    if (!"".equals(line)) {
-      throw new IOException(String.valueOf(line));
-    }
-    return holder;
-  }
-
-  private static void run(Process holder, String command) throws IOException {
-    List<String> words = new ArrayList<>(prefix(holder));
-    words.addAll(List.of(command.split(" ", -1)));
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException(command + ": " + output.strip());
-    }
+  private NetworkNamespace addNamespace() throws IOException {
+    NetworkNamespace namespace = new NetworkNamespace();
+    namespaces.add(namespace);
+    return namespace;
   }
 
   @Override
   public void close() {
-    holders.forEach(Process::destroy);
+    namespaces.forEach(NetworkNamespace::close);
   }
 }

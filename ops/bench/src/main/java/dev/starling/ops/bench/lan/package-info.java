@@ -1,4 +1,5 @@
 /**
- * The benchmark of time to accuracy on network namespaces with rate-limited links, beside PyTorch.
+ * Network namespaces with shaped links, and the benchmark of time to accuracy on them, beside
+ * PyTorch.
  */
 package dev.starling.ops.bench.lan;

@@ -4,12 +4,14 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.ops.bench.child.NodeChild;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.Host;
 import dev.starling.ops.bench.process.TemporaryFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -27,6 +29,9 @@ final class NodeGroup implements AutoCloseable {
   private static final int MAX_TRIES = 8;
   private static final double BETWEEN_TRIES_SECONDS = 0.5;
 
+  /** Numbers the clusters, because nodes of one name and address would share a media driver. */
+  private static final AtomicInteger GROUPS = new AtomicInteger();
+
   private final List<ChildJvm> nodes = new ArrayList<>();
   private final Path folder;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
@@ -41,26 +46,46 @@ final class NodeGroup implements AutoCloseable {
    *
    * @param pushes pushes mixed completely
    * @param steps mini-batches processed
+   * @param traffic all zero but for the CPU time, unless {@link #meterFrames} was called
    */
-  record Rates(double pushes, double steps) {
+  record Rates(double pushes, double steps, Traffic traffic) {
     Rates plus(Rates other) {
-      return new Rates(pushes + other.pushes, steps + other.steps);
+      return new Rates(pushes + other.pushes, steps + other.steps, traffic.plus(other.traffic));
     }
   }
 
-  private record Reading(double seconds, int learners, double pushes, double steps) {
-    static Reading parse(String answer) {
+  private record Reading(
+      double seconds,
+      int learners,
+      double pushes,
+      double steps,
+      double bytes,
+      long medianAgeNs,
+      long p99AgeNs,
+      double cpuSeconds) {
+    static Reading parse(String answer, double cpuSeconds) {
       String[] words = answer.split(" ", -1);
       return new Reading(
           Long.parseLong(words[0]) / Stopwatch.NS_PER_SECOND,
           Integer.parseInt(words[1]),
           Long.parseLong(words[2]),
-          Long.parseLong(words[3]));
+          Long.parseLong(words[3]),
+          Long.parseLong(words[4]),
+          Long.parseLong(words[5]),
+          Long.parseLong(words[6]),
+          cpuSeconds);
     }
 
     Rates since(Reading before) {
       double passed = seconds - before.seconds;
-      return new Rates((pushes - before.pushes) / passed, (steps - before.steps) / passed);
+      return new Rates(
+          (pushes - before.pushes) / passed,
+          (steps - before.steps) / passed,
+          new Traffic(
+              (bytes - before.bytes) / passed,
+              (cpuSeconds - before.cpuSeconds) / passed,
+              medianAgeNs,
+              p99AgeNs));
     }
   }
 
@@ -73,25 +98,32 @@ final class NodeGroup implements AutoCloseable {
   static NodeGroup overIpc(GeneratedImages.Shape data, int nodes) {
     return start(
         data,
-        Collections.nCopies(nodes, PairAddresses.HOSTS.get(0)),
+        Collections.nCopies(nodes, Host.local(PairAddresses.HOSTS.get(0))),
         DataPlane.DEFAULT_UDP_MTU_BYTES);
   }
 
   /** Starts two nodes with a media driver each, as on two machines. */
   static NodeGroup overUdp(GeneratedImages.Shape data, int mtuBytes) {
-    return start(data, PairAddresses.HOSTS, mtuBytes);
+    return start(data, PairAddresses.HOSTS.stream().map(Host::local).toList(), mtuBytes);
   }
 
-  private static NodeGroup start(GeneratedImages.Shape data, List<String> hosts, int mtuBytes) {
+  /** Starts one node on each host. */
+  static NodeGroup start(GeneratedImages.Shape data, List<Host> hosts, int mtuBytes) {
     NodeGroup pair = new NodeGroup(GeneratedImages.write(data));
     try {
-      String cluster = "bench-" + ProcessHandle.current().pid();
+      String cluster = "bench-" + ProcessHandle.current().pid() + "-" + GROUPS.incrementAndGet();
       String first = "-";
       for (int i = 0; i < hosts.size(); i++) {
         pair.nodes.add(
             ChildJvm.start(
+                hosts.get(i),
                 NodeChild.class,
-                List.of(cluster, "node-" + i, hosts.get(i), Integer.toString(mtuBytes), first)));
+                List.of(
+                    cluster,
+                    "node-" + i,
+                    hosts.get(i).address(),
+                    Integer.toString(mtuBytes),
+                    first)));
         String address = pair.nodes.get(i).answer();
         first = i == 0 ? address : first;
       }
@@ -108,26 +140,29 @@ final class NodeGroup implements AutoCloseable {
    * retried.
    */
   Rates run(List<String> keys, double seconds) {
-    return run("run", keys, seconds);
+    return run(keys, false, seconds * WARMUP, seconds);
   }
 
-  /** Measures like {@code run}, with UDP frames sealed (authenticated encryption). */
+  /** Measures like {@code run}, with frames between hosts sealed (authenticated encryption). */
   Rates runSealed(List<String> keys, double seconds) {
-    return run("run-sealed", keys, seconds);
+    return run(keys, true, seconds * WARMUP, seconds);
   }
 
-  private Rates run(String order, List<String> keys, double seconds) {
-    Optional<Rates> rates = tryRun(order, keys, seconds);
+  /** Measures like {@code run}, after the given warm-up. */
+  Rates run(List<String> keys, boolean isSealed, double warmUpSeconds, double seconds) {
+    String order = isSealed ? "run-sealed" : "run";
+    Optional<Rates> rates = tryRun(order, keys, warmUpSeconds, seconds);
     for (int tries = 1; rates.isEmpty() && tries < MAX_TRIES; tries++) {
       pause(BETWEEN_TRIES_SECONDS);
-      rates = tryRun(order, keys, seconds);
+      rates = tryRun(order, keys, warmUpSeconds, seconds);
     }
     return rates.orElseThrow(
         () -> new IllegalStateException("expected exactly one learner on each node"));
   }
 
   /** Measures one run; returns empty unless every node had exactly one learner. */
-  private Optional<Rates> tryRun(String order, List<String> keys, double seconds) {
+  private Optional<Rates> tryRun(
+      String order, List<String> keys, double warmUpSeconds, double seconds) {
     List<String> all = new ArrayList<>(List.of(order, "data.source=idx:" + folder));
     all.addAll(keys);
     all.addAll(
@@ -138,12 +173,12 @@ final class NodeGroup implements AutoCloseable {
             "run.seconds=36000",
             "measuring.evaluation=3600s"));
     nodes.get(0).ask(String.join(" ", all));
-    pause(seconds * WARMUP);
+    pause(warmUpSeconds);
     List<Reading> before = read();
     pause(seconds);
     List<Reading> after = read();
     note = nodes.get(0).ask("end");
-    Rates sum = new Rates(0, 0);
+    Rates sum = new Rates(0, 0, Traffic.NONE);
     for (int i = 0; i < nodes.size(); i++) {
       if (before.get(i).learners() != 1 || after.get(i).learners() != 1) {
         return Optional.empty();
@@ -153,6 +188,11 @@ final class NodeGroup implements AutoCloseable {
     return Optional.of(sum);
   }
 
+  /** Makes later runs count the bytes that the nodes mix, and optionally time the frames. */
+  void meterFrames(boolean measuresAge) {
+    nodes.forEach(node -> node.ask("meter " + measuresAge));
+  }
+
   /** Returns the breakdown of the lanes' time in the last run. */
   String note() {
     return note;
@@ -160,7 +200,7 @@ final class NodeGroup implements AutoCloseable {
 
   private List<Reading> read() {
     nodes.forEach(node -> node.tell("read"));
-    return nodes.stream().map(node -> Reading.parse(node.answer())).toList();
+    return nodes.stream().map(node -> Reading.parse(node.answer(), node.cpuSeconds())).toList();
   }
 
   private void pause(double seconds) {

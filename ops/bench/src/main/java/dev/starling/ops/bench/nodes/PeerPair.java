@@ -3,6 +3,7 @@ package dev.starling.ops.bench.nodes;
 import dev.starling.ops.bench.child.SocketChild;
 import dev.starling.ops.bench.comparison.Contender;
 import dev.starling.ops.bench.process.ChildJvm;
+import dev.starling.ops.bench.process.Host;
 import dev.starling.ops.bench.process.PeerClasses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.agrona.CloseHelper;
 
 /** Baseline: model transfer between two child JVMs, written as one would without Starling. */
@@ -40,15 +42,34 @@ final class PeerPair implements Contender {
         SOCKETS, SocketChild.class.getName(), System.getProperty("java.class.path"), parameters);
   }
 
+  /** Starts the baseline on one plain TCP connection between two hosts. */
+  static PeerPair overTcp(int parameters, List<Host> hosts) {
+    return start(
+        SOCKETS,
+        parameters,
+        (end, arguments) -> {
+          List<String> all = new ArrayList<>(arguments);
+          all.add(hosts.get(0).address());
+          return ChildJvm.start(hosts.get(end), SocketChild.class, all);
+        });
+  }
+
   private static PeerPair start(String name, String main, String classPath, int parameters) {
+    return start(name, parameters, (end, arguments) -> ChildJvm.start(main, classPath, arguments));
+  }
+
+  /**
+   * @param launcher starts end 0, which gets the lower port, or end 1 with the given arguments
+   */
+  private static PeerPair start(
+      String name, int parameters, BiFunction<Integer, List<String>, ChildJvm> launcher) {
     PeerPair pair = new PeerPair(name);
     try {
-      List<Integer> ports = freePorts();
+      List<Integer> ports = freePorts().stream().sorted().toList();
       for (int i = 0; i < ports.size(); i++) {
         pair.children.add(
-            ChildJvm.start(
-                main,
-                classPath,
+            launcher.apply(
+                i,
                 List.of(
                     Integer.toString(parameters),
                     Integer.toString(ports.get(i)),
@@ -80,6 +101,11 @@ final class PeerPair implements Contender {
   public double measure(double seconds) {
     children.forEach(child -> child.tell("go peer " + seconds));
     return children.stream().mapToDouble(child -> Double.parseDouble(child.answer())).sum();
+  }
+
+  /** Returns the CPU time so far of both JVMs. */
+  double cpuSeconds() {
+    return children.stream().mapToDouble(ChildJvm::cpuSeconds).sum();
   }
 
   @Override

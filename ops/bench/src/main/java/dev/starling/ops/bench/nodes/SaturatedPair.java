@@ -21,7 +21,7 @@ final class SaturatedPair implements Contender {
     this.isSealed = isSealed;
   }
 
-  /** Returns a contender on the same nodes that seals UDP frames (authenticated encryption). */
+  /** Returns a contender on the same nodes that seals its frames (authenticated encryption). */
   SaturatedPair sealed() {
     return new SaturatedPair(nodes, which, true);
   }
@@ -33,13 +33,7 @@ final class SaturatedPair implements Contender {
 
   @Override
   public double measure(double seconds) {
-    List<String> keys =
-        List.of(
-            "run.model=mlp:" + which.hidden(),
-            "clock.kind=paced",
-            "clock.update-rate=0.001",
-            "gossip.capacity=fixed",
-            "gossip.rate=" + which.pushesPerSecond());
+    List<String> keys = which.keys();
     NodeGroup.Rates rates = isSealed ? nodes.runSealed(keys, seconds) : nodes.run(keys, seconds);
     return which.bytes() * rates.pushes();
   }

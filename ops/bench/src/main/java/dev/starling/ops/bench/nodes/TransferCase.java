@@ -38,6 +38,18 @@ record TransferCase(int hidden, int side, double pushesPerSecond) {
     return String.format(Locale.ROOT, "%,d parameters (%.1f MB)", parameters(), bytes() / MILLION);
   }
 
+  /**
+   * Returns the settings of a run in which the learners push all the time and hardly ever train.
+   */
+  List<String> keys() {
+    return List.of(
+        "run.model=mlp:" + hidden,
+        "clock.kind=paced",
+        "clock.update-rate=0.001",
+        "gossip.capacity=fixed",
+        "gossip.rate=" + pushesPerSecond);
+  }
+
   GeneratedImages.Shape images() {
     return new GeneratedImages.Shape(SAMPLES, TESTS, side);
   }

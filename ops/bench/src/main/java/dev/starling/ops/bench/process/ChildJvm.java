@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.process;
 
 import dev.starling.ops.bench.child.Orders;
+import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.params.OpenBlas;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -8,9 +9,11 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A child JVM with the same Java installation and flags as the measuring JVM. Exits when its parent
@@ -40,12 +43,23 @@ public final class ChildJvm implements AutoCloseable {
     return start(main.getName(), System.getProperty("java.class.path"), arguments);
   }
 
+  /** Starts {@code main} on {@code host}, with this JVM's class path. */
+  public static ChildJvm start(Host host, Class<?> main, List<String> arguments) {
+    return start(host.prefix(), main.getName(), System.getProperty("java.class.path"), arguments);
+  }
+
   /** Starts {@code main} with the given class path. */
   public static ChildJvm start(String main, String classPath, List<String> arguments) {
+    return start(List.of(), main, classPath, arguments);
+  }
+
+  private static ChildJvm start(
+      List<String> prefix, String main, String classPath, List<String> arguments) {
     try {
       Path log = TemporaryFiles.file("starling-bench-", ".log");
-      Process process = builder(main, classPath, arguments).redirectError(log.toFile()).start();
-      return new ChildJvm(main, process, log);
+      ProcessBuilder builder = builder(main, classPath, arguments).redirectError(log.toFile());
+      builder.command().addAll(0, prefix);
+      return new ChildJvm(main, builder.start(), log);
     } catch (IOException fault) {
       throw new UncheckedIOException(main + " cannot be started: " + fault.getMessage(), fault);
     }
@@ -106,6 +120,17 @@ public final class ChildJvm implements AutoCloseable {
   public String ask(String order) {
     tell(order);
     return answer();
+  }
+
+  /**
+   * Returns the CPU time so far of the child and its running descendants, such as a media driver.
+   */
+  public double cpuSeconds() {
+    return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+            .flatMap(each -> each.info().totalCpuDuration().stream())
+            .mapToLong(Duration::toNanos)
+            .sum()
+        / Stopwatch.NS_PER_SECOND;
   }
 
   /** Stops the child by closing its standard input, and kills it after a timeout. */
