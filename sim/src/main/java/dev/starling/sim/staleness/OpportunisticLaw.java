@@ -12,8 +12,8 @@ package dev.starling.sim.staleness;
  * <pre>  P(S = s) = p·(1−p)^s,   p = λ/(λ + r·(n−1)),   E[S] = r·(n−1)/λ</pre>
  *
  * <p>So λ must grow like n to keep S bounded. No scheme that refreshes q origins per transmission
- * can beat {@link #lowerBound}. At n = 100, r = 1 and λ = ln 100 the mean staleness is 21.50,
- * nineteen times that of uniform gossip. Pure.
+ * can beat E[S] = (r·(n−1)/(q·λ) − 1)/2. At n = 100, r = 1 and λ = ln 100 the mean staleness is
+ * 21.50, nineteen times that of uniform gossip. Pure.
  */
 public final class OpportunisticLaw {
 
@@ -33,19 +33,5 @@ public final class OpportunisticLaw {
   /** Returns P(S = 0) = λ/(λ + r·(n−1)). */
   public static double probabilityFresh(double updateRate, int learners, double gossipRate) {
     return gossipRate / (gossipRate + updateRate * (learners - 1));
-  }
-
-  /**
-   * Returns the bound E[S] ≥ (r·(n−1)/(q·λ) − 1)/2 on the mean over ordered pairs, valid for
-   * Poisson updates and every causal scheme.
-   *
-   * @param originsRefreshed q, the number of origins that a transmission refreshes at its single
-   *     receiver
-   * @return at least 0
-   */
-  public static double lowerBound(
-      double updateRate, int learners, double gossipRate, int originsRefreshed) {
-    double bound = (updateRate * (learners - 1) / (originsRefreshed * gossipRate) - 1) / 2;
-    return Math.max(0, bound);
   }
 }

@@ -48,9 +48,7 @@ class OpportunisticLawTest {
 
   @Test
   void shouldLieAboveTheBoundForAllSchemesOfOneOriginAndAboutTwice() {
-    double bound = OpportunisticLaw.lowerBound(1, 100, 1, 1);
-    assertThat(bound).isEqualTo(49);
-    assertThat(OpportunisticLaw.mean(1, 100, 1)).isGreaterThan(bound);
-    assertThat(OpportunisticLaw.lowerBound(1, 100, 1, 100)).isZero();
+    double bound = (99 - 1) / 2.0; // (r·(n−1)/(q·λ) − 1)/2 at r = q = λ = 1
+    assertThat(OpportunisticLaw.mean(1, 100, 1)).isBetween(2 * bound, 2.1 * bound);
   }
 }

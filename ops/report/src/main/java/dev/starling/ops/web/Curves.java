@@ -50,10 +50,6 @@ final class Curves {
     return newest;
   }
 
-  int size() {
-    return points().size();
-  }
-
   private List<MetricsRow> points() {
     if (newest == null || kept.get(kept.size() - 1).equals(newest)) {
       return kept;

@@ -20,9 +20,9 @@ class CurvesTest {
     }
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     curves.writeTo(json);
-    assertThat(curves.size()).isBetween(Curves.MAX_POINTS / 2, Curves.MAX_POINTS + 1);
+    assertThat(json.get("seconds").size()).isBetween(Curves.MAX_POINTS / 2, Curves.MAX_POINTS + 1);
     assertThat(json.get("seconds").get(0).asInt()).isZero();
-    assertThat(json.get("seconds").get(curves.size() - 1).asInt()).isEqualTo(9_999);
+    assertThat(json.get("seconds").get(json.get("seconds").size() - 1).asInt()).isEqualTo(9_999);
     assertThat(json.has("accuracy")).as("nobody was scored").isFalse();
   }
 }
