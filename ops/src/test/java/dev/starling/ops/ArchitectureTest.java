@@ -26,7 +26,7 @@ class ArchitectureTest {
   /** Where learners run and frames travel. */
   private static final String[] DATA_PLANE = {
     HOUSE + "cluster.measure",
-    HOUSE + "cluster.aeron",
+    HOUSE + "cluster.aeron..",
     HOUSE + "cluster.frames",
     HOUSE + "cluster.seal",
     HOUSE + "cluster.lane"
@@ -184,7 +184,7 @@ class ArchitectureTest {
    */
   @ArchTest
   static final ArchRule aeronShouldStayInItsRooms =
-      roomsOf("io.aeron..", "cluster.aeron", "cluster.frames", "ops.bench.child");
+      roomsOf("io.aeron..", "cluster.aeron..", "cluster.frames", "ops.bench.child");
 
   @ArchTest
   static final ArchRule kryoLibraryShouldStayInItsRooms =

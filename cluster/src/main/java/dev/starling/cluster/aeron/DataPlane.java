@@ -3,12 +3,15 @@ package dev.starling.cluster.aeron;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -21,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * A node's Aeron transport for frames, to other nodes and to itself: learners in the same JVM are
  * reached like any other. The control plane adds and removes routes while lanes run; lanes read
  * them without a lock.
+ *
+ * <p>Each route to another machine has a {@link RemoteLink}, which chooses TCP or UDP and notices
+ * when nothing arrives. Its streams appear a few round trips after the route was added.
  *
  * <p>The Aeron client closes if its media driver dies or the whole process is paused for too long.
  * A maintenance thread then replaces the client while the lanes keep running. During such an
@@ -51,7 +57,9 @@ public final class DataPlane implements AutoCloseable {
   private final LaneGates gates;
   private final Outages outages = new Outages();
   private final KnownRoutes routes = new KnownRoutes();
-  private final Queue<Retired> retired = new ArrayDeque<>();
+  private final Map<Route, RemoteLink> links = new ConcurrentHashMap<>();
+  private final ExecutorService pingThreads =
+      Executors.newCachedThreadPool(PlaneMaintenance::daemon);
 
   /** Held by threads other than lanes while they read Aeron's mapped memory. */
   private final Object outsiders = new Object();
@@ -61,8 +69,6 @@ public final class DataPlane implements AutoCloseable {
   private String lastFailure = "";
   private long openedNs;
   private volatile boolean closed;
-
-  private record Retired(SendStream[][] streams, long[] mark) {}
 
   /**
    * Connects to the media driver, subscribes every lane and opens the node's streams to itself. The
@@ -127,9 +133,10 @@ public final class DataPlane implements AutoCloseable {
     if (!routes.isWanted(route) || route.equals(local)) {
       return;
     }
-    int node = routes.indexOf(route);
-    if (!routes.isMissing(node)) {
-      retired.add(new Retired(streams.retire(node), gates.mark()));
+    streams.retire(routes.indexOf(route));
+    RemoteLink link = links.remove(route);
+    if (link != null) {
+      CloseHelper.quietClose(link::close);
     }
     routes.remove(route);
   }
@@ -148,8 +155,8 @@ public final class DataPlane implements AutoCloseable {
   }
 
   /**
-   * Maintains the Aeron client: frees retired streams that no lane can still be using, and replaces
-   * a closed client. Blocks while a driver starts.
+   * Maintains the Aeron client: frees retired streams that no lane can still be using, maintains
+   * the links, and replaces a closed client. Blocks while a driver starts.
    */
   private synchronized void tend() {
     if (closed) {
@@ -157,9 +164,10 @@ public final class DataPlane implements AutoCloseable {
     }
     long nowNs = clock.nanoTime();
     if (!outages.isOpen()) {
-      freeRetired();
+      streams.freeRetired();
       if (!streams.isClosed() && driver.isRunning()) {
         openMissing(nowNs);
+        maintainLinks();
         return;
       }
       beginOutage(streams.isClosed() ? "its Aeron client was closed" : "the media driver is gone");
@@ -167,6 +175,45 @@ public final class DataPlane implements AutoCloseable {
     if (outages.isDue(nowNs)) {
       reopen();
     }
+  }
+
+  private void maintainLinks() {
+    try {
+      for (RemoteLink link : links.values()) {
+        link.maintain(streams, routes.wanted(), this::ping);
+      }
+    } catch (AeronException broken) {
+      beginOutage("the media driver does not respond: " + broken.getMessage());
+    }
+  }
+
+  /** Runs a ping on a thread of its own, and acts on the result at once. */
+  private void ping(Runnable ping) {
+    pingThreads.execute(
+        () -> {
+          try {
+            ping.run();
+            tend();
+          } catch (RuntimeException fault) {
+            if (!closed) {
+              faults.onError(fault);
+            }
+          }
+        });
+  }
+
+  /** Returns the state of the link to each other node whose route is wanted. Never blocks. */
+  public List<LinkStatus> links() {
+    List<LinkStatus> all = new ArrayList<>();
+    for (Route route : routes.wanted()) {
+      RemoteLink link = links.get(route);
+      if (link != null) {
+        all.add(link.status());
+      } else if (!route.equals(local) && route.sharesDriverWith(local)) {
+        all.add(new LinkStatus(route, LinkTransport.SHARED_MEMORY, -1, false, 0, 0));
+      }
+    }
+    return all;
   }
 
   /** Returns whether an outage is in progress. */
@@ -274,6 +321,7 @@ public final class DataPlane implements AutoCloseable {
     closed = true;
     CloseHelper.close(tender);
     synchronized (this) {
+      pingThreads.shutdown();
       CloseHelper.close(streams);
     }
   }
@@ -286,7 +334,7 @@ public final class DataPlane implements AutoCloseable {
             .closeHandler(this::awaitLanes)
             .errorHandler(this::onClientError)
             .subscriberErrorHandler(faults);
-    return new Streams(driver, context, local, udpMtuBytes, clock);
+    return new Streams(driver, context, local, udpMtuBytes, gates, outsiders, clock);
   }
 
   /** Called by Aeron after it closes its streams and before it unmaps their log buffers. */
@@ -313,7 +361,7 @@ public final class DataPlane implements AutoCloseable {
   private void openOthers(Streams next) {
     for (int node : routes.missing()) {
       try {
-        next.open(node, routes.get(node), routes.wanted());
+        openOn(next, node, routes.get(node), routes.wanted());
         routes.onOpened(node);
       } catch (DataPlaneException refused) {
         LOG.warn("{} is unreachable: {}", routes.get(node).node(), refused.getMessage());
@@ -321,9 +369,20 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  private void freeRetired() {
-    while (!retired.isEmpty() && gates.havePassed(retired.peek().mark())) {
-      Streams.close(retired.poll().streams());
+  private void openOn(Streams client, int node, Route route, Collection<Route> cluster) {
+    if (route.sharesDriverWith(local)) {
+      client.install(node, client.open(route, LinkTransport.SHARED_MEMORY, -1, cluster));
+      return;
+    }
+    RemoteLink link = links.get(route);
+    if (link == null) {
+      int udpWindowBytes = driver.udpWindows(TransportBudget.TERM_BYTES).receiverBytes();
+      link = new RemoteLink(node, local, route, udpMtuBytes, udpWindowBytes, clock);
+    }
+    link.open(client, cluster);
+    links.put(route, link);
+    if (!closed) {
+      link.maintain(client, cluster, this::ping);
     }
   }
 
@@ -334,7 +393,7 @@ public final class DataPlane implements AutoCloseable {
    */
   private boolean open(int node, Route route, Collection<Route> cluster) {
     try {
-      streams.open(node, route, cluster);
+      openOn(streams, node, route, cluster);
       return true;
     } catch (AeronException broken) {
       if (!driver.isReplaceable()) {
@@ -369,8 +428,8 @@ public final class DataPlane implements AutoCloseable {
     outages.begin(clock.nanoTime());
     lastFailure = "";
     LOG.warn("The data plane of {} is down: {}", local.node(), reason);
+    links.values().forEach(RemoteLink::onOutage);
     // Closing the client also frees the log buffers of retired streams.
-    retired.clear();
     CloseHelper.quietClose(streams);
   }
 
@@ -378,7 +437,7 @@ public final class DataPlane implements AutoCloseable {
     Streams next = null;
     try {
       next = connect();
-      next.open(LOCAL, local, routes.wanted());
+      openOn(next, LOCAL, local, routes.wanted());
       routes.onOpened(LOCAL);
       openOthers(next);
       streams = next;
@@ -390,6 +449,7 @@ public final class DataPlane implements AutoCloseable {
           TimeUnit.NANOSECONDS.toMillis(lastedNs));
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(next);
+      links.values().forEach(RemoteLink::onOutage);
       routes.onOutage();
       outages.onFailure(clock.nanoTime());
       String failure = String.valueOf(fault.getMessage());

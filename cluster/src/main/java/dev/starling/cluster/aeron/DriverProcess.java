@@ -1,8 +1,8 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.cluster.aeron.tcp.TcpTransport;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.driver.status.SystemCounters;
 import io.aeron.status.HeartbeatTimestamp;
@@ -50,10 +50,7 @@ public final class DriverProcess {
       throws IOException {
     this.directory = directory;
     this.clock = clock;
-    MediaDriver.Context context = context(directory, termBytes, mtuBytes);
-    if (savesCpu) {
-      context.sharedIdleStrategy(DriverWait.savingCpu());
-    }
+    MediaDriver.Context context = context(directory, termBytes, mtuBytes, savesCpu);
     driver = MediaDriver.launch(context);
     counters = new CountersReader(context.countersMetaDataBuffer(), context.countersValuesBuffer());
     cncKey = keyOfCnc();
@@ -155,18 +152,27 @@ public final class DriverProcess {
 
   static MediaDriver.Context context(Path directory, int termBytes, int mtuBytes)
       throws IOException {
+    return context(directory, termBytes, mtuBytes, false);
+  }
+
+  private static MediaDriver.Context context(
+      Path directory, int termBytes, int mtuBytes, boolean savesCpu) throws IOException {
     int socketBytes = SocketBuffers.receiveBytes();
     // Aeron caps both windows at half the term length of each stream.
     UdpWindows windows = UdpWindows.of(mtuBytes, socketBytes, TransportBudget.TERM_BYTES);
     MediaDriver.Context context = new MediaDriver.Context();
+    TcpTransport.install(
+        context,
+        savesCpu
+            ? DriverWait.savingCpu()
+            : DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())),
+        SystemNanoClock.INSTANCE);
     return context
         .aeronDirectoryName(directory.toString())
         .epochClock(DriverClock.INSTANCE)
         .dirDeleteOnStart(true)
         .dirDeleteOnShutdown(false)
         .warnIfDirectoryExists(false)
-        .threadingMode(ThreadingMode.SHARED)
-        .sharedIdleStrategy(DriverWait.of(termBytes, () -> hasPackets(context.systemCounters())))
         .asyncExecutorIdleStrategy(DriverWait.ofHelper())
         .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(DriverLife.LIVENESS_MS))
         .ipcMtuLength(TransportBudget.mtuBytes(NodeDriver.IPC_MTU_BYTES, termBytes))
@@ -179,6 +185,10 @@ public final class DriverProcess {
         .socketSndbufLength(SocketBuffers.sendBytes())
         .initialWindowLength(windows.receiverBytes())
         .publicationTermWindowLength(windows.unsentBytes())
+        .congestControlSupplier(
+            (id, channel, stream, session, term, mtu, control, source, clock, driver, counters) ->
+                new ReceiverWindow(source, term, windows.receiverBytes(), clock.nanoTime()))
+        .unicastFlowControlSupplier((channel, stream, id) -> new AcknowledgedPosition())
         .nakUnicastDelayNs(NAK_DELAY_NS)
         .nakUnicastRetryDelayRatio(MAX_QUEUE_NS / NAK_DELAY_NS)
         .retransmitUnicastLingerNs(MAX_QUEUE_NS);

@@ -8,8 +8,8 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * The idle strategy of a media driver in its own process. IPC frames do not pass through the
  * driver: it only has to advance the publication limit before a sender fills half a term, and each
- * wake-up takes a core from a lane. UDP packets do pass through the driver, so after the first
- * packet it polls eagerly. Used by one thread.
+ * wake-up takes a core from a lane. Packets between machines do pass through the driver, so after
+ * the first packet it polls eagerly. Used by one thread.
  */
 final class DriverWait implements IdleStrategy {
   private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -23,7 +23,7 @@ final class DriverWait implements IdleStrategy {
    */
   private static final int BYTES_PER_NS = 12;
 
-  /** A window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
+  /** A UDP window of 128 KiB per round trip of four such parks is about 1 Gbit/s. */
   private static final long SAVING_PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
 
   private static final long HELPER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(8);
@@ -41,7 +41,7 @@ final class DriverWait implements IdleStrategy {
   /**
    * Creates the strategy for a driver with this term length.
    *
-   * @param hasPackets whether the driver has ever sent or received a UDP packet
+   * @param hasPackets whether the driver has ever sent or received a packet
    */
   static IdleStrategy of(int termBytes, BooleanSupplier hasPackets) {
     long fillNs = termBytes / 2 / BYTES_PER_NS;

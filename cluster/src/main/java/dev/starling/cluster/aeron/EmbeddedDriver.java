@@ -87,7 +87,7 @@ public final class EmbeddedDriver extends NodeDriver {
   }
 
   @Override
-  int termBytes(Route local, Route target, Collection<Route> cluster) {
+  int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster) {
     return driver.context().ipcTermBufferLength();
   }
 

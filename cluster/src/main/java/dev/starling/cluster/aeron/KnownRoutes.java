@@ -65,10 +65,6 @@ final class KnownRoutes {
     wanted.forEach(route -> missing.set(indexOf(route)));
   }
 
-  boolean isMissing(int node) {
-    return missing.get(node);
-  }
-
   /** Returns the indices of the wanted routes that have no streams. */
   List<Integer> missing() {
     return missing.stream().boxed().toList();

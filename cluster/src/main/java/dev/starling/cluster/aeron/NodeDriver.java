@@ -36,12 +36,13 @@ public abstract sealed class NodeDriver implements AutoCloseable
   /**
    * Returns the term length in bytes for streams from {@code local} to {@code target} opened now.
    *
+   * @param tcpRoundTripNs the measured round-trip time of streams over TCP; otherwise negative
    * @param cluster all nodes, including these two
    * @throws DataPlaneException if the cluster's logs do not fit at either node
    */
-  abstract int termBytes(Route local, Route target, Collection<Route> cluster);
+  abstract int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> cluster);
 
-  /** Returns the flow-control windows of a stream to another machine with this term length. */
+  /** Returns the flow-control windows of a UDP stream with this term length. */
   abstract UdpWindows udpWindows(int termBytes);
 
   /** Returns whether the driver appears to be running, as seen from outside. */

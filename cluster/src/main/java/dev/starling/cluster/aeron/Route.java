@@ -1,5 +1,10 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.cluster.aeron.tcp.TcpTransport;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
 /**
  * The data-plane endpoint at which a node receives frames.
  *
@@ -16,6 +21,8 @@ package dev.starling.cluster.aeron;
  * @param advertisedHost address to which other machines send; {@code host} without port forwarding
  * @param advertisedPort UDP port to which they send; {@code port} without port forwarding
  * @param mtuBytes largest UDP payload that the node accepts
+ * @param tcpPort TCP port for frames from other machines, or {@link #NO_PORT}
+ * @param transport the transports that the node allows between itself and other machines
  */
 public record Route(
     String node,
@@ -27,11 +34,13 @@ public record Route(
     long availableBytes,
     String advertisedHost,
     int advertisedPort,
-    int mtuBytes) {
+    int mtuBytes,
+    int tcpPort,
+    TransportChoice transport) {
   /** Exclusive upper bound of stream bases; leaves room above it for the ids of all lanes. */
   public static final int STREAM_BASES = 1 << 30;
 
-  /** The port of a node that does not listen on UDP. */
+  /** The port of a node that does not listen. */
   public static final int NO_PORT = 0;
 
   static final String IPC = "aeron:ipc";
@@ -45,6 +54,12 @@ public record Route(
       throw new IllegalArgumentException(
           "the UDP port of " + node + " must lie in [0, 65535], was " + port);
     }
+    if (tcpPort < 0
+        || tcpPort > MAX_PORT
+        || (tcpPort == NO_PORT) != (transport == TransportChoice.UDP)) {
+      throw new IllegalArgumentException(
+          "the TCP port " + tcpPort + " of " + node + " does not fit the transport " + transport);
+    }
     if (streamBase < 1 || streamBase >= STREAM_BASES) {
       throw new IllegalArgumentException(
           "the stream base of " + node + " must lie in [1, 2^30), was " + streamBase);
@@ -52,6 +67,33 @@ public record Route(
     if (lanes < 1) {
       throw new IllegalArgumentException("a node has at least 1 lane, not " + lanes);
     }
+  }
+
+  /** Creates the route of a node that uses only UDP, until {@link #withTransport} allows more. */
+  public Route(
+      String node,
+      String host,
+      String driver,
+      int port,
+      int streamBase,
+      int lanes,
+      long availableBytes,
+      String advertisedHost,
+      int advertisedPort,
+      int mtuBytes) {
+    this(
+        node,
+        host,
+        driver,
+        port,
+        streamBase,
+        lanes,
+        availableBytes,
+        advertisedHost,
+        advertisedPort,
+        mtuBytes,
+        NO_PORT,
+        TransportChoice.UDP);
   }
 
   /** Creates the route of a node without port forwarding that accepts packets of any size. */
@@ -74,6 +116,32 @@ public record Route(
   /** Creates the route of a node that receives frames over IPC only. */
   public static Route local(String node, String host, int streamBase, int lanes) {
     return new Route(node, host, "", NO_PORT, streamBase, lanes);
+  }
+
+  /**
+   * Returns this node's own route with the transports of {@code choice}. Looks for a free TCP data
+   * port if one is needed; see {@link TcpPort#choose}.
+   */
+  public Route withTransport(TransportChoice choice) {
+    int tcp = choice.allows(LinkTransport.TCP) ? TcpPort.choose(host, port) : NO_PORT;
+    return new Route(
+        node,
+        host,
+        driver,
+        port,
+        streamBase,
+        lanes,
+        availableBytes,
+        advertisedHost,
+        advertisedPort,
+        mtuBytes,
+        tcp,
+        choice);
+  }
+
+  /** Returns the TCP port to which other machines connect; {@link #tcpPort} without forwarding. */
+  public int advertisedTcpPort() {
+    return advertisedPort == port || tcpPort == NO_PORT ? tcpPort : TcpPort.beside(advertisedPort);
   }
 
   /** Returns the lane that runs {@code learner} if this node hosts it. */
@@ -99,9 +167,12 @@ public record Route(
         && driver.equals(other.driver);
   }
 
-  /** Returns the UDP channel on which the node listens. Requires {@link #hasUdp()}. */
-  String udpChannel() {
-    return udpChannel(host, port);
+  /**
+   * Returns the channel on which the node listens to other machines. Requires {@link #hasUdp()}.
+   */
+  String listeningChannel() {
+    String udp = udpChannel(host, port);
+    return tcpPort == NO_PORT ? udp : TcpTransport.alsoListening(udp, tcpPort);
   }
 
   static String udpChannel(String host, int port) {
@@ -111,17 +182,12 @@ public record Route(
   }
 
   /**
-   * Returns the channel on which {@code sender} reaches this node.
+   * Returns the transports over which {@code sender}, which has another media driver, may reach
+   * this node.
    *
-   * @param udpMtuBytes the sender's largest fragment over UDP, including Aeron's header; the
-   *     smaller MTU of the two nodes applies
-   * @param termBytes term length of the stream; short terms also limit the size of a fragment
-   * @throws DataPlaneException if the node uses another driver and does not listen on UDP
+   * @throws DataPlaneException if there is none
    */
-  String channelFrom(Route sender, int udpMtuBytes, int termBytes) {
-    if (sharesDriverWith(sender)) {
-      return IPC + "?" + sizes(NodeDriver.IPC_MTU_BYTES, termBytes);
-    }
+  Set<LinkTransport> transportsFrom(Route sender) {
     if (!hasUdp()) {
       throw new DataPlaneException(
           "node "
@@ -134,9 +200,41 @@ public record Route(
               + " if it runs on this machine",
           null);
     }
-    return udpChannel(advertisedHost, advertisedPort)
-        + "|"
-        + sizes(Math.min(udpMtuBytes, mtuBytes), termBytes);
+    Set<LinkTransport> common = EnumSet.of(LinkTransport.TCP, LinkTransport.UDP);
+    common.removeIf(each -> !transport.allows(each) || !sender.transport.allows(each));
+    if (common.isEmpty()) {
+      throw new DataPlaneException(
+          "node %s has --transport %s, and node %s has --transport %s: give both the same, or one of them auto"
+              .formatted(
+                  node,
+                  transport.name().toLowerCase(Locale.ROOT),
+                  sender.node,
+                  sender.transport.name().toLowerCase(Locale.ROOT)),
+          null);
+    }
+    return common;
+  }
+
+  /**
+   * Returns the channel on which another node reaches this one.
+   *
+   * @param udpMtuBytes the sender's largest fragment over UDP, including Aeron's header; the
+   *     smaller MTU of the two nodes applies
+   * @param termBytes term length of the stream; short terms also limit the size of a fragment
+   */
+  String channelOver(LinkTransport link, int udpMtuBytes, int termBytes) {
+    int pathBytes = Math.min(udpMtuBytes, mtuBytes);
+    return switch (link) {
+      case SHARED_MEMORY -> IPC + "?" + sizes(NodeDriver.IPC_MTU_BYTES, termBytes);
+      case UDP -> udpChannel(advertisedHost, advertisedPort) + "|" + sizes(pathBytes, termBytes);
+      case TCP -> tcpChannel(advertisedHost, advertisedTcpPort(), pathBytes, termBytes);
+    };
+  }
+
+  /** Lets the log hold half a term of unsent bytes; {@link SendStream} keeps to a lower limit. */
+  static String tcpChannel(String host, int port, int udpMtuBytes, int termBytes) {
+    String sizes = sizes(NodeDriver.IPC_MTU_BYTES, termBytes) + "|pub-wnd=" + termBytes / 2;
+    return TcpTransport.overTcp(udpChannel(host, port) + "|" + sizes, udpMtuBytes);
   }
 
   static String sizes(int mtuBytes, int termBytes) {

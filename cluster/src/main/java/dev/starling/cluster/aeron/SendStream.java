@@ -1,19 +1,27 @@
 package dev.starling.cluster.aeron;
 
+import dev.starling.cluster.aeron.tcp.UnsentLimit;
 import dev.starling.cluster.seal.FrameSealer;
 import dev.starling.cluster.seal.RunSeal;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.logbuffer.BufferClaim;
+import io.aeron.logbuffer.FrameDescriptor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
  * The Aeron publication from one lane to another. The stream counts as disconnected while the
  * receiver has consumed nothing for {@link #STUCK_NS}. Aeron drops a dead receiver only after the
  * client timeout of 10 s, and a stalled one never, and a learner whose push waited that long would
- * send nothing to its other peers either. Used by the sending lane's thread; any thread may retire
- * it.
+ * send nothing to its other peers either.
+ *
+ * <p>Over TCP the log has room for half a term of unsent bytes, but the stream takes only as many
+ * as leave in {@link #UNSENT_NS}, so that a model waits at its learner, where it stays fresh. Used
+ * by the sending lane's thread; the package-private methods are for the data plane's threads.
  */
 public final class SendStream {
   /** Duration of continuous back-pressure after which the stream counts as stuck. */
@@ -22,9 +30,20 @@ public final class SendStream {
   /** Minimum window over which the drain rate is averaged. */
   private static final long RATE_NS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final long UNSENT_NS = TimeUnit.MILLISECONDS.toNanos(8);
+
   private final ExclusivePublication publication;
-  private final int bytesUnderWay;
+  private final LinkTransport transport;
+  private final int udpBytesUnderWay;
+  private final LongSupplier acknowledged;
   private final NanoClock clock;
+
+  /** Null unless the transport is TCP. */
+  private final UnsentLimit unsent;
+
+  private final AtomicLong claimed = new AtomicLong();
+  private final AtomicBoolean wasWanted = new AtomicBoolean();
+  private final AtomicBoolean wasFull = new AtomicBoolean();
   private volatile boolean retired;
   private FrameSealer sealer;
   private boolean refused;
@@ -36,19 +55,44 @@ public final class SendStream {
   private double nsPerByte;
 
   /**
-   * @param bytesUnderWay bytes in flight to the receiver when the stream is back-pressured; 0 for
-   *     an IPC stream
+   * @param udpBytesUnderWay bytes in flight to the receiver when a UDP stream is back-pressured
+   * @param acknowledged reads the position that a receiver on another machine has consumed
    */
-  SendStream(ExclusivePublication publication, int bytesUnderWay, NanoClock clock) {
+  SendStream(
+      ExclusivePublication publication,
+      LinkTransport transport,
+      int udpBytesUnderWay,
+      LongSupplier acknowledged,
+      NanoClock clock) {
     this.publication = publication;
-    this.bytesUnderWay = bytesUnderWay;
+    this.transport = transport;
+    this.udpBytesUnderWay = udpBytesUnderWay;
+    this.acknowledged = acknowledged;
     this.clock = clock;
+    unsent =
+        transport == LinkTransport.TCP
+            ? new UnsentLimit(UNSENT_NS, publication.termBufferLength() / 2)
+            : null;
     rateFromNs = clock.nanoTime();
   }
 
-  /** Returns whether a push may begin. */
+  /**
+   * Returns whether a push may begin. The call counts as a wish to send; see {@link LinkMonitor}.
+   */
   public boolean isConnected() {
-    return !retired && publication.isConnected() && !(stuck && publication.availableWindow() <= 0);
+    wasWanted.setRelease(true);
+    return !retired && publication.isConnected() && !(stuck && !hasRoom());
+  }
+
+  private boolean hasRoom() {
+    return unsent == null ? publication.availableWindow() > 0 : unsentBytes() < unsent.bytes();
+  }
+
+  /**
+   * The driver keeps the publication's limit half a term ahead of the position that it has sent.
+   */
+  private long unsentBytes() {
+    return publication.termBufferLength() / 2 - publication.availableWindow();
   }
 
   /** Returns whether the last claim was back-pressured. */
@@ -70,10 +114,15 @@ public final class SendStream {
     if (retired) {
       return Publication.CLOSED;
     }
-    long result = publication.tryClaim(bytes, claim);
+    boolean isOverLimit = unsent != null && !hasRoom() && publication.isConnected();
+    long result = isOverLimit ? Publication.BACK_PRESSURED : publication.tryClaim(bytes, claim);
     if (result > 0) {
       refused = false;
       stuck = false;
+      claimed.setRelease(result);
+      if (unsent != null) {
+        unsent.onAccepted(bytes, clock.nanoTime());
+      }
     } else if (result == Publication.BACK_PRESSURED) {
       return onRefused(clock.nanoTime());
     }
@@ -82,6 +131,11 @@ public final class SendStream {
 
   private long onRefused(long nowNs) {
     full = true;
+    wasFull.setRelease(true);
+    wasWanted.setRelease(true);
+    if (unsent != null) {
+      unsent.onRefused(nowNs);
+    }
     if (!refused) {
       refused = true;
       refusedSinceNs = nowNs;
@@ -92,14 +146,15 @@ public final class SendStream {
 
   /**
    * Estimates the remaining queueing delay of the frame claimed last. If a claim was back-pressured
-   * since the previous call, the stream is full: the unsent window and the receiver window are both
-   * ahead of the frame, mostly queued before a slow link. The estimate assumes that they drain at
-   * the recent rate.
+   * since the previous call, the stream is full. Ahead of the frame are then, over UDP, the unsent
+   * window and the receiver window, mostly queued before a slow link; over TCP, the unsent bytes of
+   * the log, and about half as many in the kernel. The estimate assumes that they drain at the
+   * recent rate.
    *
    * @return nanoseconds; 0 if there was no back-pressure
    */
   public long transitNs() {
-    if (bytesUnderWay == 0 || retired) {
+    if (transport == LinkTransport.SHARED_MEMORY || retired) {
       return 0;
     }
     long nowNs = clock.nanoTime();
@@ -110,14 +165,14 @@ public final class SendStream {
       rateFromNs = nowNs;
       rateFromPosition = position;
     }
-    boolean wasFull = full;
+    long bytesUnderWay = !full ? 0 : unsent == null ? udpBytesUnderWay : 3L * unsent.bytes() / 2;
     full = false;
-    return wasFull ? (long) (bytesUnderWay * nsPerByte) : 0;
+    return (long) (bytesUnderWay * nsPerByte);
   }
 
   /** Returns the sealer that encrypts this stream's frames for a run, or null for plaintext. */
   public FrameSealer sealerFor(RunSeal seal) {
-    if (bytesUnderWay == 0 || !seal.isOn()) {
+    if (transport == LinkTransport.SHARED_MEMORY || !seal.isOn()) {
       return null;
     }
     if (sealer == null || !sealer.isOf(seal)) {
@@ -128,12 +183,38 @@ public final class SendStream {
     return sealer;
   }
 
+  /**
+   * Returns the size of the largest frame that should be claimed now. Over TCP the size follows the
+   * rate, because a frame is mixed only once all of it has arrived.
+   */
   public int maxPayloadLength() {
-    return publication.maxPayloadLength();
+    int most = publication.maxPayloadLength();
+    return unsent == null
+        ? most
+        : Math.min(most, unsent.bytes() / 2 & -FrameDescriptor.FRAME_ALIGNMENT);
   }
 
   public long position() {
     return publication.position();
+  }
+
+  /** Returns the position after the frame that was claimed last. */
+  long claimedPosition() {
+    return claimed.get();
+  }
+
+  long acknowledgedPosition() {
+    return acknowledged.getAsLong();
+  }
+
+  /** Returns whether the lane has wanted to send since the last call. */
+  boolean takeWasWanted() {
+    return wasWanted.getAndSet(false);
+  }
+
+  /** Returns whether a claim was back-pressured since the last call. */
+  boolean takeWasFull() {
+    return wasFull.getAndSet(false);
   }
 
   /**

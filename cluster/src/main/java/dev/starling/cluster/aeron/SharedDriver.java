@@ -165,10 +165,10 @@ public final class SharedDriver extends NodeDriver {
 
   /** Shortens the budgeted terms further if the directory has filled up since the node started. */
   @Override
-  int termBytes(Route local, Route target, Collection<Route> nodes) {
+  int termBytes(Route local, Route target, long tcpRoundTripNs, Collection<Route> nodes) {
     long logs = (long) local.lanes() * target.lanes() * (local.sharesDriverWith(target) ? 1 : 2);
     return TransportBudget.shortenedTermBytes(
-        TransportBudget.termBytes(local, target, nodes),
+        TransportBudget.termBytes(local, target, tcpRoundTripNs, nodes),
         logs,
         DriverDirectory.usableBytes(parent) / FREE_SPACE_PER_ROUTE);
   }

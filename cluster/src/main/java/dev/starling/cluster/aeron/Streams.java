@@ -3,25 +3,26 @@ package dev.starling.cluster.aeron;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ErrorCode;
+import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * One Aeron client of a node with all its streams: an IPC subscription per lane, a UDP subscription
- * per lane if the node has a port, and a publication from each lane to each lane of each known
- * node. The instance is replaced as a whole when its client closes. A closed instance sends and
- * receives nothing, so lanes may keep using it until they see its replacement.
+ * One Aeron client of a node with all its streams: an IPC subscription per lane, a subscription per
+ * lane for other machines if the node has a port, and a publication from each lane to each lane of
+ * each known node. The instance is replaced as a whole when its client closes. A closed instance
+ * sends and receives nothing, so lanes may keep using it until they see its replacement.
  */
 final class Streams implements AutoCloseable {
-  /** Placeholder for a known node without open streams. */
-  private static final SendStream[][] NONE = {};
-
   private final NodeDriver driver;
   private final Aeron aeron;
   private final Route local;
@@ -30,15 +31,29 @@ final class Streams implements AutoCloseable {
   private final Subscription[] ipc;
   private final Subscription[] udp;
 
-  /** outgoing[node][target lane][sending lane]; replaced whole when a route changes. */
-  private volatile SendStream[][][] outgoing = {};
+  private final RetiredStreams retired;
+
+  /** Held by threads other than lanes while they read Aeron's mapped memory. */
+  private final Object outsiders;
+
+  /** By route index; null for a node without open streams. Replaced whole when a route changes. */
+  private volatile PeerStreams[] outgoing = {};
 
   /**
    * Connects to the driver and subscribes every lane. Blocks.
    *
    * @throws DataPlaneException if the driver is unavailable or refuses a stream
    */
-  Streams(NodeDriver driver, Aeron.Context context, Route local, int udpMtuBytes, NanoClock clock) {
+  Streams(
+      NodeDriver driver,
+      Aeron.Context context,
+      Route local,
+      int udpMtuBytes,
+      LaneGates gates,
+      Object outsiders,
+      NanoClock clock) {
+    retired = new RetiredStreams(gates);
+    this.outsiders = outsiders;
     this.driver = driver;
     this.local = local;
     this.udpMtuBytes = udpMtuBytes;
@@ -46,7 +61,7 @@ final class Streams implements AutoCloseable {
     aeron = driver.connect(context.aeronDirectoryName(driver.directory()));
     try {
       ipc = subscribe(Route.IPC);
-      udp = local.hasUdp() ? subscribe(local.udpChannel()) : new Subscription[0];
+      udp = local.hasUdp() ? subscribe(local.listeningChannel()) : new Subscription[0];
     } catch (RuntimeException fault) {
       CloseHelper.quietClose(aeron);
       throw fault;
@@ -85,82 +100,99 @@ final class Streams implements AutoCloseable {
    * null if none is open.
    */
   SendStream to(int node, int learner, int sendingLane) {
-    SendStream[][][] current = outgoing;
-    if (node < 0 || node >= current.length || current[node].length == 0) {
-      return null;
-    }
-    SendStream[][] lanes = current[node];
-    return lanes[Math.floorMod(learner, lanes.length)][sendingLane];
+    PeerStreams streams = at(node);
+    return streams == null ? null : streams.to(learner, sendingLane);
+  }
+
+  private PeerStreams at(int node) {
+    PeerStreams[] current = outgoing;
+    return node < 0 || node >= current.length ? null : current[node];
+  }
+
+  /** Returns the term length of TCP streams to a node that were opened now. */
+  int termBytes(Route route, long roundTripNs, Collection<Route> cluster) {
+    return driver.termBytes(local, route, roundTripNs, cluster);
   }
 
   /**
-   * Opens the publications to a node. Must not be called concurrently.
+   * Opens the publications to a node, which the lanes use after {@link #install}.
    *
-   * @param node index of the route
+   * @param roundTripNs the measured round-trip time to the node, or -1
    * @param cluster all nodes, including this one and {@code route}; their lanes size the logs
    */
-  void open(int node, Route route, Collection<Route> cluster) {
-    int termBytes = driver.termBytes(local, route, cluster);
-    String channel = route.channelFrom(local, udpMtuBytes, termBytes);
-    int bytesUnderWay =
-        route.sharesDriverWith(local) ? 0 : driver.udpWindows(termBytes).bytesUnderWay();
-    SendStream[][] opened = new SendStream[route.lanes()][local.lanes()];
+  PeerStreams open(
+      Route route, LinkTransport transport, long roundTripNs, Collection<Route> cluster) {
+    int termBytes = termBytes(route, transport == LinkTransport.TCP ? roundTripNs : -1, cluster);
+    String channel = route.channelOver(transport, udpMtuBytes, termBytes);
+    int udpBytesUnderWay =
+        transport == LinkTransport.UDP ? driver.udpWindows(termBytes).bytesUnderWay() : 0;
+    PeerStreams opened =
+        new PeerStreams(transport, termBytes, new SendStream[route.lanes()][local.lanes()]);
     try {
       for (int target = 0; target < route.lanes(); target++) {
         for (int sender = 0; sender < local.lanes(); sender++) {
-          opened[target][sender] =
+          ExclusivePublication publication =
+              aeron.addExclusivePublication(channel, route.streamOf(target));
+          opened.byLanes()[target][sender] =
               new SendStream(
-                  aeron.addExclusivePublication(channel, route.streamOf(target)),
-                  bytesUnderWay,
+                  publication,
+                  transport,
+                  udpBytesUnderWay,
+                  acknowledged(publication, transport),
                   clock);
         }
       }
     } catch (RuntimeException fault) {
-      close(opened);
+      opened.close();
       throw asDataPlaneException(channel, fault);
     }
-    replace(node, opened);
+    return opened;
+  }
+
+  private LongSupplier acknowledged(ExclusivePublication publication, LinkTransport transport) {
+    synchronized (outsiders) {
+      return transport == LinkTransport.SHARED_MEMORY || isClosed()
+          ? () -> 0
+          : AcknowledgedPosition.of(aeron.countersReader(), publication.registrationId());
+    }
   }
 
   /**
-   * Stops all sending to a node. Must not be called concurrently.
+   * Lets the lanes use these streams to a node from their next message on. Must not be called
+   * concurrently.
    *
-   * @return the publications, to be passed to {@link #close(SendStream[][])} once no lane can be
-   *     using them
+   * @param node index of the route
    */
-  SendStream[][] retire(int node) {
-    SendStream[][] retired = outgoing[node];
-    for (SendStream[] lane : retired) {
-      for (SendStream stream : lane) {
-        stream.retire();
-      }
+  void install(int node, PeerStreams streams) {
+    PeerStreams replaced = replace(node, streams);
+    if (replaced != null) {
+      retired.drain(replaced, clock.nanoTime());
     }
-    replace(node, NONE);
-    return retired;
   }
 
-  /** Frees the log buffers of these publications. */
-  static void close(SendStream[][] streams) {
-    for (SendStream[] lane : streams) {
-      for (SendStream stream : lane) {
-        if (stream != null) {
-          stream.close();
-        }
-      }
+  /** Stops the sending to a node. Must not be called concurrently. */
+  void retire(int node) {
+    PeerStreams removed = replace(node, null);
+    if (removed != null) {
+      retired.retire(removed);
+    }
+  }
+
+  /** Frees the log buffers of former streams that no lane can still be using. */
+  void freeRetired() {
+    retired.maintain(clock.nanoTime());
+  }
+
+  /** Samples streams to another machine; empty if the client has closed. */
+  Optional<LinkSample> sample(PeerStreams streams) {
+    synchronized (outsiders) {
+      return isClosed() ? Optional.empty() : Optional.of(streams.sample());
     }
   }
 
   /** Returns the sum of all publication positions. */
   long sentPosition() {
-    long total = 0;
-    for (SendStream[][] node : outgoing) {
-      for (SendStream[] lane : node) {
-        for (SendStream stream : lane) {
-          total += Math.max(0, stream.position());
-        }
-      }
-    }
-    return total;
+    return Arrays.stream(outgoing).filter(Objects::nonNull).mapToLong(PeerStreams::position).sum();
   }
 
   /** Returns the sum of the driver's subscriber positions. */
@@ -178,17 +210,10 @@ final class Streams implements AutoCloseable {
 
   /** Returns whether every stream to each of {@code nodes} has a subscriber. */
   boolean isConnectedTo(Collection<Integer> nodes) {
-    SendStream[][][] current = outgoing;
     return !isClosed()
         && nodes.stream()
-            .allMatch(
-                node ->
-                    node >= 0
-                        && node < current.length
-                        && current[node].length > 0
-                        && Arrays.stream(current[node])
-                            .flatMap(Arrays::stream)
-                            .allMatch(SendStream::hasSubscriber));
+            .map(this::at)
+            .allMatch(streams -> streams != null && streams.isConnected());
   }
 
   /** Closes the client. Its log buffers stay mapped until no lane can be using them. */
@@ -209,13 +234,13 @@ final class Streams implements AutoCloseable {
     return subscriptions;
   }
 
-  private void replace(int node, SendStream[][] streams) {
-    SendStream[][][] grown = Arrays.copyOf(outgoing, Math.max(outgoing.length, node + 1));
-    for (int i = outgoing.length; i < grown.length; i++) {
-      grown[i] = NONE;
-    }
+  /** Returns the streams that the node had before, or null. */
+  private PeerStreams replace(int node, PeerStreams streams) {
+    PeerStreams[] grown = Arrays.copyOf(outgoing, Math.max(outgoing.length, node + 1));
+    PeerStreams former = grown[node];
     grown[node] = streams;
     outgoing = grown;
+    return former;
   }
 
   private RuntimeException asDataPlaneException(String channel, RuntimeException fault) {

@@ -4,6 +4,8 @@ import io.aeron.logbuffer.LogBufferDescriptor;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Sizes Aeron's log buffers, and the default number of lanes, to the space in the media driver's
@@ -43,8 +45,14 @@ public record TransportBudget(long availableBytes) {
    */
   static final int DEFAULT_LANES_TERM_BYTES = 4 * MIN_TERM_BYTES;
 
-  /** Preferred term length for up to 64 logs, and the maximum for streams over UDP. */
+  /** Preferred term length for up to 64 logs, and for streams to nearby machines. */
   static final int TERM_BYTES = 4 * MIB;
+
+  /** Its window of 16 MiB exceeds what Linux lets a TCP connection have in flight by default. */
+  static final int MAX_TCP_TERM_BYTES = 32 * MIB;
+
+  /** Terms over TCP are sized for 1 Gbit/s. */
+  private static final long PLANNED_BYTES_PER_MS = 125_000;
 
   private static final int MAX_LOGS_WITH_ORDINARY_TERMS = 64;
   private static final int MANY_LOGS_TERM_BYTES = MIB;
@@ -201,15 +209,46 @@ public record TransportBudget(long availableBytes) {
   }
 
   /**
-   * Returns the term length in bytes for the streams between two nodes of a cluster. Over UDP the
-   * sender chooses the length of the receiver's log too, so the tighter of both budgets decides.
+   * Returns the term length in bytes for the streams between two nodes of a cluster. Between
+   * machines the sender chooses the length of the receiver's log too, so the tighter of both
+   * budgets decides.
    *
+   * @param tcpRoundTripNs the measured round-trip time of streams over TCP; otherwise negative
    * @param cluster all nodes, including these two
    * @throws DataPlaneException if the cluster's logs do not fit at either node
    */
-  static int termBytes(Route sender, Route receiver, Collection<Route> cluster) {
+  static int termBytes(
+      Route sender, Route receiver, long tcpRoundTripNs, Collection<Route> cluster) {
     int termBytes = Math.min(termBytesAt(sender, cluster), termBytesAt(receiver, cluster));
-    return sender.sharesDriverWith(receiver) ? termBytes : Math.min(termBytes, TERM_BYTES);
+    if (sender.sharesDriverWith(receiver)) {
+      return termBytes;
+    }
+    // A stream carries at most one window, half a term, per round trip. Twice the bandwidth-delay
+    // product also covers queues, and status messages that lag by a quarter of the window.
+    long wantedBytes = 4 * PLANNED_BYTES_PER_MS * TimeUnit.NANOSECONDS.toMillis(tcpRoundTripNs);
+    int longest =
+        Math.min(
+            longestRemoteTermBytes(sender, cluster), longestRemoteTermBytes(receiver, cluster));
+    termBytes = Math.min(termBytes, TERM_BYTES);
+    while (termBytes < wantedBytes && termBytes < longest) {
+      termBytes *= 2;
+    }
+    return termBytes;
+  }
+
+  /**
+   * Returns the longest terms that all streams between {@code node} and other machines can have.
+   */
+  private static int longestRemoteTermBytes(Route node, Collection<Route> cluster) {
+    long localLanes = lanes(cluster, node::sharesDriverWith);
+    long remoteLanes = lanes(cluster, other -> !node.sharesDriverWith(other));
+    long localBytes = localLanes * localLanes * logBytes(termBytesAt(node, cluster));
+    long leftBytes = new TransportBudget(node.availableBytes()).logBudgetBytes() - localBytes;
+    return shortenedTermBytes(MAX_TCP_TERM_BYTES, 2 * localLanes * remoteLanes, leftBytes);
+  }
+
+  private static long lanes(Collection<Route> cluster, Predicate<Route> filter) {
+    return cluster.stream().filter(filter).mapToLong(Route::lanes).sum();
   }
 
   /** Halves {@code termBytes} until the logs fit in {@code bytes} or the minimum is reached. */
@@ -232,16 +271,9 @@ public record TransportBudget(long availableBytes) {
   }
 
   private static int termBytesAt(Route node, Collection<Route> cluster) {
-    long localLanes = 0;
-    long remoteLanes = 0;
-    for (Route other : cluster) {
-      if (node.sharesDriverWith(other)) {
-        localLanes += other.lanes();
-      } else {
-        remoteLanes += other.lanes();
-      }
-    }
-    // A stream over IPC has one log. A stream over UDP has one at each end.
+    long localLanes = lanes(cluster, node::sharesDriverWith);
+    long remoteLanes = lanes(cluster, other -> !node.sharesDriverWith(other));
+    // A stream over IPC has one log. A stream between machines has one at each end.
     long logs = localLanes * (localLanes + 2 * remoteLanes);
     long minimumBytes = FIXED_BYTES + logs * logBytes(MIN_TERM_BYTES);
     if (minimumBytes > node.availableBytes()) {

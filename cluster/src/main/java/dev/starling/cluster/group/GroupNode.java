@@ -13,6 +13,7 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.joining.AkkaSettings;
@@ -190,16 +191,17 @@ public final class GroupNode implements AutoCloseable {
     String host = address.host();
     Route route =
         new Route(
-            address.toString(),
-            host,
-            driver.key(),
-            address.port(),
-            1 + random.nextInt(Route.STREAM_BASES - 1),
-            1,
-            Math.min(MAX_DRIVER_BYTES, driver.requireBudget().availableBytes()),
-            host,
-            address.port(),
-            mtuBytes);
+                address.toString(),
+                host,
+                driver.key(),
+                address.port(),
+                1 + random.nextInt(Route.STREAM_BASES - 1),
+                1,
+                Math.min(MAX_DRIVER_BYTES, driver.requireBudget().availableBytes()),
+                host,
+                address.port(),
+                mtuBytes)
+            .withTransport(TransportChoice.AUTO);
     plane = new DataPlane(driver, route, mtuBytes, SystemNanoClock.INSTANCE, this::fail);
     return route;
   }

@@ -5,6 +5,7 @@ import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpProbe;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
@@ -223,6 +224,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(270, ModelMoments.class)
         .record(271, LearnerActivity.class)
         .record(152, Route.class)
+        .enumeration(450, TransportChoice.class)
         .record(153, CounterTotals.class)
         .record(154, AgeSummary.class)
         .record(155, LearnerDiagnosis.class)

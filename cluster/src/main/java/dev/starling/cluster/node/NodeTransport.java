@@ -7,6 +7,7 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
+import dev.starling.cluster.aeron.TransportChoice;
 import java.security.SecureRandom;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -62,16 +63,17 @@ final class NodeTransport implements AutoCloseable {
               .map(AdvertisedAddress::data)
               .orElseGet(() -> new HostPort(settings.host(), dataPort));
       return new Route(
-          settings.name(),
-          settings.host(),
-          shared.key(),
-          dataPort,
-          streamBase,
-          settings.lanes(),
-          availableBytes,
-          outside.host(),
-          outside.port(),
-          settings.mtu());
+              settings.name(),
+              settings.host(),
+              shared.key(),
+              dataPort,
+              streamBase,
+              settings.lanes(),
+              availableBytes,
+              outside.host(),
+              outside.port(),
+              settings.mtu())
+          .withTransport(TransportChoice.AUTO);
     }
     return Route.local(settings.name(), settings.host(), streamBase, settings.lanes());
   }

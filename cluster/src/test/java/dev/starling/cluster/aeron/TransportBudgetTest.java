@@ -64,7 +64,7 @@ class TransportBudgetTest {
       String what = "seed %d, trial %d: %s".formatted(SEED, trial, cluster);
       Map<String, Long> least = bytesByHost(cluster, (sender, receiver) -> 64 * KIB);
       TermLength planned =
-          (sender, receiver) -> TransportBudget.termBytes(sender, receiver, cluster);
+          (sender, receiver) -> TransportBudget.termBytes(sender, receiver, -1, cluster);
       if (cluster.stream().anyMatch(n -> FIXED_BYTES + least.get(n.host()) > n.availableBytes())) {
         assertThatThrownBy(() -> bytesByHost(cluster, planned), "%s", what)
             .isInstanceOf(DataPlaneException.class)
@@ -100,7 +100,7 @@ class TransportBudgetTest {
                 (sender, receiver) ->
                     opened.computeIfAbsent(
                         List.of(sender, receiver),
-                        pair -> TransportBudget.termBytes(sender, receiver, cluster)));
+                        pair -> TransportBudget.termBytes(sender, receiver, -1, cluster)));
         assertThat(used.values())
             .as("%d nodes of %d lanes", cluster.size(), lanes)
             .allMatch(bytes -> FIXED_BYTES + bytes <= GIB);
@@ -128,8 +128,9 @@ class TransportBudgetTest {
     assertThat(roomy.termBytes(PLANNED_NODES, 2)).isEqualTo(4 * MIB);
     List<Route> nodes =
         List.of(node(0, 0, 1, 6 * GIB), node(1, 0, 1, 6 * GIB), node(2, 1, 1, 6 * GIB));
-    assertThat(TransportBudget.termBytes(nodes.get(0), nodes.get(1), nodes)).isEqualTo(16 * MIB);
-    assertThat(TransportBudget.termBytes(nodes.get(0), nodes.get(2), nodes)).isEqualTo(4 * MIB);
+    assertThat(TransportBudget.termBytes(nodes.get(0), nodes.get(1), -1, nodes))
+        .isEqualTo(16 * MIB);
+    assertThat(TransportBudget.termBytes(nodes.get(0), nodes.get(2), -1, nodes)).isEqualTo(4 * MIB);
   }
 
   @Test

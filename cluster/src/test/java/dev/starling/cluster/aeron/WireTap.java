@@ -40,7 +40,7 @@ public final class WireTap implements AutoCloseable {
             new Aeron.Context()
                 .epochClock(DriverClock.INSTANCE)
                 .aeronDirectoryName(sending.directory()));
-    channel = target.udpChannel();
+    channel = target.listeningChannel();
     stream = target.streamOf(0);
     own = aeron.addExclusivePublication(channel, stream);
   }
