@@ -1,6 +1,9 @@
 package dev.starling.data;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** Suggests the known name closest to a mistyped one, by edit distance (Levenshtein, 1966). */
 public final class NearestName {
@@ -25,6 +28,18 @@ public final class NearestName {
       }
     }
     return nearest;
+  }
+
+  /** Returns the {@code count} closest known names, however far they are, ignoring case. */
+  public static List<String> ranked(String typed, Collection<String> known, int count) {
+    String lowerCase = typed.toLowerCase(Locale.ROOT);
+    return known.stream()
+        .filter(name -> !name.isEmpty())
+        .map(name -> Map.entry(name, distance(lowerCase, name.toLowerCase(Locale.ROOT))))
+        .sorted(Map.Entry.comparingByValue())
+        .limit(count)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns the minimum number of insertions, deletions and substitutions between the names. */

@@ -76,6 +76,11 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
     return value.replace("%", "%25").replace("&", "%26");
   }
 
+  /** Returns the value of an option; "" if it is absent. */
+  public String option(String name) {
+    return options.getOrDefault(name, "");
+  }
+
   /** Returns a copy with an option set. */
   public SourceSpec with(String option, String value) {
     Map<String, String> changed = new LinkedHashMap<>(options);

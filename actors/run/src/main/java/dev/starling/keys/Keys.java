@@ -217,7 +217,7 @@ public final class Keys {
               "The column is not a feature. Scores are not weighted.");
 
   public static final Key<Integer> READING =
-      integer("data.reading", "3", "[1, 3]")
+      integer("data.reading", "4", "[1, 4]")
           .help(
               "Version of the parsing and scaling of tables.",
               "A stored run keeps its version, and so its results. A run directory without this"

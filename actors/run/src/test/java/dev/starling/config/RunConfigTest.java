@@ -236,7 +236,7 @@ class RunConfigTest {
               holdout-by = ""
               class-weights = "none"
               sample-weights = ""
-              reading = 3
+              reading = 4
               split = "dirichlet:0.1"
               placement = "shared"
             }

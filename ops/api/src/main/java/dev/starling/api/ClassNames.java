@@ -26,10 +26,7 @@ final class ClassNames {
       if (!name.strip().equals(name)) {
         throw refused(row, name, "has leading or trailing whitespace");
       }
-      char[] text = name.toCharArray();
-      if (areNumbers
-          ? NumberText.isMissingNumber(text, 0, text.length)
-          : NumberText.isMissing(text, 0, text.length)) {
+      if (areNumbers ? NumberText.isMissingNumber(name) : NumberText.isMissing(name)) {
         throw refused(row, name, "denotes a missing value in tables: choose another name");
       }
       String plain = plain(name);

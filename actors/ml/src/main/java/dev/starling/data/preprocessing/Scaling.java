@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ public final class Scaling {
         data.notes());
   }
 
-  /** Fits a scaling on {@code ruler}; returns empty if {@code spec} disables scaling. */
+  /** Fits a scaling on {@code reference}; returns empty if {@code spec} disables scaling. */
   static Optional<Scaling> fit(SourceSpec spec, DataSet reference) {
     return isEnabled(spec, reference.classes() == 0)
         ? Optional.of(new Scaling(reference))
@@ -126,7 +127,7 @@ public final class Scaling {
 
   /** Returns whether a table gets {@link RobustScaling}, the default since reading version 3. */
   public static boolean isRobust(SourceSpec spec) {
-    boolean byDefault = ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3);
+    boolean byDefault = ReadingVersion.of(spec).has(Rule.ROBUST_SCALING);
     return spec.options().getOrDefault(OPTION, byDefault ? ROBUST : STANDARD).equals(ROBUST);
   }
 

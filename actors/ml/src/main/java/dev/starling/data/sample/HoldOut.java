@@ -2,7 +2,6 @@ package dev.starling.data.sample;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSet;
-import dev.starling.data.DataSplit;
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
 
@@ -19,35 +18,14 @@ public final class HoldOut {
 
   private HoldOut() {}
 
-  /** Splits {@code all} into training, validation and test sets. */
-  static DataSplit split(DataSet all, long seed) {
-    if (all.size() < 3) {
-      throw tooFew(all.name(), all.size());
-    }
-    int[] order = shuffled(all.size(), seed);
-    int testEnd = share(all.size(), TEST_SHARE);
-    int validationEnd = testEnd + share(all.size(), VALIDATION_SHARE);
-    return new DataSplit(
-        all.subset(all.name() + " train", ascending(order, validationEnd, order.length)),
-        all.subset(all.name() + " validation", ascending(order, testEnd, validationEnd)),
-        all.subset(all.name() + " test", ascending(order, 0, testEnd)));
-  }
-
   /**
-   * Assigns each of {@code size} samples to the same set as {@link #split} does: 0 for training, 1
-   * for validation, 2 for test.
-   */
-  static byte[] parts(String name, int size, long seed) {
-    return parts(name, size, seed, true, true);
-  }
-
-  /**
-   * Assigns samples to sets when the validation or test set may come from another file. No sample
-   * goes to a set whose flag is false.
+   * Assigns each sample to a set: 0 for training, 1 for validation, 2 for test. No sample goes to a
+   * set whose flag is false, because that set comes from another file.
    */
   static byte[] parts(String name, int size, long seed, boolean validates, boolean tests) {
     if (size < 1 + (validates ? 1 : 0) + (tests ? 1 : 0)) {
-      throw tooFew(name, size);
+      throw new DataException(
+          name + " has " + size + " samples; at least 3 are needed to train, validate and test");
     }
     int testEnd = tests ? share(size, TEST_SHARE) : 0;
     int validationEnd = testEnd + (validates ? share(size, VALIDATION_SHARE) : 0);
@@ -79,11 +57,6 @@ public final class HoldOut {
       parts[order[i]] = (byte) marks[mark];
     }
     return parts;
-  }
-
-  private static DataException tooFew(String name, int size) {
-    return new DataException(
-        name + " has " + size + " samples; at least 3 are needed to train, validate and test");
   }
 
   /** Splits {@code all} into a validation set (one third) and a test set. */

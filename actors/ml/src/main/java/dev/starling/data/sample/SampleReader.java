@@ -19,9 +19,9 @@ import java.util.function.ObjDoubleConsumer;
 import java.util.stream.Stream;
 
 /**
- * Loads a file's samples directly into scaled training, validation and test sets. The file is read
- * in several passes, so that memory holds only the float32 features: one pass fits the scales and
- * another fills the arrays.
+ * Loads a file's samples directly into scaled training, validation and test sets. The samples are
+ * visited in several passes, so that memory holds only the float32 features: one pass fits the
+ * scales and another fills the arrays.
  *
  * <p>Numeric features and a regression target are standardized to mean 0 and standard deviation 1
  * over the rows used for fitting. Missing values are imputed with the median of those rows. Sparse
@@ -64,20 +64,17 @@ public final class SampleReader {
     sparse = file.sparse().map(rows -> new SparseReader(file.name(), rows, partOf)).orElse(null);
   }
 
-  /**
-   * Splits the samples into training, validation and test sets.
-   *
-   * @param isScaled whether to standardize with the training set's statistics
-   * @param notes preprocessing notes collected so far
-   */
-  public static DataSplit split(SampleFile file, long seed, boolean isScaled, List<String> notes) {
-    return split(file, HoldOut.parts(file.name(), file.size(), seed), isScaled, null, null, notes);
+  /** Splits the samples at random into training, validation and test sets, without scaling. */
+  public static DataSplit split(SampleFile file, long seed, List<String> notes) {
+    return split(
+        file, HoldOut.parts(file.name(), file.size(), seed, true, true), false, null, null, notes);
   }
 
   /**
    * Splits the samples when the validation or test set may come from a separate file.
    *
    * @param partOf the set of each sample; see {@link StratifiedHoldOut}
+   * @param isScaled whether to standardize with the training set's statistics
    * @param validation null if the set is part of {@code file}; likewise {@code test}
    */
   public static DataSplit split(

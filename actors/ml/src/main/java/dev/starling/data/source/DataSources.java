@@ -125,11 +125,11 @@ public final class DataSources {
    */
   public static DataSet like(String spec, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec), null);
-    if (!source.kind().equals("csv") && !source.kind().equals("libsvm")) {
+    if (!isFile(source)) {
       throw new DataException(
           "data '" + spec + "' is not a table, but the model was trained on one");
     }
-    return FileSamples.like(source, source.kind().equals("csv"), schema);
+    return FileSamples.like(source, schema);
   }
 
   /**
@@ -140,9 +140,8 @@ public final class DataSources {
    */
   public static DataSplit like(String spec, long seed, Path folder, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec), folder);
-    boolean isTable = source.kind().equals("csv");
-    return isTable || source.kind().equals("libsvm")
-        ? FileSamples.like(source, isTable, schema, seed)
+    return isFile(source)
+        ? FileSplit.read(source, seed, schema)
         : SchemaChange.of(open(source, seed), schema);
   }
 
@@ -154,7 +153,7 @@ public final class DataSources {
     }
     SourceSpec source = located(SourceSpec.parse(spec), null);
     return source.kind().equals("csv")
-        ? FileSamples.file(source, true, schema).unknownCategories()
+        ? FileSamples.read(source, schema, files -> files.samples().unknownCategories())
         : List.of();
   }
 
@@ -172,8 +171,7 @@ public final class DataSources {
   /** Returns whether {@code spec} names a user's table or LIBSVM file. Reads no file content. */
   public static boolean isTable(String spec) {
     SourceSpec source = SourceSpec.parse(spec);
-    return source.kind().equals("csv")
-        || source.kind().equals("libsvm")
+    return isFile(source)
         || (!isNamed(source)
             && (!Files.isDirectory(source.place()) || SiteFiles.isOfSites(source.place())));
   }
@@ -297,7 +295,7 @@ public final class DataSources {
     if (file == null) {
       throw unknown(source);
     }
-    FileKind kind = FileKind.of(file.path(), file.options().getOrDefault("encoding", ""));
+    FileKind kind = FileKind.of(file);
     return new SourceSpec(source.text(), kind.prefix(), file.argument(), file.options());
   }
 
@@ -317,8 +315,7 @@ public final class DataSources {
         yield FashionMnist.open(seed);
       }
       case "idx" -> idx(source, seed);
-      case "csv" -> FileSamples.split(source, true, seed);
-      case "libsvm" -> FileSamples.split(source, false, seed);
+      case "csv", "libsvm" -> FileSamples.split(source, seed);
       case SYNTHETIC -> SyntheticData.open(source, seed);
       default -> throw unknown(source);
     };

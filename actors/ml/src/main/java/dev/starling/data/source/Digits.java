@@ -3,11 +3,11 @@ package dev.starling.data.source;
 import dev.starling.data.DataSet;
 import dev.starling.data.DataSplit;
 import dev.starling.data.SourceSpec;
-import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleReader;
 import dev.starling.data.table.TableFile;
 import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Loads the embedded handwritten digits, scaling pixel counts of 0 to 16 to features in [0, 1]. */
 final class Digits {
@@ -20,8 +20,10 @@ final class Digits {
     SourceSpec spec = SourceSpec.parse("csv:digits?header=no&classes=" + CLASSES);
     TextFile text =
         TextFile.of("digits", () -> DataSources.resource("digits/digits.csv.gz"), "UTF-8");
-    SampleFile file = TableFile.open(text, spec, new ArrayList<>());
-    DataSplit counts = SampleReader.split(file, seed, false, new ArrayList<>());
+    DataSplit counts;
+    try (TableFile table = new TableFile(text)) {
+      counts = SampleReader.split(table.open(spec, new ArrayList<>()), seed, List.of());
+    }
     return new DataSplit(
         bright(counts.train()),
         bright(counts.validation()),

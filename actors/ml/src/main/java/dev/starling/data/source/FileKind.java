@@ -1,8 +1,11 @@
 package dev.starling.data.source;
 
 import dev.starling.data.DataException;
-import dev.starling.data.table.LibsvmSamples;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.text.DataFile;
+import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Data file formats, detected from the content. */
 enum FileKind {
@@ -24,6 +29,14 @@ enum FileKind {
   private static final int SAMPLED_LINES = 20;
   private static final int SAMPLED_CHARS = 1 << 20;
 
+  /** A label and index:value pairs; the groups are the label and the first pair. */
+  private static final Pattern PAIRS =
+      Pattern.compile("(\\S+)(?:\\s+((?:qid|\\d+):\\S+)(?:\\s+(?:qid|\\d+):\\S+)*+)?");
+
+  private static final Pattern DATE_AND_TIME =
+      Pattern.compile("\\d[-/.]\\w+[-/.]\\d+,? \\d\\d?:\\d\\d");
+  private static final Pattern DELIMITER = Pattern.compile("[,;|\"]");
+
   private final String prefix;
 
   FileKind(String prefix) {
@@ -36,19 +49,23 @@ enum FileKind {
   }
 
   /**
-   * @param encoding the text encoding; "" to detect it
+   * Detects the format from the start of a file.
+   *
    * @throws DataException if the file is missing or unreadable
    */
-  static FileKind of(Path file, String encoding) {
+  static FileKind of(SourceSpec source) {
+    Path file = source.path();
     if (Files.isDirectory(file)) {
       return IMAGES;
     }
-    requireText(file);
-    return of(TextFile.of(file, encoding));
+    String ofAscii = TextFile.encodingOfAscii(requireText(file));
+    String encoding = source.option("encoding").isEmpty() ? ofAscii : source.option("encoding");
+    ReadingVersion reading = ReadingVersion.of(source);
+    return of(TextFile.of(file, encoding, reading), reading);
   }
 
   /** Detects whether a text file is a table or in LIBSVM format. */
-  static FileKind of(TextFile text) {
+  static FileKind of(TextFile text, ReadingVersion reading) {
     List<String> lines = new ArrayList<>();
     try (BufferedReader reader = text.open()) {
       String line = reader.readLine();
@@ -61,13 +78,40 @@ enum FileKind {
     } catch (IOException error) {
       throw text.unreadable(error);
     }
-    return LibsvmSamples.isLikely(lines) ? LIBSVM : TABLE;
+    int votesForLibsvm = 0;
+    for (String line : lines) {
+      String content = line.replaceFirst("(?s)#.*", "").strip();
+      Matcher pairs = PAIRS.matcher(content);
+      if (!content.isEmpty() && !pairs.matches()) {
+        return TABLE;
+      }
+      if (!content.isEmpty() && pairs.group(2) != null) {
+        votesForLibsvm += isRowOfTable(pairs.group(1), pairs.group(2), reading) ? -1 : 1;
+      }
+    }
+    return votesForLibsvm > 0 ? LIBSVM : TABLE;
   }
 
-  /** Rejects files in a known format that is not read. */
-  static void requireText(Path file) {
+  /**
+   * Returns whether a line that has the shape of LIBSVM's, as {@code 2024-01-31 17:30:00,0.5} does,
+   * is delimited cells with a space in one of them.
+   */
+  private static boolean isRowOfTable(String label, String pair, ReadingVersion reading) {
+    NumberText numbers = new NumberText(false);
+    String line = label + " " + pair;
+    boolean isUnparsable =
+        Double.isNaN(numbers.of(pair.substring(pair.indexOf(':') + 1))) && !pair.startsWith("qid");
+    boolean hasTimestamp = DATE_AND_TIME.matcher(line).find();
+    return (hasTimestamp && reading.has(Rule.TIMESTAMPS_BEFORE_LIBSVM))
+        || (isUnparsable && Double.isNaN(numbers.of(label)) && DELIMITER.matcher(line).find());
+  }
+
+  /** Rejects files in a known format that is not read, and returns the first bytes of others. */
+  static byte[] requireText(Path file) {
     try (InputStream in = DataFile.open(file)) {
-      OtherFormats.refuse(file.toString(), in.readNBytes(OtherFormats.START_BYTES));
+      byte[] start = in.readNBytes(OtherFormats.START_BYTES);
+      OtherFormats.refuse(file.toString(), start);
+      return start;
     } catch (IOException error) {
       throw DataFile.unreadable(file.toString(), error);
     }

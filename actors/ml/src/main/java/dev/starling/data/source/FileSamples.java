@@ -17,49 +17,101 @@ import dev.starling.data.text.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
- * Loads tables and LIBSVM files from their data source names.
+ * An open table, set of tables per site, or LIBSVM file. Used by one thread.
  *
  * <p>The source option {@code reading=1} selects the first version's table preprocessing, on which
  * models from that version depend: no column is dropped, and {@link Scaling} scales the data.
  */
 final class FileSamples {
-  private FileSamples() {}
+  private final SourceSpec source;
 
-  /** Reads a file and splits it, by default with 70 % for training. */
-  static DataSplit split(SourceSpec source, boolean isTable, long seed) {
-    DataSchema declared = declared(source, isTable);
-    if (declared != null || !isFirstReading(source)) {
-      return FileSplit.read(source, isTable, seed, declared);
-    }
-    List<String> notes = new ArrayList<>();
-    return Scaling.apply(
-        source, SampleReader.split(open(source, isTable, notes), seed, false, notes));
+  /** The preprocessing to apply; null to infer one. */
+  private final DataSchema known;
+
+  /** Null unless the source has files per site. */
+  private final JoinedTable joined;
+
+  private final TextFile text;
+  private final TableFile table;
+
+  private FileSamples(SourceSpec source, DataSchema known) {
+    this.source = source;
+    this.known = known;
+    requireKnownOptions(source);
+    joined = isTable(source) && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
+    TextFile own = joined == null ? text(source.path(), source) : null;
+    text = own == null || known == null ? own : own.decodedFor(known);
+    table = joined == null ? new TableFile(text) : joined.table();
   }
 
-  /** Reads an evaluation-only file. The result's training set is the same as its validation set. */
-  static DataSplit evaluationSets(SourceSpec source, boolean isTable, long seed) {
-    DataSchema declared = declared(source, isTable);
-    if (declared != null) {
-      return evaluationSetsLike(source, isTable, declared, seed);
+  /**
+   * Opens a source for the duration of {@code action}.
+   *
+   * @param known the preprocessing to apply; null to infer one
+   */
+  static <T> T read(SourceSpec source, DataSchema known, Function<FileSamples, T> action) {
+    FileSamples files = new FileSamples(source, known);
+    try (files.table) {
+      return action.apply(files);
+    } catch (DataException error) {
+      boolean isOfJoined =
+          files.joined != null && error.getMessage().startsWith(source.path() + ":");
+      throw isOfJoined
+          ? new DataException(files.joined.withOwnRows(error.getMessage()), error)
+          : error;
     }
+  }
+
+  /** Reads a file and splits it, by default with 70 % for training. */
+  static DataSplit split(SourceSpec source, long seed) {
+    DataSchema declared = declared(source);
+    if (declared != null || !isFirstReading(source)) {
+      return FileSplit.read(source, seed, declared);
+    }
+    requireOneFile(source);
     List<String> notes = new ArrayList<>();
-    SampleFile file = open(source, isTable, notes);
-    return isFirstReading(source)
-        ? Scaling.applyToEvaluationSets(
-            source, SampleReader.evaluationSets(file, seed, false, notes))
-        : SampleReader.evaluationSets(file, seed, isScaled(source), notes);
+    return Scaling.apply(
+        source, read(source, null, files -> SampleReader.split(files.samples(notes), seed, notes)));
+  }
+
+  /**
+   * Reads an evaluation-only file. The result's training set is the same as its validation set.
+   *
+   * @param known the preprocessing to apply; null for the declared one, or else to fit one
+   */
+  static DataSplit evaluationSets(SourceSpec source, long seed, DataSchema known) {
+    DataSchema schema = known == null ? declared(source) : known;
+    if (schema != null) {
+      return read(
+          source, schema, files -> SampleReader.evaluationSetsLike(files.samples(), seed, schema));
+    }
+    requireOneFile(source);
+    List<String> notes = new ArrayList<>();
+    boolean isScaled = isScaled(source) && !isFirstReading(source);
+    DataSplit data =
+        read(
+            source,
+            null,
+            files -> SampleReader.evaluationSets(files.samples(notes), seed, isScaled, notes));
+    return isFirstReading(source) ? Scaling.applyToEvaluationSets(source, data) : data;
+  }
+
+  /** Reads all samples of a file with an existing {@code schema}. */
+  static DataSet like(SourceSpec source, DataSchema schema) {
+    return read(source, schema, files -> SampleReader.all(files.samples(), schema));
   }
 
   /** Returns the schema that the option {@code schema} names; null without the option. */
-  private static DataSchema declared(SourceSpec source, boolean isTable) {
-    requireKnownOptions(source, isTable);
+  private static DataSchema declared(SourceSpec source) {
+    requireKnownOptions(source);
     SourceSpec file = source.beside("schema");
     if (file == null) {
+      isScaled(source); // Refuses an invalid value before the file is read.
       return null;
     }
     for (String option : List.of("without", "categorical", "task", "classes", Scaling.OPTION)) {
@@ -72,61 +124,63 @@ final class FileSamples {
     return SchemaJson.read(file.path()).data();
   }
 
-  /** Reads all samples of a file with an existing {@code schema}. */
-  static DataSet like(SourceSpec source, boolean isTable, DataSchema schema) {
-    return SampleReader.all(file(source, isTable, schema), schema);
+  SampleFile samples() {
+    return samples(new ArrayList<>());
   }
 
-  /** Reads a file with an existing {@code schema} and splits it as {@link #split} does. */
-  static DataSplit like(SourceSpec source, boolean isTable, DataSchema schema, long seed) {
-    return FileSplit.read(source, isTable, seed, schema);
-  }
-
-  /** Reads a file with an existing {@code schema} and splits it as {@link #evaluationSets} does. */
-  static DataSplit evaluationSetsLike(
-      SourceSpec source, boolean isTable, DataSchema schema, long seed) {
-    return SampleReader.evaluationSetsLike(file(source, isTable, schema), seed, schema);
-  }
-
-  static SampleFile file(SourceSpec source, boolean isTable, DataSchema schema) {
-    requireKnownOptions(source, isTable);
-    if (isTable && SiteFiles.isOfSites(source.path())) {
-      JoinedTable joined = SiteFiles.join(source);
-      return TableFile.like(joined.text(), joined.options(), schema);
+  /**
+   * Returns the samples.
+   *
+   * @param notes receives notes on what was inferred
+   * @param excluded columns that are not features; "" for none
+   */
+  SampleFile samples(List<String> notes, String... excluded) {
+    SourceSpec spec = joined == null ? source : joined.options();
+    for (String column : excluded) {
+      spec = spec.excluding(column);
     }
-    TextFile text = text(source.path(), source).decodedFor(schema);
-    return isTable
-        ? TableFile.like(text, source, schema)
-        : LibsvmSamples.like(text, schema, ReadingVersion.of(source));
+    if (!isTable(source)) {
+      text.warning().ifPresent(notes::add);
+      return known == null
+          ? LibsvmSamples.of(text, spec)
+          : LibsvmSamples.like(text, known, ReadingVersion.of(spec));
+    }
+    SampleFile samples = known == null ? table.open(spec, notes) : table.like(spec, known);
+    if (joined != null) {
+      notes.replaceAll(joined::withOwnRows);
+      notes.addAll(0, joined.notes());
+    }
+    return samples;
   }
 
-  static SampleFile open(SourceSpec source, boolean isTable, List<String> notes) {
-    requireKnownOptions(source, isTable);
-    isScaled(source);
-    TextFile text = text(source.path(), source);
-    if (isTable) {
-      return TableFile.open(text, source, notes);
-    }
-    text.warning().ifPresent(notes::add);
-    return LibsvmSamples.of(text, source);
+  /** Returns the joined tables; null unless the source has files per site. */
+  JoinedTable joined() {
+    return joined;
   }
 
   static TextFile text(Path file, SourceSpec source) {
     FileKind.requireText(file);
-    return TextFile.of(
-        file,
-        Optional.ofNullable(source.options().get("encoding")).orElse(""),
-        ReadingVersion.of(source));
+    return TextFile.of(file, source.option("encoding"), ReadingVersion.of(source));
   }
 
-  static void requireKnownOptions(SourceSpec source, boolean isTable) {
-    Set<String> known = new TreeSet<>(isTable ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
+  private static void requireOneFile(SourceSpec source) {
+    if (SiteFiles.isOfSites(source.path())) {
+      throw new DataException(source.path() + " has the tables of sites; expected a single table");
+    }
+  }
+
+  private static void requireKnownOptions(SourceSpec source) {
+    Set<String> known = new TreeSet<>(isTable(source) ? TableFile.OPTIONS : LibsvmSamples.OPTIONS);
     known.add(Scaling.OPTION);
     known.add(ReadingVersion.OPTION);
     source.requireOptionsAmong(known);
   }
 
-  static boolean isFirstReading(SourceSpec source) {
+  static boolean isTable(SourceSpec source) {
+    return source.kind().equals(FileKind.TABLE.prefix());
+  }
+
+  private static boolean isFirstReading(SourceSpec source) {
     return ReadingVersion.of(source) == ReadingVersion.V1;
   }
 

@@ -3,8 +3,8 @@ package dev.starling.data.source;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.DataSplit;
-import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Sites;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.sample.SampleFile;
@@ -12,7 +12,6 @@ import dev.starling.data.sample.SampleReader;
 import dev.starling.data.sample.SplitWarnings;
 import dev.starling.data.sample.StratifiedHoldOut;
 import dev.starling.data.table.JoinedTable;
-import dev.starling.data.table.TableFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,7 +35,7 @@ final class FileSplit {
   static final String HOLDOUT_BY = "holdout-by";
 
   private final SourceSpec source;
-  private final boolean isTable;
+  private final FileSamples files;
   private final long seed;
 
   /** The preprocessing to apply; null to fit one. */
@@ -50,13 +49,12 @@ final class FileSplit {
   private boolean hasTestRows;
   private List<String> testSites = List.of();
 
-  private FileSplit(SourceSpec source, boolean isTable, long seed, DataSchema known) {
+  private FileSplit(SourceSpec source, FileSamples files, long seed, DataSchema known) {
     this.source = source;
-    this.isTable = isTable;
+    this.files = files;
     this.seed = seed;
     this.known = known;
-    FileSamples.requireKnownOptions(source, isTable);
-    joined = isTable && SiteFiles.isOfSites(source.path()) ? SiteFiles.join(source) : null;
+    joined = files.joined();
   }
 
   /**
@@ -64,29 +62,18 @@ final class FileSplit {
    *
    * @param known the preprocessing to apply; null to fit one on the training set
    */
-  static DataSplit read(SourceSpec source, boolean isTable, long seed, DataSchema known) {
-    FileSplit split = new FileSplit(source, isTable, seed, known);
-    try {
-      return split.read();
-    } catch (DataException error) {
-      boolean isOfJoined =
-          split.joined != null && error.getMessage().startsWith(source.path() + ":");
-      throw isOfJoined
-          ? new DataException(split.joined.withOwnRows(error.getMessage()), error)
-          : error;
-    }
+  static DataSplit read(SourceSpec source, long seed, DataSchema known) {
+    return FileSamples.read(
+        source, known, files -> new FileSplit(source, files, seed, known).read());
   }
 
   private DataSplit read() {
-    HoldOutColumn heldBy = HoldOutColumn.parse(option(HOLDOUT_BY));
+    HoldOutColumn heldBy = HoldOutColumn.parse(source.option(HOLDOUT_BY));
     open(heldBy.name());
     Optional<double[]> times =
         heldBy.name().isEmpty()
             ? Optional.empty()
-            : heldBy.times(
-                file.name(),
-                file.cells(heldBy.name()),
-                DateOrder.parse(source.options().getOrDefault("dates", DateOrder.AUTO.text())));
+            : heldBy.times(file.name(), file.cells(heldBy.name()), source);
     if (times.isPresent()) {
       // Unlike the id of a group, a time is a useful feature of unseen rows.
       open("");
@@ -107,33 +94,15 @@ final class FileSplit {
     return annotated(data, Sites.of(select(sites, parts, StratifiedHoldOut.TRAIN), testSites));
   }
 
-  private String option(String name) {
-    return source.options().getOrDefault(name, "");
-  }
-
   /** Returns the column of sites; "" if there is none. */
   private String siteColumn() {
-    return option(BY).isEmpty() && joined != null ? joined.siteColumn() : option(BY);
+    return source.option(BY).isEmpty() && joined != null ? joined.siteColumn() : source.option(BY);
   }
 
   /** Opens the samples, without the column of sites and {@code excluded} among the features. */
   private void open(String excluded) {
     notes.clear();
-    SourceSpec spec =
-        (joined == null ? source : joined.options()).excluding(option(BY)).excluding(excluded);
-    if (joined != null) {
-      file =
-          known == null
-              ? TableFile.open(joined.text(), spec, joined.categorical(), notes)
-              : TableFile.like(joined.text(), spec, known);
-      notes.replaceAll(joined::withOwnRows);
-      notes.addAll(0, joined.notes());
-    } else {
-      file =
-          known == null
-              ? FileSamples.open(spec, isTable, notes)
-              : FileSamples.file(spec, isTable, known);
-    }
+    file = files.samples(notes, source.option(BY), excluded);
   }
 
   private List<String> filledCells(String column, String purpose) {
@@ -155,15 +124,15 @@ final class FileSplit {
             .filter(row -> sets.isEmpty() || !sets.get(row).equals(JoinedTable.TEST))
             .toArray();
     hasTestRows = free.length < file.size();
-    if (hasTestRows && !option("test").isEmpty()) {
+    if (hasTestRows && !source.option("test").isEmpty()) {
       throw new DataException(file.name() + " has test files of its own; remove --test");
     }
     StratifiedHoldOut holdOut =
         new StratifiedHoldOut(
             file.name(),
             seed,
-            option("validation").isEmpty(),
-            option("test").isEmpty() && !hasTestRows);
+            source.option("validation").isEmpty(),
+            source.option("test").isEmpty() && !hasTestRows);
     byte[] ofFree;
     if (times.isPresent()) {
       double[] all = times.get();
@@ -190,7 +159,7 @@ final class FileSplit {
   }
 
   private boolean isStratified() {
-    return ReadingVersion.of(source).isAtLeast(ReadingVersion.V3);
+    return ReadingVersion.of(source).has(Rule.STRATIFIED_SPLIT);
   }
 
   /** Numbers the values of {@code rows} from 0 in order of appearance; all 0 without cells. */
@@ -222,14 +191,18 @@ final class FileSplit {
     if (beside == null) {
       return null;
     }
-    return schema -> {
-      FileSplit other = new FileSplit(beside, isTable, seed, schema);
-      other.open("");
-      if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
-        testSites = other.file.cells(other.siteColumn());
-      }
-      return SampleReader.all(other.file, schema);
-    };
+    return schema ->
+        FileSamples.read(
+            beside,
+            schema,
+            otherFiles -> {
+              FileSplit other = new FileSplit(beside, otherFiles, seed, schema);
+              other.open("");
+              if (part.equals("test") && other.file.hasColumn(other.siteColumn())) {
+                testSites = other.file.cells(other.siteColumn());
+              }
+              return SampleReader.all(other.file, schema);
+            });
   }
 
   /** Adds the sites, and warnings about the split. */
@@ -244,8 +217,11 @@ final class FileSplit {
     }
     if (known == null && isStratified()) {
       all.addAll(SplitWarnings.ofClasses(data));
-      all.addAll(isTable ? SplitWarnings.ofColumns(data) : List.of());
-      if (isTable && option(HOLDOUT_BY).isEmpty() && option("test").isEmpty() && !hasTestRows) {
+      all.addAll(FileSamples.isTable(source) ? SplitWarnings.ofColumns(data) : List.of());
+      if (FileSamples.isTable(source)
+          && source.option(HOLDOUT_BY).isEmpty()
+          && source.option("test").isEmpty()
+          && !hasTestRows) {
         all.addAll(SplitWarnings.ofRows(data));
       }
     }

@@ -48,8 +48,8 @@ public final class HeldOutData {
   public static HeldOutData open(String spec, long seed, Path folder) {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
     return switch (source.kind()) {
-      case "csv" -> new HeldOutData(source, FileSamples.evaluationSets(source, true, seed));
-      case "libsvm" -> new HeldOutData(source, FileSamples.evaluationSets(source, false, seed));
+      case "csv", "libsvm" ->
+          new HeldOutData(source, FileSamples.evaluationSets(source, seed, null));
       case "synthetic" ->
           throw new DataException(
               "data '"
@@ -67,9 +67,8 @@ public final class HeldOutData {
    */
   public static HeldOutData like(String spec, long seed, Path folder, DataSchema schema) {
     SourceSpec source = DataSources.located(SourceSpec.parse(spec), folder);
-    boolean isTable = source.kind().equals("csv");
-    return isTable || source.kind().equals("libsvm")
-        ? new HeldOutData(source, FileSamples.evaluationSetsLike(source, isTable, schema, seed))
+    return DataSources.isFile(source)
+        ? new HeldOutData(source, FileSamples.evaluationSets(source, seed, schema))
         : open(spec, seed, folder).rescaled(schema);
   }
 

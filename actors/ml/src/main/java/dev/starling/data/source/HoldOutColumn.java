@@ -2,6 +2,8 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TimeText;
 import java.util.Arrays;
@@ -38,11 +40,11 @@ record HoldOutColumn(String name, Kind kind) {
    *
    * @throws DataException if a cell of a time column is not a time
    */
-  Optional<double[]> times(String file, List<String> cells, DateOrder order) {
+  Optional<double[]> times(String file, List<String> cells, SourceSpec source) {
     if (kind == Kind.GROUP) {
       return Optional.empty();
     }
-    double[] dates = dates(cells, order);
+    double[] dates = dates(cells, source);
     boolean areDates = Arrays.stream(dates).filter(Double::isNaN).count() * 2 < dates.length;
     if (kind == Kind.AUTO && !areDates) {
       return Optional.empty();
@@ -62,12 +64,17 @@ record HoldOutColumn(String name, Kind kind) {
   /**
    * Parses the cells in the order that fits most; reading the column as a feature rejects a tie.
    */
-  private static double[] dates(List<String> cells, DateOrder order) {
+  private static double[] dates(List<String> cells, SourceSpec source) {
+    DateOrder order = DateOrder.parse(source.options().getOrDefault("dates", "auto"));
+    ReadingVersion reading = ReadingVersion.of(source);
     return (order == DateOrder.AUTO
             ? Stream.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST)
             : Stream.of(order))
         .map(
-            each -> cells.stream().mapToDouble(cell -> TimeText.epochSeconds(cell, each)).toArray())
+            each ->
+                cells.stream()
+                    .mapToDouble(cell -> TimeText.epochSeconds(cell, each, reading))
+                    .toArray())
         .min(Comparator.comparingLong(times -> Arrays.stream(times).filter(Double::isNaN).count()))
         .orElseThrow();
   }

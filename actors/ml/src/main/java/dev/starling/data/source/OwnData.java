@@ -97,9 +97,9 @@ public final class OwnData {
 
   /** Recognizes the held-out file, which may be in the same directory as the node's own data. */
   private static boolean isHeldOut(Path file, HeldOutData run) {
-    boolean isFile = run.source().kind().equals("csv") || run.source().kind().equals("libsvm");
+
     try {
-      return isFile && Files.isSameFile(file, run.source().path());
+      return DataSources.isFile(run.source()) && Files.isSameFile(file, run.source().path());
     } catch (IOException error) {
       throw new DataException(file + " cannot be read: " + error, error);
     }
@@ -120,7 +120,7 @@ public final class OwnData {
       requireClasses(set, run);
       return IdxFolder.readPair(set, IdxFolder.TRAIN_IMAGES, IdxFolder.TRAIN_LABELS, run.classes());
     }
-    return FileSamples.like(specOf(set, run), kindOf(set).equals("csv"), schemaOf(run));
+    return FileSamples.like(specOf(set, run), schemaOf(run));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.starling.data.source;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.UnknownDataException;
 import dev.starling.data.sample.PredictionInput;
@@ -14,7 +15,6 @@ import dev.starling.data.text.StreamStart;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -37,14 +37,13 @@ public final class PredictionInputs {
    */
   public static PredictionInput open(String spec, DataSchema schema) {
     SourceSpec source = located(SourceSpec.parse(spec));
-    if (!source.kind().equals("csv") && !source.kind().equals("libsvm")) {
+    if (!DataSources.isFile(source)) {
       throw new DataException(
           "'%s' cannot be used as prediction input: specify a table or a LIBSVM file"
               .formatted(spec));
     }
     source.requireOptionsAmong(OPTIONS);
-    FileKind.requireText(source.path());
-    TextFile text = TextFile.of(source.path(), encoding(source)).decodedFor(schema);
+    TextFile text = FileSamples.text(source.path(), source).decodedFor(schema);
     return of(text, text, source, source.kind().equals("libsvm"), schema);
   }
 
@@ -60,8 +59,9 @@ public final class PredictionInputs {
     try {
       StreamStart start = StreamStart.of(STANDARD_INPUT, in);
       OtherFormats.refuse(STANDARD_INPUT, start.head().readNBytes(OtherFormats.START_BYTES));
-      TextFile head = TextFile.of(STANDARD_INPUT, start::head, encoding(source)).decodedFor(schema);
-      boolean isLibsvm = FileKind.of(head) == FileKind.LIBSVM;
+      TextFile head =
+          TextFile.of(STANDARD_INPUT, start::head, source.option("encoding")).decodedFor(schema);
+      boolean isLibsvm = FileKind.of(head, ReadingVersion.LATEST) == FileKind.LIBSVM;
       return of(head, head.from(start::all), source, isLibsvm, schema);
     } catch (IOException error) {
       throw DataFile.unreadable(STANDARD_INPUT, error);
@@ -75,10 +75,6 @@ public final class PredictionInputs {
       // The original message lists the built-in data sets, which are no use as inference input.
       throw new DataException(named.place() + ": there is no such file", unknown);
     }
-  }
-
-  private static String encoding(SourceSpec source) {
-    return Optional.ofNullable(source.options().get("encoding")).orElse("");
   }
 
   /**

@@ -35,14 +35,14 @@ final class Arff implements RowSyntax {
    * @param dates the declared format of a date attribute; otherwise null
    */
   private record Attribute(
-      String name, boolean isNumeric, Set<String> categories, DateFormat dates) {
-    /** Returns the value of an attribute that a sparse row omits. */
-    String omitted() {
-      return isNumeric ? "0" : categories.stream().findFirst().orElse(MISSING);
-    }
-  }
+      String name, boolean isNumeric, Set<String> categories, DateFormat dates) {}
 
-  private Arff() {}
+  /** False to keep the mark of a missing value, unless that is also a declared value. */
+  private final boolean yieldsEmptyCells;
+
+  private Arff(boolean yieldsEmptyCells) {
+    this.yieldsEmptyCells = yieldsEmptyCells;
+  }
 
   static boolean isLikely(String head) {
     return head.lines()
@@ -53,7 +53,8 @@ final class Arff implements RowSyntax {
         .isPresent();
   }
 
-  static TableFormat format(TextFile file, List<String> warnings) throws IOException {
+  static TableFormat format(TextFile file, boolean hasOwnMissingMark, List<String> warnings)
+      throws IOException {
     try (Reader text = file.open()) {
       List<Attribute> attributes = header(file.name(), new LineNumberReader(text));
       Set<Integer> nominal = new HashSet<>();
@@ -63,7 +64,12 @@ final class Arff implements RowSyntax {
         }
       }
       List<String> names = attributes.stream().map(Attribute::name).toList();
-      return TableFormat.declared(new Arff(), ColumnNames.unique(names), nominal, warnings);
+      return TableFormat.declared(
+          new Arff(hasOwnMissingMark),
+          ColumnNames.unique(names),
+          nominal,
+          hasOwnMissingMark,
+          warnings);
     }
   }
 
@@ -154,7 +160,7 @@ final class Arff implements RowSyntax {
     return date == null || end.getIndex() < value.length() ? null : date.toInstant().toString();
   }
 
-  private static List<String> cells(ArffTokens tokens, List<Attribute> attributes) {
+  private List<String> cells(ArffTokens tokens, List<Attribute> attributes) {
     List<String> cells = tokens.skip('{') ? sparse(tokens, attributes) : dense(tokens, attributes);
     tokens.skip(',');
     if (tokens.skip('{')) {
@@ -166,7 +172,7 @@ final class Arff implements RowSyntax {
     return cells;
   }
 
-  private static List<String> dense(ArffTokens tokens, List<Attribute> attributes) {
+  private List<String> dense(ArffTokens tokens, List<Attribute> attributes) {
     List<String> cells = new ArrayList<>(attributes.size());
     for (Attribute attribute : attributes) {
       if (!cells.isEmpty()) {
@@ -180,8 +186,8 @@ final class Arff implements RowSyntax {
     return cells;
   }
 
-  private static List<String> sparse(ArffTokens tokens, List<Attribute> attributes) {
-    List<String> cells = new ArrayList<>(attributes.stream().map(Attribute::omitted).toList());
+  private List<String> sparse(ArffTokens tokens, List<Attribute> attributes) {
+    List<String> cells = new ArrayList<>(attributes.stream().map(this::omitted).toList());
     int previous = -1;
     while (!tokens.skip('}')) {
       String text = tokens.value();
@@ -196,15 +202,28 @@ final class Arff implements RowSyntax {
     return cells;
   }
 
-  private static String checked(ArffTokens tokens, Attribute attribute) {
+  /** Returns the value of an attribute that a sparse row omits. */
+  private String omitted(Attribute attribute) {
+    return attribute.isNumeric()
+        ? "0"
+        : attribute.categories().stream().findFirst().orElse(missing(attribute, MISSING));
+  }
+
+  private String missing(Attribute attribute, String mark) {
+    return yieldsEmptyCells || attribute.categories().contains(MISSING) ? "" : mark;
+  }
+
+  private String checked(ArffTokens tokens, Attribute attribute) {
+    boolean mayBeDeclared = tokens.isAtQuote() && attribute.categories().contains(MISSING);
     String value = tokens.value().strip();
-    if (value.equals(MISSING)) {
-      return value;
+    if ((value.equals(MISSING) && !mayBeDeclared)
+        || (attribute.isNumeric() && value.equalsIgnoreCase("nan"))) {
+      return missing(attribute, value);
     }
     String cell = attribute.dates() == null ? value : isoDate(value, attribute.dates());
     boolean fits =
         attribute.isNumeric()
-            ? tokens.isNumber(value) || value.equalsIgnoreCase("nan")
+            ? tokens.isNumber(value)
             : attribute.categories().isEmpty() || attribute.categories().contains(value);
     if (!fits || cell == null) {
       throw tokens.error(

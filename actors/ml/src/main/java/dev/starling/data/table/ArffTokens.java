@@ -35,6 +35,10 @@ final class ArffTokens {
     return at == text.length() || text.charAt(at) == '%';
   }
 
+  boolean isAtQuote() {
+    return !isAtEnd() && (text.charAt(at) == '\'' || text.charAt(at) == '"');
+  }
+
   /** Consumes {@code punctuation} if it is next, and returns whether it was. */
   boolean skip(char punctuation) {
     boolean isNext = !isAtEnd() && text.charAt(at) == punctuation;
@@ -47,9 +51,8 @@ final class ArffTokens {
     if (isAtEnd() || isDelimiter(text.charAt(at))) {
       throw error("lacks a value; ARFF writes ? for a missing one", "");
     }
-    char first = text.charAt(at);
-    if (first == '\'' || first == '"') {
-      return quoted(first);
+    if (isAtQuote()) {
+      return quoted(text.charAt(at));
     }
     int from = at;
     while (at < text.length() && !isDelimiter(text.charAt(at))) {

@@ -24,7 +24,7 @@ record CheckedQuotes(Separator separator) implements RowSyntax {
         new Marked(text),
         row -> {
           int last = row.size() - 1;
-          if (!row.isEmpty(last) && row.chars()[row.end(last) - 1] == MARKER) {
+          if (!row.isEmpty(last) && row.chars(last)[row.end(last) - 1] == MARKER) {
             if (row.isQuoted(last)) {
               throw RowErrors.of(
                   name, row.line(), "opens a quote that is never closed; remove or close it", "");
@@ -53,7 +53,7 @@ record CheckedQuotes(Separator separator) implements RowSyntax {
 
   private static boolean hasLineBreak(Row row, int column) {
     for (int i = row.start(column); i < row.end(column); i++) {
-      if (row.chars()[i] == '\n') {
+      if (row.chars(column)[i] == '\n') {
         return true;
       }
     }

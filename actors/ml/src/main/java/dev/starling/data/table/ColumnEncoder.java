@@ -2,6 +2,8 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.TimeFeatures;
@@ -21,6 +23,7 @@ import java.util.List;
  * @param categories the categories for one-hot encoding; null unless the column is categorical
  * @param isPooled see {@link FeatureColumn#isPooled}
  * @param time null unless the column holds times
+ * @param mayListMarkers whether a text such as NA is a category if it is among the categories
  */
 record ColumnEncoder(
     int column,
@@ -28,13 +31,32 @@ record ColumnEncoder(
     CategoryIndex categories,
     boolean isPooled,
     TimeFeatures time,
-    NumberText numbers) {
+    NumberText numbers,
+    boolean mayListMarkers) {
 
   /** Returns the encoder of a model's column, for the cells at position {@code column}. */
-  static ColumnEncoder of(int column, FeatureColumn known, NumberText numbers) {
+  static ColumnEncoder of(
+      int column, FeatureColumn known, NumberText numbers, ReadingVersion reading) {
     CategoryIndex categories = known.isCategorical() ? CategoryIndex.of(known.categories()) : null;
     return new ColumnEncoder(
-        column, known.name(), categories, known.isPooled(), known.time(), numbers);
+        column,
+        known.name(),
+        categories,
+        known.isPooled(),
+        known.time(),
+        numbers,
+        reading.has(Rule.OWN_MISSING_MARKS));
+  }
+
+  /** Returns the encoder of times, or of numbers if {@code time} is null. */
+  static ColumnEncoder ofNumbers(int column, String name, TimeFeatures time, NumberText numbers) {
+    return new ColumnEncoder(column, name, null, false, time, numbers, false);
+  }
+
+  /** Returns a one-hot encoder of the same column. */
+  ColumnEncoder with(List<String> newCategories, boolean poolsOthers) {
+    return new ColumnEncoder(
+        column, name, CategoryIndex.of(newCategories), poolsOthers, null, numbers, true);
   }
 
   /** Returns the column's description for a model, without scales or an imputation value. */
@@ -62,15 +84,16 @@ record ColumnEncoder(
   }
 
   boolean isMissing(Row row) {
-    if (column < 0 || column >= row.size()) {
-      return true;
+    if (!Double.isNaN(row.number(column))) {
+      return false;
     }
-    char[] text = row.chars();
+    char[] text = row.chars(column);
     int from = row.start(column);
     int to = row.end(column);
     return categories == null
         ? NumberText.isMissingNumber(text, from, to) || NumberText.isWordForMissing(text, from, to)
-        : NumberText.isMissing(text, from, to);
+        : NumberText.isMissing(text, from, to)
+            && (from == to || !mayListMarkers || categories.find(text, from, to) < 0);
   }
 
   /** Writes a cell's features, starting at index {@code at}. */
@@ -86,7 +109,7 @@ record ColumnEncoder(
 
   /** Returns whether an already encoded cell holds a category for which there is no feature. */
   boolean isUnknown(Row row, double[] features, int at) {
-    return categories != null && !isPooled && !isMissing(row) && hasNoCategory(features, at);
+    return categories != null && !isPooled && hasNoCategory(features, at) && !isMissing(row);
   }
 
   private boolean hasNoCategory(double[] features, int at) {
@@ -101,14 +124,14 @@ record ColumnEncoder(
   private void encodeOneHot(Row row, double[] features, int at) {
     boolean isMissing = isMissing(row);
     int from = isMissing ? 0 : row.start(column);
-    categories.encodeOneHot(row.chars(), from, isMissing ? 0 : row.end(column), features, at);
+    categories.encodeOneHot(row.chars(column), from, isMissing ? 0 : row.end(column), features, at);
     if (isPooled) {
       features[at + categories.size()] = hasNoCategory(features, at) ? 1 : 0;
     }
   }
 
   double epochSeconds(String file, Row row) {
-    double seconds = TimeText.epochSeconds(row.cell(column), time.order());
+    double seconds = TimeText.epochSeconds(row.cell(column), time.order(), ReadingVersion.LATEST);
     if (Double.isNaN(seconds)) {
       throw ShareableText.attach(
           new DataException(
@@ -122,10 +145,15 @@ record ColumnEncoder(
   }
 
   double number(String file, Row row) {
-    int from = row.start(column);
-    int to = row.end(column);
-    double value = numbers.of(row.chars(), from, to);
-    value = Double.isNaN(value) ? NumberText.parseBoolean(row.chars(), from, to) : value;
+    if (!Double.isNaN(row.number(column))) {
+      return row.number(column);
+    }
+    char[] text = row.chars(column);
+    double value = numbers.of(text, row.start(column), row.end(column));
+    value =
+        Double.isNaN(value)
+            ? NumberText.parseBoolean(text, row.start(column), row.end(column))
+            : value;
     if (Double.isNaN(value)) {
       throw ShareableText.attach(
           new DataException(

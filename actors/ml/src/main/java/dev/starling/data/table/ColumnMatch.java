@@ -45,7 +45,7 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
       requireAsMany(file, places.size(), wanted.size());
     }
     requireAll(file, format, wanted, places);
-    return new ColumnMatch(encoders(schema, places, format), target);
+    return new ColumnMatch(encoders(schema, places, format, options), target);
   }
 
   private static boolean isPlain(String name) {
@@ -63,8 +63,7 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
 
   private static List<Integer> others(
       TableFormat format, TableOptions options, String file, int target) {
-    List<Integer> without =
-        options.without().stream().map(name -> format.columnOf(name, file)).toList();
+    List<Integer> without = format.columnsOf(options.without(), file);
     return IntStream.rangeClosed(0, format.lastColumn())
         .filter(column -> column != target && !without.contains(column))
         .boxed()
@@ -87,7 +86,7 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
     List<String> lacking =
         IntStream.range(0, wanted.size())
             .filter(i -> i >= places.size() || places.get(i) < 0)
-            .mapToObj(i -> "'" + wanted.get(i) + "'")
+            .mapToObj(wanted::get)
             .toList();
     if (!lacking.isEmpty() || places.size() > wanted.size()) {
       throw ShareableText.attach(
@@ -98,7 +97,11 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
                       format.hasHeader()
                           ? "the columns " + listed(format.names())
                           : (format.lastColumn() + 1) + " unnamed columns",
-                      lacking.isEmpty() ? wanted.size() + " feature columns" : listed(lacking))),
+                      lacking.isEmpty()
+                          ? wanted.size() + " feature columns"
+                          : listed(lacking.stream().map(name -> "'" + name + "'").toList())
+                              + "; "
+                              + format.namesNear(lacking.get(0)))),
           "the table lacks %d of the run's %d feature columns; names must match exactly",
           lacking.size(),
           wanted.size());
@@ -111,11 +114,12 @@ record ColumnMatch(List<ColumnEncoder> encoders, int target) {
   }
 
   private static List<ColumnEncoder> encoders(
-      DataSchema schema, List<Integer> places, TableFormat format) {
+      DataSchema schema, List<Integer> places, TableFormat format, TableOptions options) {
     NumberText numbers = NumberText.withAnyMinus(format.decimalComma());
     List<ColumnEncoder> encoders = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
-      encoders.add(ColumnEncoder.of(places.get(i), schema.columns().get(i), numbers));
+      encoders.add(
+          ColumnEncoder.of(places.get(i), schema.columns().get(i), numbers, options.reading()));
     }
     return encoders;
   }

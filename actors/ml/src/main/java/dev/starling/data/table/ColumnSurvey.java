@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 
@@ -9,9 +10,9 @@ final class ColumnSurvey {
   /** More distinct numbers than this are measurements rather than categories. */
   private static final int FEW_NUMBERS = 12;
 
-  private final NumberText numbers;
-  private final boolean isVersion3;
-  private final TimeColumnGuess times = new TimeColumnGuess();
+  private final ReadingVersion reading;
+  private final boolean hasMarkers;
+  private final TimeColumnGuess times;
   private final CategoryIndex texts;
   private long rows;
   private long missingValues;
@@ -29,16 +30,23 @@ final class ColumnSurvey {
 
   /**
    * @param maxDistinct maximum number of distinct cell values to count
+   * @param hasMarkers whether texts such as NA stand for missing values
    */
-  ColumnSurvey(NumberText numbers, int maxDistinct, ReadingVersion reading) {
-    isVersion3 = reading.isAtLeast(ReadingVersion.V3);
-    this.numbers = numbers;
-    this.texts = new CategoryIndex(maxDistinct);
+  ColumnSurvey(int maxDistinct, boolean hasMarkers, ReadingVersion reading) {
+    this.reading = reading;
+    this.hasMarkers = hasMarkers;
+    times = new TimeColumnGuess(reading);
+    texts = new CategoryIndex(maxDistinct);
   }
 
-  void add(char[] text, int from, int to, long line) {
+  void add(Row row, int column) {
+    char[] text = row.chars(column);
+    int from = row.start(column);
+    int to = row.end(column);
+    double value = row.number(column);
+    boolean mayBeMarker = hasMarkers && Double.isNaN(value);
     rows++;
-    if (NumberText.isMissing(text, from, to)) {
+    if (from == to || (mayBeMarker && NumberText.isMissing(text, from, to))) {
       missingValues++;
       counting = false;
       return;
@@ -46,16 +54,22 @@ final class ColumnSurvey {
     int distinct = texts.size();
     // Only a column that is declared categorical needs exact counts after an overflow.
     if (!texts.hasOverflowed() || texts.size() == FrequentCategories.MAX_COUNTED) {
-      texts.add(text, from, to, line);
+      texts.add(text, from, to, row.line());
     }
-    if (isVersion3
-        && !NumberText.isMissingNumber(text, from, to)
-        && !NumberText.isWordForMissing(text, from, to)) {
-      times.add(text, from, to, line);
+    counting &= !Double.isNaN(value);
+    if (mayBeMarker && NumberText.isMissingNumber(text, from, to)) {
+      missingNumbers++;
+      return;
     }
-    double value = numbers.of(text, from, to);
+    if (mayBeMarker
+        && reading.has(Rule.WORDS_FOR_MISSING)
+        && NumberText.isWordForMissing(text, from, to)) {
+      wordsForMissing++;
+      return;
+    }
+    times.add(text, from, to, row.line());
     if (Double.isNaN(value)) {
-      addText(text, from, to, line);
+      addText(text, from, to, row.line());
       return;
     }
     numeric++;
@@ -67,13 +81,9 @@ final class ColumnSurvey {
   }
 
   private void addText(char[] text, int from, int to, long line) {
-    counting = false;
     if (!Double.isNaN(NumberText.parseBoolean(text, from, to))) {
       booleans++;
-    } else if (NumberText.isMissingNumber(text, from, to)) {
-      missingNumbers++;
-    } else if (isVersion3 && NumberText.isWordForMissing(text, from, to)) {
-      wordsForMissing++;
+
     } else if (firstText.isEmpty()) {
       firstText = new String(text, from, to - from);
       firstTextLine = line;
@@ -91,11 +101,6 @@ final class ColumnSurvey {
   /** Returns the number of cells that are missing whatever the column's type. */
   long emptyCells() {
     return missingValues;
-  }
-
-  /** Returns the number of cells that count as missing only in a numeric column. */
-  long missingNumbers() {
-    return missingNumbers;
   }
 
   /** Returns the number of missing values, if the column is read as numbers or as times. */
@@ -116,10 +121,10 @@ final class ColumnSurvey {
    */
   boolean hasStrayText() {
     long textCells = textCells();
-    if (isVersion3 && textCells > 0 && textCells <= 2 && 50 * textCells <= numeric) {
-      return true;
-    }
-    if (isVersion3 && textCells > 0 && distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric) {
+    boolean areRare =
+        (textCells <= 2 && 50 * textCells <= numeric)
+            || (distinctNumbers > FEW_NUMBERS && 10 * textCells <= numeric);
+    if (reading.has(Rule.TYPOS_AMONG_FEW_NUMBERS) && textCells > 0 && areRare) {
       return true;
     }
     // A few repeating numbers may be categories, such as 0, 1, 2 and 3+.

@@ -1,9 +1,11 @@
 package dev.starling.data.table;
 
 import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.text.NumberText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Selects the categories that get a feature of their own; the others are pooled, as by {@code
@@ -23,18 +25,22 @@ final class FrequentCategories {
 
   /**
    * Returns the selected categories, sorted: all of them if they are few, and otherwise the {@code
-   * max} most frequent of those with at least {@link #MIN_ROWS} rows.
+   * max} most frequent of those with at least {@link #MIN_ROWS} rows. A category such as NA is
+   * always selected, since it would otherwise be read as missing.
    */
   static List<String> of(CategoryIndex counted, int max) {
     boolean areFew = counted.size() <= Math.min(max, TableColumns.MAX_CATEGORIES);
-    return IntStream.range(0, counted.size())
-        .filter(index -> areFew || counted.count(index) >= MIN_ROWS)
-        .boxed()
-        .sorted(
-            Comparator.comparingLong((Integer index) -> -counted.count(index))
-                .thenComparing(counted::category))
-        .limit(max)
-        .map(counted::category)
+    Stream<String> frequent =
+        IntStream.range(0, counted.size())
+            .filter(index -> areFew || counted.count(index) >= MIN_ROWS)
+            .boxed()
+            .sorted(
+                Comparator.comparingLong((Integer index) -> -counted.count(index))
+                    .thenComparing(counted::category))
+            .limit(max)
+            .map(counted::category);
+    return Stream.concat(frequent, counted.categories().stream().filter(NumberText::isMissing))
+        .distinct()
         .sorted()
         .toList();
   }

@@ -18,7 +18,7 @@ final class HeaderGuess {
   private final int columns;
   private final NumberText numbers;
   private int namesAboveNumbers;
-  private int namesAboveWords;
+  private int namesAboveCategories;
   private int cellsLikeOthers;
 
   /**
@@ -29,7 +29,7 @@ final class HeaderGuess {
     this.columns = columns;
     this.numbers = numbers;
     for (int column = 0; column < columns && rows.size() > 1; column++) {
-      look(column);
+      inspect(column);
     }
   }
 
@@ -40,40 +40,40 @@ final class HeaderGuess {
     return countsColumns()
         || (namesAboveNumbers > 0
             ? namesAboveNumbers >= cellsLikeOthers
-            : namesAboveWords > 0 && cellsLikeOthers == 0);
+            : namesAboveCategories > 0 && cellsLikeOthers == 0);
   }
 
   /** Returns whether the evidence is ambiguous. */
   boolean isDoubtful() {
     return countsColumns()
         || (cellsLikeOthers > 0 && namesAboveNumbers > 0)
-        || (rows.size() > 1 && namesAboveNumbers + namesAboveWords + cellsLikeOthers == 0);
+        || (rows.size() > 1 && namesAboveNumbers + namesAboveCategories + cellsLikeOthers == 0);
   }
 
-  private void look(int column) {
+  private void inspect(int column) {
     String first = rows.get(0).cells().get(column);
-    Set<String> words = new HashSet<>();
+    Set<String> distinct = new HashSet<>();
     int filled = 0;
     int numeric = 0;
     for (SampleRow row : rows.subList(1, rows.size())) {
       String cell = row.cells().get(column);
-      if (!isMissing(cell)) {
+      if (!NumberText.isMissingNumber(cell)) {
         filled++;
         numeric += isText(cell) ? 0 : 1;
-        words.add(cell);
+        distinct.add(cell);
       }
     }
-    if (filled == 0 || isMissing(first)) {
+    if (filled == 0 || NumberText.isMissingNumber(first)) {
       return;
     }
     boolean holdsNumbers = 2 * numeric > filled;
     if (holdsNumbers) {
       namesAboveNumbers += isText(first) ? 1 : 0;
       cellsLikeOthers += isText(first) ? 0 : 1;
-    } else if (words.contains(first)) {
+    } else if (distinct.contains(first)) {
       cellsLikeOthers++;
-    } else if (2 * words.size() <= filled) {
-      namesAboveWords++;
+    } else if (2 * distinct.size() <= filled) {
+      namesAboveCategories++;
     }
   }
 
@@ -92,13 +92,9 @@ final class HeaderGuess {
     return true;
   }
 
-  private static boolean isMissing(String cell) {
-    return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
-  }
-
   private boolean isText(String cell) {
     char[] text = cell.toCharArray();
-    return !isMissing(cell)
+    return !NumberText.isMissingNumber(cell)
         && Double.isNaN(numbers.of(text, 0, text.length))
         && Double.isNaN(NumberText.parseBoolean(text, 0, text.length));
   }

@@ -2,6 +2,8 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
@@ -55,6 +57,7 @@ public final class JoinedTable {
   private List<String> columns;
   private Path firstFile;
   private boolean hasHeader;
+  private boolean haveOwnMissingMarks = true;
 
   /** The last line written; line 1 is the header. */
   private long line = 1;
@@ -73,8 +76,8 @@ public final class JoinedTable {
   public void addTable(Path path, TextFile file, String site, boolean isTest) {
     SourceSpec spec = columns == null ? source : source.with("header", hasHeader ? "yes" : "no");
     TableOptions options = TableOptions.of(spec);
-    TableFormat format = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
-    format.warnings().forEach(note -> notes.add(path + ": " + note));
+    TableFormat format = TableFormatGuess.of(file, options);
+    haveOwnMissingMarks &= format.hasOwnMissingMark();
     int width = format.hasHeader() ? format.columns() : format.lastColumn() + 1;
     List<String> own = IntStream.range(0, width).mapToObj(format::nameOf).toList();
     if (columns == null) {
@@ -83,23 +86,23 @@ public final class JoinedTable {
     int[] places = places(path, own);
     format.categorical().forEach(column -> categorical.add(own.get(column)));
     NumberText numbers = options.numbers(format);
-    TableSurvey.forEachRow(
-        file,
-        format,
-        row -> {
-          if (row.size() <= format.lastColumn()
-              || IntStream.range(width, row.size()).anyMatch(column -> !row.isEmpty(column))) {
-            throw new DataException(
-                "%s: row %d has %d columns where most have %d"
-                    .formatted(path, row.line(), row.size(), width));
-          }
-          List<String> cells = new ArrayList<>();
-          for (int place : places) {
-            String cell = place < row.size() ? row.cell(place) : "";
-            cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
-          }
-          addRow(new Origin(path, row.line()), cells, site, isTest);
-        });
+    try (Table table = Table.parse(file, format, options, row -> {}, rows -> rows)) {
+      table.notes().forEach(note -> notes.add(path + ": " + note));
+      table.forEachRow(
+          row -> {
+            if (row.size() <= format.lastColumn() || row.hasCellsFrom(width)) {
+              throw new DataException(
+                  "%s: row %d has %d columns where most have %d"
+                      .formatted(path, row.line(), row.size(), width));
+            }
+            List<String> cells = new ArrayList<>();
+            for (int place : places) {
+              String cell = row.cell(place);
+              cells.add(format.decimalComma() ? withDecimalPoint(cell, numbers) : cell);
+            }
+            addRow(new Origin(path, row.line()), cells, site, isTest);
+          });
+    }
     flush();
   }
 
@@ -115,6 +118,8 @@ public final class JoinedTable {
   /** Appends the samples of all users in a file of {@link LeafJson}. */
   public void addLeaf(Path path, boolean isTest) {
     long[] sample = {0};
+    boolean hasOwnMissingMark = ReadingVersion.of(source).has(Rule.OWN_MISSING_MARKS);
+    haveOwnMissingMarks &= hasOwnMissingMark;
     LeafJson.forEachSample(
         path,
         (user, cells) -> {
@@ -127,6 +132,7 @@ public final class JoinedTable {
                 "%s: user '%s' has a sample of %d features, but the first sample has %d"
                     .formatted(path, user, cells.size() - 1, columns.size() - 1));
           }
+          cells.replaceAll(cell -> hasOwnMissingMark && cell.equals("NaN") ? "" : cell);
           addRow(new Origin(path, ++sample[0]), cells, user, isTest);
         });
     flush();
@@ -207,11 +213,6 @@ public final class JoinedTable {
     return columns.contains("site") ? "site (of the file)" : "site";
   }
 
-  /** Returns the names of the columns that a file declares categorical, as ARFF does. */
-  public Set<String> categorical() {
-    return Set.copyOf(categorical);
-  }
-
   /** Returns the name of the column that marks test rows. */
   public String setColumn() {
     return "set (of the file)";
@@ -222,7 +223,7 @@ public final class JoinedTable {
    *
    * @throws DataException if no file had a row
    */
-  public TextFile text() {
+  public TableFile table() {
     if (origins.isEmpty()) {
       throw new DataException(name + " has no samples; at least one site with rows is needed");
     }
@@ -230,12 +231,14 @@ public final class JoinedTable {
     append(columns, siteColumn(), setColumn(), header);
     List<byte[]> all = new ArrayList<>(texts);
     all.add(0, header.toString().getBytes(StandardCharsets.UTF_8));
-    return TextFile.of(
-        name,
-        () ->
-            new SequenceInputStream(
-                Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
-        "UTF-8");
+    TextFile joined =
+        TextFile.of(
+            name,
+            () ->
+                new SequenceInputStream(
+                    Collections.enumeration(all.stream().map(ByteArrayInputStream::new).toList())),
+            "UTF-8");
+    return new TableFile(joined, format -> format.joined(categorical, haveOwnMissingMarks));
   }
 
   /** Returns the first notes on how the files were read, such as the rows that were dropped. */
@@ -247,7 +250,7 @@ public final class JoinedTable {
     return first;
   }
 
-  /** Returns the options with which {@link #text} must be read. */
+  /** Returns the options with which {@link #table} must be read. */
   public SourceSpec options() {
     return source
         .with("header", "yes")

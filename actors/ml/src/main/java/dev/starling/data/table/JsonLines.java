@@ -24,12 +24,14 @@ import java.util.regex.Pattern;
  * Reads JSON lines, one object per sample, as a table with a column per key. Nested values get
  * columns such as {@code size.height} and {@code pixels.0}. An absent key and null are missing
  * values. The last key of the first object is the last column, and so the default target.
+ *
+ * @param nanCell the cell that stands for the number NaN
  */
-record JsonLines(List<String> names) implements RowSyntax {
+record JsonLines(List<String> names, String nanCell) implements RowSyntax {
   private static final Pattern START = Pattern.compile("\\s*\\{\\s*\"([^\"\\\\]|\\\\.)*+\"\\s*:");
 
   /** Python's json module writes NaN, although JSON has no such number. */
-  private static final JsonFactory JSON =
+  static final JsonFactory JSON =
       JsonFactory.builder()
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -49,22 +51,24 @@ record JsonLines(List<String> names) implements RowSyntax {
    *
    * @param isTraining whether one object alone is a JSON document rather than one sample
    */
-  static TableFormat format(TextFile file, boolean isTraining, List<String> warnings)
+  static TableFormat format(
+      TextFile file, boolean isTraining, boolean hasOwnMissingMark, List<String> warnings)
       throws IOException {
     Set<String> keys = new LinkedHashSet<>();
     int[] firstKeys = {0};
     long[] objects = {0};
     try (Reader text = file.open()) {
-      forEachObject(
-          file.name(),
-          text,
-          (line, cells) -> {
-            keys.addAll(cells.keySet());
-            TableLimits.requireColumns(file.name(), line, keys.size());
-            firstKeys[0] = firstKeys[0] == 0 ? keys.size() : firstKeys[0];
-            objects[0]++;
-            return true;
-          });
+      new JsonLines(List.of(), "")
+          .forEachObject(
+              file.name(),
+              text,
+              (line, cells) -> {
+                keys.addAll(cells.keySet());
+                TableLimits.requireColumns(file.name(), line, keys.size());
+                firstKeys[0] = firstKeys[0] == 0 ? keys.size() : firstKeys[0];
+                objects[0]++;
+                return true;
+              });
     }
     if (keys.isEmpty() || (isTraining && objects[0] == 1)) {
       String cause =
@@ -74,7 +78,12 @@ record JsonLines(List<String> names) implements RowSyntax {
     }
     List<String> names = new ArrayList<>(keys);
     names.add(names.remove(firstKeys[0] - 1));
-    return TableFormat.declared(new JsonLines(names), names, Set.of(), warnings);
+    return TableFormat.declared(
+        new JsonLines(names, hasOwnMissingMark ? "" : "NaN"),
+        names,
+        Set.of(),
+        hasOwnMissingMark,
+        warnings);
   }
 
   @Override
@@ -90,7 +99,7 @@ record JsonLines(List<String> names) implements RowSyntax {
     }
   }
 
-  private static void forEachObject(String name, Reader text, ObjectSink sink) throws IOException {
+  private void forEachObject(String name, Reader text, ObjectSink sink) throws IOException {
     JsonParser parser = JSON.createParser(text);
     long line = 0;
     try (parser) {
@@ -113,7 +122,7 @@ record JsonLines(List<String> names) implements RowSyntax {
   }
 
   /** Adds the scalars within the current object or array. Jackson limits the depth to 1,000. */
-  private static void flatten(
+  private void flatten(
       String name, long line, JsonParser parser, String prefix, Map<String, String> cells)
       throws IOException {
     for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
@@ -124,7 +133,8 @@ record JsonLines(List<String> names) implements RowSyntax {
         continue;
       }
       String cell = parser.currentToken() == JsonToken.VALUE_NULL ? "" : parser.getText();
-      if (cells.put(key, cell) != null) {
+      boolean isNan = parser.currentToken().isNumeric() && cell.equals("NaN");
+      if (cells.put(key, isNan ? nanCell : cell) != null) {
         throw RowErrors.of(name, line, "has two values for one column; rename a key", key);
       }
       TableLimits.requireKeys(name, line, cells.size(), key.length());

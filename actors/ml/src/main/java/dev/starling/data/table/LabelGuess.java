@@ -5,6 +5,7 @@ import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TimeText;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -48,22 +49,22 @@ final class LabelGuess {
   private final boolean classification;
   private final boolean regression;
   private final int declaredClasses;
+  private final boolean hasMarkers;
 
   /**
    * @param column the target column's name in messages
+   * @param hasMarkers whether texts such as NA stand for missing values
    */
-  LabelGuess(String file, String column, SourceSpec spec, NumberText numbers) {
+  LabelGuess(String file, String column, SourceSpec spec, NumberText numbers, boolean hasMarkers) {
+    this.hasMarkers = hasMarkers;
     this.file = file;
     this.column = column;
     this.numbers = numbers;
     String task = spec.options().getOrDefault("task", "");
     if (!Set.of("", "classification", "regression").contains(task)) {
       throw new DataException(
-          "data '"
-              + spec.text()
-              + "': task must be classification or regression, was '"
-              + task
-              + "'");
+          "data '%s': task must be classification or regression, was '%s'"
+              .formatted(spec.text(), task));
     }
     this.declaredClasses = spec.whole("classes", 0, 2);
     this.regression = task.equals("regression");
@@ -94,8 +95,15 @@ final class LabelGuess {
     if (!classification && !textual && !looksLikeClasses(texts, values)) {
       return Labels.ofNumbers(file, column, numbers);
     }
+    if (!classification
+        && texts.categories().stream().allMatch(TimeText::resemblesTime)
+        && (texts.hasOverflowed() || 2L * values.length > total(texts))) {
+      throw new DataException(
+          "%s: %s holds dates, which cannot be the target; choose another column with --target"
+              .formatted(file, column));
+    }
     requireFew(texts);
-    Labels labels = textual ? words(texts) : wholeNumbers(texts, values);
+    Labels labels = textual ? textClasses(texts) : wholeNumbers(texts, values);
     if (labels.classes().size() < 2) {
       throw new DataException(
           ("%s: %s is '%s' in every row, so there is nothing to learn; choose another target"
@@ -110,7 +118,7 @@ final class LabelGuess {
    * typos.
    */
   private boolean hasTextLabels(CategoryIndex texts, double[] values) {
-    long words = 0;
+    long textCells = 0;
     long all = 0;
     int firstText = -1;
     boolean repeat = 2L * values.length <= total(texts);
@@ -120,16 +128,16 @@ final class LabelGuess {
               || (repeat && NumberText.hasUnit(texts.category(i)))
               || (Double.isNaN(values[i]) && !isMissing(texts.category(i)));
       firstText = isText && firstText < 0 ? i : firstText;
-      words += isText ? texts.count(i) : 0;
+      textCells += isText ? texts.count(i) : 0;
       all += texts.count(i);
     }
-    if (words > 0 && !classification && isStray(words, all) && values.length > 2) {
+    if (textCells > 0 && !classification && isStray(textCells, all) && values.length > 2) {
       throw new DataException(
           ("%s: row %d has the target '%s' where nearly all others are numbers; correct it, "
                   + "or use --task classification if it is a class")
               .formatted(file, texts.line(firstText), texts.category(firstText)));
     }
-    return words > 0;
+    return textCells > 0;
   }
 
   private static long total(CategoryIndex texts) {
@@ -137,8 +145,8 @@ final class LabelGuess {
   }
 
   /** Returns whether the cell is a missing value in a numeric column. */
-  private static boolean isMissing(String cell) {
-    return NumberText.isMissingNumber(cell.toCharArray(), 0, cell.length());
+  private boolean isMissing(String cell) {
+    return hasMarkers && NumberText.isMissingNumber(cell);
   }
 
   /**
@@ -210,7 +218,7 @@ final class LabelGuess {
         file, column, Target.unnamed(declaredClasses).classes(), texts, classOf, numbers);
   }
 
-  private Labels words(CategoryIndex texts) {
+  private Labels textClasses(CategoryIndex texts) {
     for (int i = 0; i < texts.size(); i++) {
       requireRepeated(texts, i, texts.count(i), "");
     }

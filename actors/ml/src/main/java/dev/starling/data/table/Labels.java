@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
+import dev.starling.data.Target;
 import dev.starling.data.preprocessing.CategoryIndex;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
@@ -15,8 +16,6 @@ import java.util.List;
 final class Labels {
   /** Class index of a missing label. */
   static final int NONE = -1;
-
-  private static final int MAX_LISTED = 20;
 
   private final String file;
   private final String column;
@@ -53,8 +52,9 @@ final class Labels {
     return new Labels(file, column, List.of(), new CategoryIndex(0), new int[0], numbers);
   }
 
-  /** Creates an encoder for known classes, each spelled exactly as its label. */
-  static Labels known(String file, String column, List<String> classes, NumberText numbers) {
+  /** Creates an encoder for a known target, whose classes are spelled exactly as their labels. */
+  static Labels known(String file, String column, Target target, NumberText numbers) {
+    List<String> classes = target.classes();
     int[] classOf = new int[classes.size()];
     Arrays.setAll(classOf, i -> i);
     return new Labels(file, column, classes, CategoryIndex.of(classes), classOf, numbers);
@@ -83,18 +83,6 @@ final class Labels {
     return classOfOtherSpelling(text, from, to, line);
   }
 
-  /** Returns how many of the surveyed cells have a missing target. */
-  long missing(ColumnSurvey cells) {
-    long missing = cells.emptyCells();
-    if (classes.isEmpty()) {
-      return missing + cells.missingNumbers();
-    }
-    for (int i = 0; i < classOf.length; i++) {
-      missing += classOf[i] == NONE ? cells.texts().count(i) : 0;
-    }
-    return missing;
-  }
-
   private double number(char[] text, int from, int to, long line) {
     double value = numbers.of(text, from, to);
     value = Double.isNaN(value) ? NumberText.parseBoolean(text, from, to) : value;
@@ -117,17 +105,13 @@ final class Labels {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d has the label '%s'; the classes are %s"
-                  .formatted(file, line, new String(text, from, to - from), listedClasses())),
+                  .formatted(
+                      file, line, new String(text, from, to - from), ColumnMatch.listed(classes))),
           "the label in row %d is not one of the %d classes of the run",
           line,
           classes.size());
     }
     return index;
-  }
-
-  private String listedClasses() {
-    return String.join(", ", classes.subList(0, Math.min(classes.size(), MAX_LISTED)))
-        + (classes.size() > MAX_LISTED ? " and so on" : "");
   }
 
   /** Returns the canonical spelling of a numeric label. */

@@ -1,11 +1,8 @@
 package dev.starling.data.table;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.starling.data.DataException;
 import dev.starling.data.HeapFullException;
 import dev.starling.data.text.DataFile;
@@ -27,13 +24,6 @@ import java.util.regex.Pattern;
  * "user_data": {USER: {"x": [[…], …], "y": […]}}}}. One user is in memory at a time. Stateless.
  */
 public final class LeafJson {
-
-  /** Python's json module writes NaN, although JSON has no such number. */
-  private static final JsonFactory JSON =
-      JsonFactory.builder()
-          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .build();
 
   private static final String USER_DATA = "user_data";
   private static final Set<String> KEYS = Set.of("users", "num_samples", "hierarchies", USER_DATA);
@@ -63,7 +53,7 @@ public final class LeafJson {
   static void forEachSample(Path file, BiConsumer<String, List<String>> sink) {
     boolean hasUsers = false;
     try (InputStream in = DataFile.open(file);
-        JsonParser parser = JSON.createParser(in)) {
+        JsonParser parser = JsonLines.JSON.createParser(in)) {
       parser.nextToken();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         boolean isData = parser.currentName().equals(USER_DATA);

@@ -4,7 +4,11 @@ import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
 import dev.starling.data.sample.SampleWeights;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TextFile;
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Parser for one line of LIBSVM's text format, {@code label index:value index:value …}. {@code #}
@@ -34,12 +38,26 @@ final class LibsvmLine {
   }
 
   /**
-   * Parses a line.
+   * Parses the lines of a file, and passes each that holds a sample to {@code action}, with its
+   * number.
    *
-   * @return whether the line holds a sample
    * @throws DataException if an index or value is malformed, or the indices are not ascending
    */
-  boolean read(String line, long number) {
+  static void forEach(TextFile file, boolean hasWeights, ObjLongConsumer<LibsvmLine> action) {
+    LibsvmLine line = new LibsvmLine(file.name(), hasWeights);
+    long number = 0;
+    try (BufferedReader lines = file.open()) {
+      for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+        if (line.read(text, ++number)) {
+          action.accept(line, number);
+        }
+      }
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
+  }
+
+  private boolean read(String line, long number) {
     int comment = line.indexOf('#');
     String content = (comment < 0 ? line : line.substring(0, comment)).strip();
     if (content.isEmpty()) {

@@ -6,8 +6,6 @@ import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.sample.PredictionInput;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.util.List;
 
 /** Inference input from a LIBSVM file. The format requires a label on every line. */
@@ -48,18 +46,10 @@ public final class LibsvmRows implements PredictionInput {
 
   @Override
   public void forEach(Sink sink) {
-    LibsvmLine line = new LibsvmLine(file.name(), takesWeights);
-    long number = 0;
-    try (BufferedReader lines = file.open()) {
-      for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-        number++;
-        if (line.read(text, number)) {
-          sink.accept(List.of(label(line)), features(line, number));
-        }
-      }
-    } catch (IOException error) {
-      throw file.unreadable(error);
-    }
+    LibsvmLine.forEach(
+        file,
+        takesWeights,
+        (line, number) -> sink.accept(List.of(label(line)), features(line, number)));
   }
 
   private Cell label(LibsvmLine line) {

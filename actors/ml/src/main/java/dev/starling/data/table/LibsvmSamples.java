@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.NumberedColumns;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.Scale;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
@@ -13,13 +14,12 @@ import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SparseSamples;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -52,6 +52,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
   private int size;
   private final boolean takesWeights;
   private boolean hasWeights;
+  private long allNonZeros;
 
   private LibsvmSamples(TextFile file, boolean takesWeights, int firstKept, int lastKept) {
     IntStream.Builder counts = IntStream.builder();
@@ -60,7 +61,11 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     forEachLine(
         (line, number) -> {
           size = Math.addExact(size, 1);
-          counts.add(nonZeros(line, firstKept, lastKept));
+          int count = nonZeros(line, firstKept, lastKept);
+          counts.add(count);
+          allNonZeros += count;
+          // Each sample has its count, its target and its non-zeros in memory at least.
+          TableLimits.requireFirstRows(file, size, 2L * size + allNonZeros);
           hasWeights |= !Double.isNaN(line.weight());
           labelTexts.add(line.label().toCharArray(), 0, line.label().length(), number);
           if (line.size() > 0) {
@@ -89,13 +94,14 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
 
   private boolean hasFewNonZeros() {
     double values = size * (last - (double) first + 1);
-    return 100.0 * Arrays.stream(nonZeros).asLongStream().sum() <= MAX_SPARSE_PERCENT * values;
+    return 100.0 * allNonZeros <= MAX_SPARSE_PERCENT * values;
   }
 
   /** Opens a file and infers its schema. */
   public static LibsvmSamples of(TextFile file, SourceSpec spec) {
-    boolean isRecent = ReadingVersion.of(spec).isAtLeast(ReadingVersion.V3);
-    LibsvmSamples samples = new LibsvmSamples(file, isRecent, 0, Integer.MAX_VALUE);
+    ReadingVersion reading = ReadingVersion.of(spec);
+    LibsvmSamples samples =
+        new LibsvmSamples(file, reading.has(Rule.LIBSVM_WEIGHTS), 0, Integer.MAX_VALUE);
     int wanted = spec.whole("features", 0, 1);
     if (wanted > 0 && samples.last - samples.first >= wanted) {
       throw new DataException(
@@ -105,9 +111,12 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     samples.last = wanted > 0 ? samples.first + wanted - 1 : Math.max(samples.last, samples.first);
     TableLimits.requireFeatures(file.name(), samples.last - (long) samples.first + 1);
     samples.labels =
-        new LabelGuess(file.name(), "the label", spec, new NumberText(false))
+        new LabelGuess(file.name(), "the label", spec, new NumberText(false), true)
             .of(samples.labelTexts);
-    samples.isSparse = isRecent && samples.hasFewNonZeros() && !Scaling.asksForCentring(spec);
+    samples.isSparse =
+        reading.has(Rule.SPARSE_LIBSVM)
+            && samples.hasFewNonZeros()
+            && !Scaling.asksForCentring(spec);
     if (!samples.isSparse) {
       TableLimits.requireSamples(file.name(), samples.size, samples.last - samples.first + 1);
     }
@@ -128,14 +137,10 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     samples.first = first;
     samples.last = last;
     samples.isSparse =
-        reading.isAtLeast(ReadingVersion.V3)
+        reading.has(Rule.SPARSE_LIBSVM)
             && samples.hasFewNonZeros()
             && schema.scales().stream().allMatch(scale -> scale.apply(0) == 0);
-    samples.labels =
-        schema.target().isNumber()
-            ? Labels.ofNumbers(file.name(), "the label", new NumberText(false))
-            : Labels.known(
-                file.name(), "the label", schema.target().classes(), new NumberText(false));
+    samples.labels = Labels.known(file.name(), "the label", schema.target(), new NumberText(false));
     samples.schema = schema;
     return samples;
   }
@@ -159,19 +164,6 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
               .formatted(file.name(), name));
     }
     return Integer.parseInt(name);
-  }
-
-  /** Returns whether a file that starts with these lines looks like LIBSVM format. */
-  public static boolean isLikely(List<String> lines) {
-    int pairs = 0;
-    for (String line : lines) {
-      String content = line.contains("#") ? line.substring(0, line.indexOf('#')) : line;
-      if (!content.isBlank() && !content.strip().matches("\\S+(\\s+(qid|\\d+):\\S+)*+")) {
-        return false;
-      }
-      pairs += content.matches("\\S+\\s+(qid|\\d+):\\S+.*") ? 1 : 0;
-    }
-    return pairs > 0;
   }
 
   @Override
@@ -253,22 +245,7 @@ public final class LibsvmSamples implements SampleFile, SparseSamples {
     return weights.build().toArray();
   }
 
-  private interface LineSink {
-    void accept(LibsvmLine line, long number);
-  }
-
-  private void forEachLine(LineSink sink) {
-    LibsvmLine line = new LibsvmLine(file.name(), takesWeights);
-    long number = 0;
-    try (BufferedReader lines = file.open()) {
-      for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-        number++;
-        if (line.read(text, number)) {
-          sink.accept(line, number);
-        }
-      }
-    } catch (IOException error) {
-      throw file.unreadable(error);
-    }
+  private void forEachLine(ObjLongConsumer<LibsvmLine> action) {
+    LibsvmLine.forEach(file, takesWeights, action);
   }
 }

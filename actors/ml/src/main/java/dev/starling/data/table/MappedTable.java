@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.NearestName;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
@@ -29,8 +30,7 @@ public final class MappedTable {
   /** Matches a position that no column has. */
   private static final int ABSENT = -1;
 
-  private final TextFile file;
-  private final TableOptions options;
+  private final Table table;
   private final TableFormat format;
   private final TableSurvey survey;
   private final NumberText numbers;
@@ -46,21 +46,24 @@ public final class MappedTable {
   }
 
   private MappedTable(Path path, Map<String, ColumnMapping> mappings, String header) {
-    file = TextFile.of(path);
-    options =
+    TextFile file = TextFile.of(path);
+    TableOptions options =
         TableOptions.of(
             new SourceSpec(path.toString(), "csv", path.toString(), Map.of("header", header)));
-    TableFormat own = TotalRows.marked(file, TableFormatGuess.of(file, options), options);
+    TableFormat own = TableFormatGuess.of(file, options);
     if (!own.hasHeader()) {
       throw ShareableText.attach(
           new DataException(file.name() + " has no header; its first row must name the columns"),
           "the table has no header; its first row must name the columns");
     }
     numbers = options.numbers(own);
-    format = mapped(own, mappings);
-    survey = TableSurvey.of(file, format, ABSENT, options);
     // A sink keeps each number as a double, and then sorts a copy.
-    TableLimits.requireSamples(file.name(), survey.column(0).rows(), 4 * format.columns());
+    int floatsPerRow = 4 * own.columns();
+    table =
+        mapped(Table.parse(file, own, options, row -> {}, rows -> rows * floatsPerRow), mappings);
+    format = table.format();
+    survey = TableSurvey.of(table, ABSENT);
+    TableLimits.requireSamples(file.name(), survey.column(0).rows(), floatsPerRow);
   }
 
   /**
@@ -78,8 +81,8 @@ public final class MappedTable {
     return new MappedTable(path, mappings, "yes");
   }
 
-  private TableFormat mapped(TableFormat own, Map<String, ColumnMapping> mappings) {
-    List<String> names = new ArrayList<>(own.names());
+  private Table mapped(Table own, Map<String, ColumnMapping> mappings) {
+    List<String> names = new ArrayList<>(own.format().names());
     // An agreed name refers to the mapped column, even if the table has a column of that name.
     names.replaceAll(name -> mappings.containsKey(name) ? "" : name);
     Map<Integer, ColumnMapping> byPosition = new HashMap<>();
@@ -89,59 +92,37 @@ public final class MappedTable {
           names.set(position, name);
           byPosition.put(position, mapping);
         });
-    return new TableFormat(
-        byPosition.isEmpty() ? own.syntax() : mappedSyntax(own, byPosition),
-        own.decimalComma(),
-        own.skippedRows(),
-        own.columns(),
-        own.lastColumn(),
+    Row mapped = new Row();
+    return own.mapped(
         names,
-        own.warnings(),
-        own.nonSamples(),
-        own.categorical());
+        row ->
+            byPosition.isEmpty()
+                ? row
+                : mapped.set(row.line(), mappedCells(row, byPosition)).parseNumbers(numbers));
   }
 
-  private int positionOf(String name, TableFormat own) {
-    int position = own.names().indexOf(name);
+  private static int positionOf(String name, Table own) {
+    int position = own.format().names().indexOf(name);
     if (position == ABSENT) {
       throw ShareableText.attach(
           new DataException(
-              "%s has no column '%s'%s, which the mapping names"
-                  .formatted(file.name(), name, NearestName.question(name, own.names()))),
+              "%s has no column '%s'%s, which the mapping names; %s"
+                  .formatted(
+                      own.name(),
+                      name,
+                      NearestName.question(name, own.format().names()),
+                      own.format().namesNear(name))),
           "the site's mapping names a column that the table lacks");
     }
     return position;
   }
 
-  /** Leaves rows that are not samples as they are, so that they are still recognized. */
-  private RowSyntax mappedSyntax(TableFormat own, Map<Integer, ColumnMapping> byPosition) {
-    return (name, text, wanted) -> {
-      Row mapped = new Row();
-      int[] toSkip = {own.skippedRows() + 1};
-      own.syntax()
-          .forEachRow(
-              name,
-              text,
-              row -> {
-                if (toSkip[0] > 0) {
-                  toSkip[0]--;
-                  return wanted.test(row);
-                }
-                return wanted.test(
-                    own.nonSamples().contains(name, row)
-                        ? row
-                        : mapped.set(row.line(), mappedCells(row, byPosition, own)));
-              });
-    };
-  }
-
-  private List<String> mappedCells(
-      Row row, Map<Integer, ColumnMapping> byPosition, TableFormat own) {
+  private List<String> mappedCells(Row row, Map<Integer, ColumnMapping> byPosition) {
     List<String> cells = row.cells();
     byPosition.forEach(
         (position, mapping) -> {
           if (position < cells.size()) {
-            cells.set(position, mapping.apply(cells.get(position), numbers, own.decimalComma()));
+            cells.set(position, mapping.apply(cells.get(position), numbers, format.decimalComma()));
           }
         });
     return cells;
@@ -154,7 +135,7 @@ public final class MappedTable {
 
   /** Returns notes on how the table was read. The notes may quote cells. */
   public List<String> notes() {
-    return format.warnings();
+    return table.notes();
   }
 
   /**
@@ -172,7 +153,7 @@ public final class MappedTable {
       }
       if (categorical.contains(name) || format.categorical().contains(position)) {
         columns.add(categoricalColumn(name));
-      } else if (!TableColumns.numbersRows(format, position, survey.column(position))) {
+      } else if (!TableColumns.isRowIndex(format, position, survey.column(position))) {
         columns.add(inferFeature(name, position));
       }
     }
@@ -187,7 +168,8 @@ public final class MappedTable {
     requireNoStrayText(position);
     Optional<TimeSurvey> times;
     try {
-      times = cells.times().result(options.dates(), file.name(), format.describe(position));
+      times =
+          cells.times().result(table.options().dates(), table.name(), format.describe(position));
     } catch (DataException error) {
       throw ShareableText.attach(
           error,
@@ -224,7 +206,7 @@ public final class MappedTable {
           new DataException(
               "%s: row %d, %s contains '%s' where nearly all others are numbers; correct it or leave it empty"
                   .formatted(
-                      file.name(),
+                      table.name(),
                       cells.firstTextLine(),
                       format.describe(position),
                       cells.firstText())),
@@ -239,12 +221,13 @@ public final class MappedTable {
     if (position == ABSENT) {
       throw ShareableText.attach(
           new DataException(
-              "%s lacks the target column '%s'%s; its columns are %s"
+              "%s lacks the target column '%s'%s; its columns are %s; %s"
                   .formatted(
-                      file.name(),
+                      table.name(),
                       name,
                       NearestName.question(name, names()),
-                      ColumnMatch.listed(names()))),
+                      ColumnMatch.listed(names()),
+                      format.namesNear(name))),
           "the table lacks the run's target column; its name must match exactly, or be mapped");
     }
     return position;
@@ -271,11 +254,9 @@ public final class MappedTable {
     targetPosition(columns.get(columns.size() - 1).name());
     List<ColumnEncoder> encoders = encoders(columns);
     ColumnEncoder target = encoders.get(encoders.size() - 1);
-    TableSurvey.forEachRow(
-        file,
-        format,
+    table.forEachRow(
         row -> {
-          if (needsNoTarget.test(row) || !target.isMissing(row)) {
+          if (needsNoTarget.test(row) || !isMissing(target, row)) {
             for (int i = 0; i < encoders.size(); i++) {
               pass(encoders.get(i), row, sinks.get(i));
             }
@@ -283,40 +264,36 @@ public final class MappedTable {
         });
   }
 
+  private boolean isMissing(ColumnEncoder encoder, Row row) {
+    return format.hasOwnMissingMark() && encoder.categories() != null
+        ? row.isEmpty(encoder.column())
+        : encoder.isMissing(row);
+  }
+
   private void pass(ColumnEncoder encoder, Row row, CellSink sink) {
-    if (encoder.isMissing(row)) {
+    if (isMissing(encoder, row)) {
       sink.missing();
     } else if (encoder.categories() != null) {
       sink.category(row.cell(encoder.column()));
     } else if (encoder.time() != null) {
-      sink.number(encoder.epochSeconds(file.name(), row));
+      sink.number(encoder.epochSeconds(table.name(), row));
     } else {
-      sink.number(encoder.number(file.name(), row));
+      sink.number(encoder.number(table.name(), row));
     }
   }
 
   private List<ColumnEncoder> encoders(List<FeatureColumn> columns) {
     return columns.stream()
-        .map(column -> ColumnEncoder.of(format.names().indexOf(column.name()), column, numbers))
+        .map(
+            column ->
+                ColumnEncoder.of(
+                    format.names().indexOf(column.name()), column, numbers, ReadingVersion.LATEST))
         .toList();
   }
 
   /** Returns the samples under {@code schema}. */
   public SampleFile samples(DataSchema schema) {
-    int target = targetPosition(schema.target().name());
-    String name = format.describe(target);
-    Labels labels =
-        schema.target().isNumber()
-            ? Labels.ofNumbers(file.name(), name, numbers)
-            : Labels.known(file.name(), name, schema.target().classes(), numbers);
-    return new TableSamples(
-        file,
-        format,
-        options,
-        encoders(schema.columns()),
-        target,
-        labels,
-        schema,
-        TableSamples.UNCOUNTED);
+    return TableSamples.like(
+        table, encoders(schema.columns()), targetPosition(schema.target().name()), schema);
   }
 }

@@ -5,18 +5,16 @@ import dev.starling.data.text.TextCell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /**
  * Recognizes the rows below a header that are not samples: repetitions of the header, as in files
- * joined with cat, rows of units, and the totals that {@link TotalRows} has found.
+ * joined with cat, and rows of units.
  *
  * @param header the header's cells; empty if repetitions cannot be told from samples
  * @param units the cells of each row of units or descriptions directly below the header
- * @param totals line numbers
  */
-record NonSamples(List<String> header, List<List<String>> units, Set<Long> totals) {
-  static final NonSamples NONE = new NonSamples(List.of(), List.of(), Set.of());
+record NonSamples(List<String> header, List<List<String>> units) {
+  static final NonSamples NONE = new NonSamples(List.of(), List.of());
 
   /** Survey tools write up to two rows of descriptions. */
   private static final int MAX_UNIT_ROWS = 2;
@@ -49,7 +47,7 @@ record NonSamples(List<String> header, List<List<String>> units, Set<Long> total
               .formatted(TextCell.cut(String.join(" ", cells).strip(), 40)));
     }
     boolean hasText = header.stream().anyMatch(cell -> isText(cell, numbers));
-    return new NonSamples(hasText ? header : List.of(), units, Set.of());
+    return new NonSamples(hasText ? header : List.of(), units);
   }
 
   /**
@@ -93,25 +91,20 @@ record NonSamples(List<String> header, List<List<String>> units, Set<Long> total
         && Double.isNaN(NumberText.parseBoolean(cell.toCharArray(), 0, cell.length()));
   }
 
-  NonSamples withTotals(Set<Long> lines) {
-    return new NonSamples(header, units, lines);
-  }
-
-  /**
-   * Returns whether {@code row} is not a sample.
-   *
-   * @throws dev.starling.data.DataException if the row is the header in another order
-   */
-  boolean contains(String file, Row row) {
+  boolean isUnits(Row row) {
     for (List<String> cells : units) {
       if (row.size() == cells.size() && row.is(0, cells.get(0)) && row.cells().equals(cells)) {
         return true;
       }
     }
-    return (!totals.isEmpty() && totals.contains(row.line())) || isHeader(file, row);
+    return false;
   }
 
-  /** Returns whether {@code row} repeats the header, apart from case and a byte order mark. */
+  /**
+   * Returns whether {@code row} repeats the header, apart from case and a byte order mark.
+   *
+   * @throws dev.starling.data.DataException if the row is the header in another order
+   */
   boolean isHeader(String file, Row row) {
     // Most rows are ruled out by one cell, without allocation.
     if (row.size() < 2 || row.size() > header.size() || !hasName(row, 1)) {

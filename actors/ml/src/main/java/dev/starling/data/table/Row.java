@@ -1,22 +1,24 @@
 package dev.starling.data.table;
 
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
+import dev.starling.data.text.NumberText;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * The whitespace-trimmed cells of one row. The buffers are reused, so the content is valid only
- * until the next row is read. Used by one thread.
+ * The whitespace-trimmed cells of one row. A column that the row lacks is empty. The buffers are
+ * reused, so the content is valid only until the next row is read. Used by one thread.
  */
-public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
-  private char[] text = new char[1 << 10];
-  private int[] ends = new int[1 << 5];
+public class Row extends AbstractBaseCsvCallbackHandler<Row> {
   private static final char FIRST_ACCENT = '\u0300';
   private static final char LAST_ACCENT = '\u036F';
 
-  private boolean[] quoted = new boolean[1 << 5];
+  private char[] text = new char[1 << 10];
+  private int[] ends = new int[1 << 5];
+  private boolean[] quoted = new boolean[ends.length];
+  private double[] numbers = new double[ends.length];
   private int size;
   private long line;
 
@@ -30,9 +32,9 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
   protected void handleField(int column, char[] buffer, int first, int count, boolean isQuoted) {
     if (hasAccentApart(buffer, first, count)) {
       String composed = Normalizer.normalize(new String(buffer, first, count), Normalizer.Form.NFC);
-      take(column, composed.toCharArray(), 0, composed.length(), isQuoted);
+      take(composed.toCharArray(), 0, composed.length(), isQuoted);
     } else {
-      take(column, buffer, first, count, isQuoted);
+      take(buffer, first, count, isQuoted);
     }
   }
 
@@ -49,7 +51,7 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return false;
   }
 
-  private void take(int column, char[] buffer, int first, int count, boolean isQuoted) {
+  private void take(char[] buffer, int first, int count, boolean isQuoted) {
     int offset = first;
     int length = count;
     while (length > 0 && isBlank(buffer[offset])) {
@@ -59,18 +61,42 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     while (length > 0 && isBlank(buffer[offset + length - 1])) {
       length--;
     }
-    int from = start(column);
+    int from = append(length, isQuoted, Double.NaN);
+    System.arraycopy(buffer, offset, text, from, length);
+  }
+
+  /** Appends a cell, and returns the index at which its characters belong. */
+  final int append(int length, boolean isQuoted, double number) {
+    int from = end(size - 1);
     if (from + length > text.length) {
       text = Arrays.copyOf(text, Math.max(2 * text.length, from + length));
     }
-    if (column >= ends.length) {
-      ends = Arrays.copyOf(ends, 2 * ends.length);
-      quoted = Arrays.copyOf(quoted, ends.length);
+    if (size == ends.length) {
+      ends = Arrays.copyOf(ends, 2 * size);
+      quoted = Arrays.copyOf(quoted, 2 * size);
+      numbers = Arrays.copyOf(numbers, 2 * size);
     }
-    System.arraycopy(buffer, offset, text, from, length);
-    ends[column] = from + length;
-    quoted[column] = isQuoted;
-    size = column + 1;
+    ends[size] = from + length;
+    quoted[size] = isQuoted;
+    numbers[size++] = number;
+    return from;
+  }
+
+  /** Parses every cell for {@link #number}, and returns this row. */
+  Row parseNumbers(NumberText parser) {
+    for (int column = 0; column < size; column++) {
+      numbers[column] = parser.of(text, start(column), end(column));
+    }
+    return this;
+  }
+
+  /** Returns the cell's value; NaN if it is not a number, or before {@link #parseNumbers}. */
+  double number(int column) {
+    return has(column) ? numbers[column] : Double.NaN;
+  }
+
+  private boolean has(int column) {
+    return column >= 0 && column < size;
   }
 
   /**
@@ -108,7 +134,8 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     int from = start(column);
     boolean isSame = end(column) - from == other.length();
     for (int i = 0; isSame && i < other.length(); i++) {
-      isSame = Character.toLowerCase(text[from + i]) == Character.toLowerCase(other.charAt(i));
+      isSame =
+          Character.toLowerCase(chars(column)[from + i]) == Character.toLowerCase(other.charAt(i));
     }
     return isSame;
   }
@@ -122,17 +149,17 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return size;
   }
 
-  /** Returns the buffer that {@link #start} and {@link #end} index into. */
-  public char[] chars() {
+  /** Returns a buffer that holds the cell from {@link #start} to before {@link #end}. */
+  char[] chars(int column) {
     return text;
   }
 
-  public int start(int column) {
-    return column == 0 ? 0 : ends[column - 1];
+  int start(int column) {
+    return has(column) ? end(column - 1) : 0;
   }
 
-  public int end(int column) {
-    return ends[column];
+  int end(int column) {
+    return has(column) ? ends[column] : 0;
   }
 
   public boolean isQuoted(int column) {
@@ -144,7 +171,7 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
   }
 
   public String cell(int column) {
-    return new String(text, start(column), end(column) - start(column));
+    return new String(chars(column), start(column), end(column) - start(column));
   }
 
   List<String> cells() {
@@ -153,6 +180,11 @@ public final class Row extends AbstractBaseCsvCallbackHandler<Row> {
       cells.add(cell(column));
     }
     return cells;
+  }
+
+  /** Returns whether a cell at or after {@code column} is not empty. */
+  boolean hasCellsFrom(int column) {
+    return column < size && end(size - 1) > start(column);
   }
 
   /** Returns the number of non-empty cells. */

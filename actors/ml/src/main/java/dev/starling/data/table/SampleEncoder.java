@@ -3,6 +3,7 @@ package dev.starling.data.table;
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
+import dev.starling.data.ReadingVersion;
 import dev.starling.data.preprocessing.RowScaler;
 import dev.starling.data.text.NumberText;
 import java.math.BigDecimal;
@@ -37,11 +38,10 @@ public final class SampleEncoder {
       if (cell instanceof Number number && !column.isCategorical()) {
         encodeNumber(column, number.doubleValue(), features, at);
       } else {
-        char[] text = text(column, cell).toCharArray();
-        row.handleBegin(1);
-        row.handleField(0, text, 0, text.length, false);
+        row.set(1, List.of(text(column, cell)));
         try {
-          ColumnEncoder.of(0, column, numbers).encode(SOURCE, row, features, at);
+          ColumnEncoder.of(0, column, numbers, ReadingVersion.LATEST)
+              .encode(SOURCE, row, features, at);
         } catch (DataException invalid) {
           throw new IllegalArgumentException(
               "column %s %s, but was given '%s'"

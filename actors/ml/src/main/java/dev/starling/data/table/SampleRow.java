@@ -9,14 +9,14 @@ import java.util.List;
  *
  * @param quoted whether each cell was quoted
  */
-public record SampleRow(List<String> cells, List<Boolean> quoted) {
+public record SampleRow(long line, List<String> cells, List<Boolean> quoted) {
 
   static SampleRow of(Row row) {
     List<Boolean> quoted = new ArrayList<>(Collections.nCopies(row.size(), false));
     for (int column = 0; column < row.size(); column++) {
       quoted.set(column, row.isQuoted(column));
     }
-    return new SampleRow(row.cells(), quoted);
+    return new SampleRow(row.line(), row.cells(), quoted);
   }
 
   public int size() {

@@ -2,8 +2,9 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.FeatureColumn;
-import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.NumberText;
+import dev.starling.data.text.TimeText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ final class TableColumns {
   private static final int MAX_LISTED = 10;
 
   /** Common names of a row index column. */
-  private static final Pattern ROW_NUMBERS =
+  private static final Pattern ROW_INDEX_NAMES =
       Pattern.compile(
           "|unnamed: \\d+|index|id|row|rows|row.?names?|row.?id|no\\.?|nr\\.?|#|\\.\\.\\.1");
 
@@ -34,32 +35,36 @@ final class TableColumns {
   /** Without a header, fewer consecutively numbered rows may be a coincidence. */
   private static final int LEAST_COUNTED_ROWS = 10;
 
+  private final String file;
+  private final TableFormat format;
   private final TableSurvey survey;
   private final TableOptions options;
   private final int target;
-  private final Set<Integer> without = new HashSet<>();
+  private final List<Integer> without;
   private final Set<Integer> kept = new HashSet<>();
   private final Set<Integer> categorical = new HashSet<>();
   private final List<ColumnEncoder> encoders = new ArrayList<>();
-  private final List<Integer> rowNumbers = new ArrayList<>();
+  private final List<Integer> rowIndices = new ArrayList<>();
   private final List<String> highCardinality = new ArrayList<>();
   private final List<String> notes;
 
-  private TableColumns(TableSurvey survey, TableOptions options, int target, List<String> notes) {
+  private TableColumns(
+      Table table, TableSurvey survey, TableOptions options, int target, List<String> notes) {
+    file = table.name();
+    format = table.format();
     this.survey = survey;
     this.options = options;
     this.target = target;
     this.notes = notes;
-    options.without().forEach(name -> without.add(columnOf(name)));
-    options.keep().forEach(name -> kept.add(columnOf(name)));
-    survey.format().categorical().stream()
-        .filter(column -> column != target)
-        .forEach(categorical::add);
-    options.categorical().forEach(name -> categorical.add(columnOf(name)));
+    without = format.columnsOf(options.without(), file);
+    kept.addAll(format.columnsOf(options.keep(), file));
+    categorical.addAll(format.categorical());
+    categorical.remove(target);
+    categorical.addAll(format.columnsOf(options.categorical(), file));
     if (categorical.contains(target)) {
       throw new DataException(
           "%s: --categorical names the target, %s; use --task classification instead"
-              .formatted(survey.file().name(), survey.format().describe(target)));
+              .formatted(file, format.describe(target)));
     }
   }
 
@@ -71,8 +76,7 @@ final class TableColumns {
     if (!options.target().isEmpty()) {
       return format.columnOf(options.target(), file);
     }
-    Set<Integer> without = new HashSet<>();
-    options.without().forEach(name -> without.add(format.columnOf(name, file)));
+    List<Integer> without = format.columnsOf(options.without(), file);
     int target = format.lastColumn();
     while (target > 0 && without.contains(target)) {
       target--;
@@ -87,42 +91,38 @@ final class TableColumns {
    * @throws DataException if no feature remains, or a categorical column has too many categories
    */
   static List<ColumnEncoder> features(
-      TableSurvey survey, TableOptions options, int target, List<String> notes) {
-    TableColumns columns = new TableColumns(survey, options, target, notes);
-    for (int column = 0; column < survey.columns(); column++) {
+      Table table, TableSurvey survey, TableOptions options, int target, List<String> notes) {
+    TableColumns columns = new TableColumns(table, survey, options, target, notes);
+    for (int column = 0; column < table.format().columns(); column++) {
       if (column != target && !columns.without.contains(column)) {
         columns.add(column);
       }
     }
-    columns.leaveOutRowNumbers();
+    columns.dropRowIndices();
     columns.requireSome();
     columns.noteOneHotEncoding();
     return columns.encoders;
   }
 
-  private int columnOf(String name) {
-    return survey.format().columnOf(name, survey.file().name());
-  }
-
   private void add(int column) {
     ColumnSurvey cells = survey.column(column);
-    String name = survey.format().nameOf(column);
+    String name = format.nameOf(column);
     if (cells.isEmpty()) {
-      if (survey.format().hasHeader() && !survey.format().names().get(column).isEmpty()) {
+      if (format.hasHeader() && !format.names().get(column).isEmpty()) {
         notes.add("column '%s' is empty and was dropped".formatted(name));
       }
     } else if (categorical.contains(column)) {
       addPooled(column, name, cells);
-    } else if (!kept.contains(column) && numbersRows(survey.format(), column, cells)) {
-      rowNumbers.add(column);
+    } else if (!kept.contains(column) && isRowIndex(format, column, cells)) {
+      rowIndices.add(column);
     } else if (cells.holdsNumbers()) {
       addNumeric(column, name, cells);
     } else if (cells.hasStrayText()) {
-      throw stray(name, survey.format().describe(column), cells);
+      throw stray(name, format.describe(column), cells);
     } else {
       cells
           .times()
-          .result(options.dates(), survey.file().name(), survey.format().describe(column))
+          .result(options.dates(), file, format.describe(column))
           .ifPresentOrElse(
               times -> addTime(column, name, times), () -> addCategorical(column, name, cells));
     }
@@ -132,22 +132,22 @@ final class TableColumns {
     if (cells.looksLikeCodes()) {
       notes.add(
           "%s is read as numbers, but some start with 0: if they are codes, use --categorical '%s'"
-              .formatted(survey.format().describe(column), optionValue(column)));
+              .formatted(format.describe(column), optionValue(column)));
     }
-    encoders.add(new ColumnEncoder(column, name, null, false, null, numbers()));
+    encoders.add(ColumnEncoder.ofNumbers(column, name, null, numbers()));
   }
 
   private void addTime(int column, String name, TimeSurvey times) {
     notes.add(
         "%s holds dates and is encoded as time features: %s"
-            .formatted(survey.format().describe(column), times.describe()));
-    encoders.add(new ColumnEncoder(column, name, null, false, times.features(), numbers()));
+            .formatted(format.describe(column), times.describe()));
+    encoders.add(ColumnEncoder.ofNumbers(column, name, times.features(), numbers()));
   }
 
   /** Returns the name or the number by which an option refers to the column. */
   private String optionValue(int column) {
-    boolean isNamed = survey.format().hasHeader() && !survey.format().names().get(column).isEmpty();
-    return isNamed ? survey.format().nameOf(column) : Integer.toString(column + 1);
+    boolean isNamed = format.hasHeader() && !format.names().get(column).isEmpty();
+    return isNamed ? format.nameOf(column) : Integer.toString(column + 1);
   }
 
   /** Adds a column that the user declared categorical, pooling its rare values. */
@@ -157,17 +157,14 @@ final class TableColumns {
       throw new DataException(
           "%s: no value of %s occurs in %d rows or more; exclude the column with --without '%s'"
               .formatted(
-                  survey.file().name(),
-                  survey.format().describe(column),
-                  FrequentCategories.MIN_ROWS,
-                  optionValue(column)));
+                  file, format.describe(column), FrequentCategories.MIN_ROWS, optionValue(column)));
     }
     int rare = cells.texts().size() - frequent.size();
     if (rare > 0) {
       notes.add(
           "%s keeps its %,d most frequent categories; %s%,d rarer %s pooled in one feature"
               .formatted(
-                  survey.format().describe(column),
+                  format.describe(column),
                   frequent.size(),
                   cells.texts().hasOverflowed() ? "more than " : "",
                   rare,
@@ -177,56 +174,66 @@ final class TableColumns {
   }
 
   /** Drops row indices, which carry no information, unless there is no other feature. */
-  private void leaveOutRowNumbers() {
-    for (int column : rowNumbers) {
+  private void dropRowIndices() {
+    for (int column : rowIndices) {
       if (encoders.isEmpty() && highCardinality.isEmpty()) {
         kept.add(column);
         add(column);
       } else {
         notes.add(
             "%s is a row index and was dropped (add keep=%s to the data source to keep it)"
-                .formatted(survey.format().describe(column), column + 1));
+                .formatted(format.describe(column), column + 1));
       }
     }
   }
 
   /** Returns whether the column is a row index. */
-  static boolean numbersRows(TableFormat format, int column, ColumnSurvey cells) {
+  static boolean isRowIndex(TableFormat format, int column, ColumnSurvey cells) {
     String name = format.hasHeader() ? format.names().get(column).toLowerCase(Locale.ROOT) : "";
     boolean isNameless = format.hasHeader() && NAMELESS.matcher(name).matches();
     boolean isLong = format.hasHeader() || cells.rows() >= LEAST_COUNTED_ROWS;
-    return (isLong && cells.isRowIndex() && ROW_NUMBERS.matcher(name).matches())
+    return (isLong && cells.isRowIndex() && ROW_INDEX_NAMES.matcher(name).matches())
         || (column == 0 && isNameless && (cells.holdsWholeNumbers() || cells.isIdentifier()));
   }
 
   private NumberText numbers() {
-    return options.numbers(survey.format());
+    return options.numbers(format);
   }
 
   private DataException stray(String name, String description, ColumnSurvey cells) {
     return new DataException(
         ("%s: row %d, %s contains '%s' where nearly all others are numbers; correct it, "
                 + "exclude the column with --without '%s', or name it in --categorical")
-            .formatted(
-                survey.file().name(), cells.firstTextLine(), description, cells.firstText(), name));
+            .formatted(file, cells.firstTextLine(), description, cells.firstText(), name));
   }
 
   private void addCategorical(int column, String name, ColumnSurvey cells) {
-    if (cells.texts().hasOverflowed() || cells.texts().size() > MAX_CATEGORIES) {
-      highCardinality.add(survey.format().hasHeader() ? name : Integer.toString(column + 1));
+    boolean hasTooMany = cells.texts().hasOverflowed() || cells.texts().size() > MAX_CATEGORIES;
+    if (options.reading().has(Rule.MORE_TIME_FORMS)
+        && cells.texts().categories().stream().allMatch(TimeText::resemblesTime)) {
+      String advice =
+          "%s looks like dates in a form that Starling does not read, such as '%s'; write them as 2024-01-31 or 2024-01-31T17:30:00+01:00"
+              .formatted(format.describe(column), cells.texts().category(0));
+      if (hasTooMany) {
+        throw new DataException(
+            "%s: %s, or name the column in --without or --categorical".formatted(file, advice));
+      }
+      notes.add(advice + ", or they stay categories");
+    }
+    if (hasTooMany) {
+      highCardinality.add(format.hasHeader() ? name : Integer.toString(column + 1));
       return;
     }
     if (cells.isIdentifier() && cells.texts().size() > MAX_CATEGORIES / 5) {
       notes.add(
           ("%s has a different value in most rows and may be an identifier: exclude it with "
                   + "--without '%s'")
-              .formatted(survey.format().describe(column), name));
+              .formatted(format.describe(column), name));
     }
     if (cells.isMostlyNumeric()) {
       notes.add(
           "%s is categorical although most of its cells are numbers, because row %d contains '%s'"
-              .formatted(
-                  survey.format().describe(column), cells.firstTextLine(), cells.firstText()));
+              .formatted(format.describe(column), cells.firstTextLine(), cells.firstText()));
     }
     addOneHot(column, name, cells.texts().categories().stream().sorted().toList(), false);
   }
@@ -236,8 +243,7 @@ final class TableColumns {
     if (survey.column(column).emptyCells() > 0) {
       categories.add(FeatureColumn.MISSING);
     }
-    encoders.add(
-        new ColumnEncoder(column, name, CategoryIndex.of(categories), isPooled, null, numbers()));
+    encoders.add(ColumnEncoder.ofNumbers(column, name, null, numbers()).with(categories, isPooled));
   }
 
   private void noteOneHotEncoding() {
@@ -246,28 +252,27 @@ final class TableColumns {
     if (!oneHot.isEmpty()) {
       notes.add(
           "categorical columns are one-hot encoded; categories: "
-              + counted(survey, oneHot, ColumnEncoder::categoriesInFile));
+              + counted(format, oneHot, ColumnEncoder::categoriesInFile));
     }
   }
 
   /** Formats a count for each of {@code columns}: {@code 3 in column 'sex', 2 in …}. */
   static String counted(
-      TableSurvey survey, List<ColumnEncoder> columns, ToLongFunction<ColumnEncoder> count) {
+      TableFormat format, List<ColumnEncoder> columns, ToLongFunction<ColumnEncoder> count) {
     String first =
         columns.stream()
             .limit(MAX_LISTED)
             .map(
                 encoder ->
                     "%,d in %s"
-                        .formatted(
-                            count.applyAsLong(encoder), survey.format().describe(encoder.column())))
+                        .formatted(count.applyAsLong(encoder), format.describe(encoder.column())))
             .collect(Collectors.joining(", "));
     int more = columns.size() - MAX_LISTED;
     return more > 0 ? "%s, and others in %,d more".formatted(first, more) : first;
   }
 
   private void requireSome() {
-    String file = survey.file().name();
+
     if (!highCardinality.isEmpty()) {
       throw new DataException(
           ("%s: more than %d categories in %s; exclude non-categorical columns with --without"
@@ -283,7 +288,7 @@ final class TableColumns {
     if (encoders.isEmpty()) {
       throw new DataException(
           "%s has no feature column besides %s; at least a feature and a target are needed"
-              .formatted(file, survey.format().nameOf(target)));
+              .formatted(file, format.nameOf(target)));
     }
   }
 

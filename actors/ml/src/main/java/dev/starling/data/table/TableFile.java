@@ -2,111 +2,110 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
-import dev.starling.data.Scale;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * Opens a table, either inferring its format and column types or reading it with a model's existing
- * schema.
+ * schema. The text is parsed once, however often the samples are opened. Used by one thread.
  */
-public final class TableFile {
+public final class TableFile implements AutoCloseable {
   public static final Set<String> OPTIONS = new TreeSet<>(TableOptions.NAMES);
 
   static {
     OPTIONS.addAll(LabelGuess.OPTIONS);
   }
 
-  private TableFile() {}
+  private final TextFile file;
+  private final UnaryOperator<TableFormat> declarations;
 
-  /**
-   * Opens a table and infers its schema.
-   *
-   * @param notes receives notes on what was inferred and preprocessed
-   */
-  public static SampleFile open(TextFile file, SourceSpec spec, List<String> notes) {
-    return open(file, spec, Set.of(), notes);
+  /** Null until the text is parsed. */
+  private Table table;
+
+  public TableFile(TextFile file) {
+    this(file, format -> format);
   }
 
   /**
-   * Opens a table that was joined from files which may declare their columns' types.
-   *
-   * @param categorical names of the columns that those files declare categorical
+   * @param declarations adds what is known of the format apart from the text
    */
-  public static SampleFile open(
-      TextFile file, SourceSpec spec, Set<String> categorical, List<String> notes) {
+  TableFile(TextFile file, UnaryOperator<TableFormat> declarations) {
+    this.file = file;
+    this.declarations = declarations;
+  }
+
+  /**
+   * Returns the samples with an inferred schema. They are valid until this file is closed.
+   *
+   * @param spec may differ from that of an earlier call only in the excluded columns
+   * @param notes receives notes on what was inferred and preprocessed
+   */
+  public SampleFile open(SourceSpec spec, List<String> notes) {
     TableOptions options = TableOptions.of(spec);
     TableFormat format =
-        TotalRows.marked(file, TableFormatGuess.of(file, options), options)
-            .withCategorical(categorical);
-    notes.addAll(format.warnings());
-    requireColumns(file, format);
+        table == null ? declarations.apply(TableFormatGuess.of(file, options)) : table.format();
+    requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
+    TableSurvey survey = survey(format, options, target);
+    notes.addAll(table.notes());
     if (options.target().isEmpty()) {
       notes.add(
           "%s is the target (choose another with --target)".formatted(format.describe(target)));
     }
-    TableSurvey survey = TableSurvey.of(file, format, target, options);
-    if (survey.column(target).rows() == 0) {
+    long rows = survey.column(target).rows();
+    if (rows == 0) {
       throw new DataException(
           file.name() + " has no rows below its header; at least one is needed");
     }
-    NumberText numbers = options.numbers(format);
+    // A target that the file declares categorical means classification, unless the user says
+    // otherwise.
+    boolean isDeclared =
+        format.categorical().contains(target) && !spec.options().containsKey("task");
     Labels labels =
         new LabelGuess(
                 file.name(),
                 format.describe(target),
-                withDeclaredTask(spec, format, target),
-                numbers)
+                isDeclared ? spec.with("task", "classification") : spec,
+                table.numbers(),
+                !format.hasOwnMissingMark())
             .of(survey.column(target).texts());
-    List<ColumnEncoder> encoders = TableColumns.features(survey, options, target, notes);
-    TableSamples samples =
-        new TableSamples(
-            file,
-            format,
-            options,
-            encoders,
-            target,
-            labels,
-            TableSamples.unscaled(
-                encoders, new Target(format.nameOf(target), labels.classes(), Scale.NONE)),
-            options.missing() == TableOptions.Missing.DROP
-                ? TableSamples.UNCOUNTED
-                : survey.column(target).rows() - labels.missing(survey.column(target)));
-    noteMissingValues(
-        survey, encoders, options, survey.column(target).rows() - samples.size(), notes);
+    List<ColumnEncoder> encoders = TableColumns.features(table, survey, options, target, notes);
+    DataSchema schema =
+        TableSamples.unscaled(encoders, Target.ofClasses(format.nameOf(target), labels.classes()));
+    TableSamples samples = new TableSamples(table, encoders, target, labels, schema);
+    noteMissingValues(survey, encoders, options, rows - samples.size(), notes);
     return samples;
   }
 
-  /** Selects classification if the file declares the target categorical and the user is silent. */
-  private static SourceSpec withDeclaredTask(SourceSpec spec, TableFormat format, int target) {
-    Map<String, String> options = new LinkedHashMap<>(spec.options());
-    if (format.categorical().contains(target)) {
-      options.putIfAbsent("task", "classification");
+  /** Surveys the table while its text is parsed, and again if that survey has included totals. */
+  private TableSurvey survey(TableFormat format, TableOptions options, int target) {
+    if (table == null) {
+      TableSurvey survey = new TableSurvey(file.name(), format, options, target);
+      table = Table.parse(file, format, options, survey::add, survey::minValues);
+      if (table.totals().isEmpty()) {
+        return survey.requireWholeRows();
+      }
     }
-    return new SourceSpec(spec.text(), spec.kind(), spec.argument(), options);
+    return TableSurvey.of(table, target);
   }
 
-  private static void requireColumns(TextFile file, TableFormat format) {
+  private void requireColumns(TableFormat format) {
     if (format.columns() < 2) {
       throw new DataException(
-          ("%s: rows have one column; at least a feature and a target are needed, separated "
-                      + "by commas,")
-                  .formatted(file.name())
-              + " semicolons, tabs, | or spaces");
+          file.name()
+              + ": rows have one column; at least a feature and a target are needed, separated by commas, semicolons, tabs, | or spaces");
     }
   }
 
-  private static void noteMissingValues(
+  private void noteMissingValues(
       TableSurvey survey,
       List<ColumnEncoder> encoders,
       TableOptions options,
@@ -128,7 +127,9 @@ public final class TableFile {
                       + "categorical ones): %s")
                   .formatted(
                       TableColumns.counted(
-                          survey, withMissingValues, encoder -> missingValues(survey, encoder)))
+                          table.format(),
+                          withMissingValues,
+                          encoder -> missingValues(survey, encoder)))
               + " (override with --missing drop or refuse)");
     }
   }
@@ -145,26 +146,49 @@ public final class TableFile {
    * @throws DataException if a column that the model needs is missing, or a label is not one of the
    *     model's classes
    */
-  public static SampleFile like(TextFile file, SourceSpec spec, DataSchema schema) {
+  public SampleFile like(SourceSpec spec, DataSchema schema) {
     TableOptions options = TableOptions.of(spec);
     TableFormat format =
-        TotalRows.marked(file, TableFormatGuess.of(file, options, schema), options);
+        table == null
+            ? declarations.apply(TableFormatGuess.of(file, options, schema))
+            : table.format();
     ColumnMatch match = ColumnMatch.of(file.name(), format, options, schema);
-    NumberText numbers = options.numbers(format);
     int target = match.target();
     if (target < 0) {
       throw ShareableText.attach(
           new DataException(
-              "%s lacks the target column '%s'; specify it with --target"
-                  .formatted(file.name(), schema.target().name())),
+              "%s lacks the target column '%s'; specify it with --target; %s"
+                  .formatted(
+                      file.name(),
+                      schema.target().name(),
+                      format.namesNear(schema.target().name()))),
           "the table lacks the run's target column; its name must match exactly");
     }
-    String name = format.describe(target);
-    Labels labels =
-        schema.target().isNumber()
-            ? Labels.ofNumbers(file.name(), name, numbers)
-            : Labels.known(file.name(), name, schema.target().classes(), numbers);
-    return new TableSamples(
-        file, format, options, match.encoders(), target, labels, schema, TableSamples.UNCOUNTED);
+    if (table == null) {
+      long[] samples = {0};
+      boolean drops = options.missing() == TableOptions.Missing.DROP;
+      table =
+          Table.parse(
+              file,
+              format,
+              options,
+              row -> {
+                boolean isDropped =
+                    NumberText.isMissingNumber(
+                            row.chars(target), row.start(target), row.end(target))
+                        || (drops
+                            && match.encoders().stream().anyMatch(each -> each.isMissing(row)));
+                samples[0] += isDropped ? 0 : 1;
+              },
+              rows -> samples[0] * (schema.features() + 1));
+    }
+    return TableSamples.like(table, match.encoders(), target, schema);
+  }
+
+  @Override
+  public void close() {
+    if (table != null) {
+      table.close();
+    }
   }
 }

@@ -2,10 +2,14 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.NearestName;
-import java.util.HashSet;
+import dev.starling.data.text.TextCell;
+import dev.starling.data.text.TextFile;
+import java.io.IOException;
+import java.io.Reader;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The syntax and layout of a table.
@@ -15,8 +19,11 @@ import java.util.stream.Stream;
  * @param columns number of columns, at least 1
  * @param lastColumn zero-based index of the last non-empty column
  * @param names column names from the header, "" for an unnamed column; empty without a header
+ * @param headerLine the line of the header; 0 if the names do not come from one row
  * @param warnings notes on uncertain inferences, each with the option that overrides it
  * @param categorical zero-based columns that the file itself declares categorical
+ * @param hasOwnMissingMark whether the syntax yields every missing value as an empty cell, so that
+ *     texts such as NA are values
  */
 record TableFormat(
     RowSyntax syntax,
@@ -25,9 +32,15 @@ record TableFormat(
     int columns,
     int lastColumn,
     List<String> names,
+    long headerLine,
     List<String> warnings,
     NonSamples nonSamples,
-    Set<Integer> categorical) {
+    Set<Integer> categorical,
+    boolean hasOwnMissingMark) {
+
+  private static final int LISTED_NAMES = 5;
+  private static final int LISTED_NAME_WIDTH = 40;
+
   TableFormat {
     names = List.copyOf(names);
     warnings = List.copyOf(warnings);
@@ -35,25 +48,77 @@ record TableFormat(
 
   /** Returns the format of a file that declares its columns, and whose syntax yields a header. */
   static TableFormat declared(
-      RowSyntax syntax, List<String> names, Set<Integer> categorical, List<String> warnings) {
+      RowSyntax syntax,
+      List<String> names,
+      Set<Integer> categorical,
+      boolean hasOwnMissingMark,
+      List<String> warnings) {
     int columns = names.size();
     return new TableFormat(
-        syntax, false, 0, columns, columns - 1, names, warnings, NonSamples.NONE, categorical);
+        syntax,
+        false,
+        0,
+        columns,
+        columns - 1,
+        names,
+        0,
+        warnings,
+        NonSamples.NONE,
+        categorical,
+        hasOwnMissingMark);
   }
 
-  /** Returns a copy that skips other rows, with further notes. */
-  TableFormat with(NonSamples skipped, List<String> notes) {
-    List<String> all = Stream.concat(warnings.stream(), notes.stream()).toList();
+  TableFormat withNames(List<String> newNames) {
     return new TableFormat(
-        syntax, decimalComma, skippedRows, columns, lastColumn, names, all, skipped, categorical);
+        syntax,
+        decimalComma,
+        skippedRows,
+        columns,
+        lastColumn,
+        newNames,
+        headerLine,
+        warnings,
+        nonSamples,
+        categorical,
+        hasOwnMissingMark);
   }
 
-  /** Returns a copy in which the columns of these names, too, are declared categorical. */
-  TableFormat withCategorical(Set<String> declared) {
-    Set<Integer> all = new HashSet<>(categorical);
-    declared.stream().map(names::indexOf).filter(column -> column >= 0).forEach(all::add);
+  /** Returns the format of a {@link JoinedTable}, with what the joined files declare. */
+  TableFormat joined(Set<String> categoricalNames, boolean haveOwnMissingMarks) {
+    Set<Integer> declared =
+        categoricalNames.stream().map(names::indexOf).collect(Collectors.toSet());
     return new TableFormat(
-        syntax, decimalComma, skippedRows, columns, lastColumn, names, warnings, nonSamples, all);
+        syntax,
+        decimalComma,
+        skippedRows,
+        columns,
+        lastColumn,
+        names,
+        0,
+        warnings,
+        nonSamples,
+        declared,
+        haveOwnMissingMarks);
+  }
+
+  /** Parses the rows below the header, apart from units. */
+  void forEachRow(TextFile file, Consumer<Row> action, Consumer<Row> repeatedHeaders) {
+    int[] toSkip = {skippedRows + (hasHeader() ? 1 : 0)};
+    try (Reader text = file.open()) {
+      syntax.forEachRow(
+          file.name(),
+          text,
+          row -> {
+            if (toSkip[0] > 0) {
+              toSkip[0]--;
+            } else if (!nonSamples.isUnits(row)) {
+              (nonSamples.isHeader(file.name(), row) ? repeatedHeaders : action).accept(row);
+            }
+            return true;
+          });
+    } catch (IOException error) {
+      throw file.unreadable(error);
+    }
   }
 
   boolean hasHeader() {
@@ -63,7 +128,7 @@ record TableFormat(
   /**
    * Returns the index of the column that a user gave by name or by one-based number.
    *
-   * @throws DataException if there is no such column; the message suggests a similar name
+   * @throws DataException if there is no such column; the message lists the nearest names
    */
   int columnOf(String wanted, String file) {
     int named = names.indexOf(wanted);
@@ -76,13 +141,30 @@ record TableFormat(
       }
     }
     throw new DataException(
-        "%s has no column '%s'%s; name one by %sa number from 1 to %d"
+        "%s has no column '%s'%s; %s; name one by %sa number from 1 to %d"
             .formatted(
                 file,
                 wanted,
                 NearestName.question(wanted, names),
+                namesNear(wanted),
                 hasHeader() ? "its header or " : "",
                 columns));
+  }
+
+  List<Integer> columnsOf(List<String> wanted, String file) {
+    return wanted.stream().map(name -> columnOf(name, file)).toList();
+  }
+
+  /** Returns a phrase for the error about a missing column: the header's row and closest names. */
+  String namesNear(String wanted) {
+    if (!hasHeader()) {
+      return "no row was taken for a header (override with --header yes)";
+    }
+    return (headerLine == 0 ? "" : "row %d was taken for the header, and ".formatted(headerLine))
+        + "the nearest names are "
+        + NearestName.ranked(wanted, names, LISTED_NAMES).stream()
+            .map(name -> "'" + TextCell.cut(name, LISTED_NAME_WIDTH) + "'")
+            .collect(Collectors.joining(", "));
   }
 
   /** Returns a phrase for messages: {@code column 'age'} or {@code column 3}. */

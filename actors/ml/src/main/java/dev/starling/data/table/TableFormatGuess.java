@@ -4,6 +4,7 @@ import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.text.NumberText;
 import dev.starling.data.text.TextFile;
 import java.io.IOException;
@@ -39,13 +40,13 @@ public final class TableFormatGuess {
   private final TableOptions options;
   private final List<String> known;
   private final boolean isTraining;
-  private final boolean isStrict;
+  private final ReadingVersion reading;
   private final List<String> warnings = new ArrayList<>();
 
   private TableFormatGuess(
       TextFile file, TableOptions options, List<String> known, boolean isTraining) {
     this.isTraining = isTraining;
-    isStrict = options.reading().isAtLeast(ReadingVersion.V3);
+    reading = options.reading();
     this.file = file;
     this.options = options;
     this.known = known;
@@ -82,11 +83,13 @@ public final class TableFormatGuess {
     if (head.isBlank()) {
       throw new DataException(file.name() + " is empty; at least one row of numbers is needed");
     }
+    // With a schema, the categories of the model decide whether NA is one.
+    boolean hasOwnMissingMark = isTraining && reading.has(Rule.OWN_MISSING_MARKS);
     if (JsonLines.isLikely(head)) {
-      return JsonLines.format(file, isTraining, warnings);
+      return JsonLines.format(file, isTraining, hasOwnMissingMark, warnings);
     }
-    if (isStrict && Arff.isLikely(head)) {
-      return Arff.format(file, warnings);
+    if (reading.has(Rule.ARFF) && Arff.isLikely(head)) {
+      return Arff.format(file, hasOwnMissingMark, warnings);
     }
     int lineEnd = head.indexOf('\n');
     Separator declared = SeparatorGuess.declared(lineEnd < 0 ? head : head.substring(0, lineEnd));
@@ -99,23 +102,27 @@ public final class TableFormatGuess {
     }
     int titles = titles(guess);
     boolean decimalComma = decimalComma(guess);
-    NumberText numbers =
-        isStrict ? NumberText.withAnyMinus(decimalComma) : new NumberText(decimalComma);
+    NumberText numbers = options.numbers(decimalComma);
     List<String> names = names(guess, titles, numbers);
     NonSamples nonSamples =
-        isStrict && !names.isEmpty()
+        reading.has(Rule.NON_SAMPLE_ROWS) && !names.isEmpty()
             ? NonSamples.below(guess.rows().subList(titles, guess.rows().size()), numbers, warnings)
             : NonSamples.NONE;
+    int separatorLines = declared == null ? 0 : 1;
     return new TableFormat(
-        isStrict ? new CheckedQuotes(guess.separator()) : guess.separator(),
+        reading.has(Rule.CHECKED_QUOTES) ? new CheckedQuotes(guess.separator()) : guess.separator(),
         decimalComma,
-        titles + (declared == null ? 0 : 1),
+        titles + separatorLines,
         guess.columns(),
         lastColumn(guess),
-        isStrict || !isTraining ? ColumnNames.unique(names, warnings) : names,
+        reading.has(Rule.UNIQUE_COLUMN_NAMES) || !isTraining
+            ? ColumnNames.unique(names, warnings)
+            : names,
+        guess.rows().get(titles).line() + separatorLines,
         warnings,
         nonSamples,
-        Set.of());
+        Set.of(),
+        false);
   }
 
   /** Returns the head of the file as complete lines: two at least, however long they are. */
@@ -137,7 +144,8 @@ public final class TableFormatGuess {
         if (length < HEAD_CHARS) {
           return head.toString();
         }
-      } while (isStrict && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
+      } while (reading.has(Rule.LONG_HEAD)
+          && lines < (head.length() < LONG_HEAD_CHARS ? HEAD_LINES : 2));
     }
     return end == 0 ? head.toString() : head.substring(0, end);
   }
@@ -182,13 +190,14 @@ public final class TableFormatGuess {
     int commas = 0;
     int points = 0;
     String unclear = null;
+    boolean countsGrouped = reading.has(Rule.GROUPED_DECIMALS);
     for (SampleRow row : guess.rows()) {
       for (String cell : row.cells()) {
         if (COMMA_THOUSANDS.matcher(cell).matches() || POINT_THOUSANDS.matcher(cell).matches()) {
           unclear = unclear == null ? cell : unclear;
-        } else if (isStrict && GROUPED_COMMA_DECIMALS.matcher(cell).matches()) {
+        } else if (countsGrouped && GROUPED_COMMA_DECIMALS.matcher(cell).matches()) {
           commas++;
-        } else if (isStrict && GROUPED_POINT_DECIMALS.matcher(cell).matches()) {
+        } else if (countsGrouped && GROUPED_POINT_DECIMALS.matcher(cell).matches()) {
           points++;
         } else {
           commas += COMMA_DECIMALS.matcher(cell).matches() ? 1 : 0;
@@ -238,7 +247,7 @@ public final class TableFormatGuess {
     cells.add("");
     List<Boolean> quoted = new ArrayList<>(first.quoted());
     quoted.add(false);
-    return new SampleRow(cells, quoted);
+    return new SampleRow(first.line(), cells, quoted);
   }
 
   private List<String> names(SeparatorGuess guess, int titles, NumberText numbers) {
@@ -258,7 +267,8 @@ public final class TableFormatGuess {
     }
     List<SampleRow> alike = new ArrayList<>(List.of(first));
     // Repetitions of a header would make its names look like values of their columns.
-    boolean mayRepeat = isStrict && Set.copyOf(first.cells()).size() == first.size();
+    boolean mayRepeat =
+        reading.has(Rule.NON_SAMPLE_ROWS) && Set.copyOf(first.cells()).size() == first.size();
     rows.stream()
         .skip(1)
         .filter(row -> row.size() == first.size())

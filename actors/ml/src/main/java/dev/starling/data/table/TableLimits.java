@@ -1,6 +1,7 @@
 package dev.starling.data.table;
 
 import dev.starling.data.HeapFullException;
+import dev.starling.data.text.TextFile;
 
 /** Refuses a table that cannot fit the Java heap, before the memory is allocated. Stateless. */
 final class TableLimits {
@@ -12,6 +13,8 @@ final class TableLimits {
 
   /** Heap for one numbered feature: its scale, and its share of the saved and exported model. */
   private static final long BYTES_PER_FEATURE = 120;
+
+  private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private TableLimits() {}
 
@@ -54,6 +57,25 @@ final class TableLimits {
         () ->
             "%s has %,d features by its highest index, and a model of them"
                 .formatted(file, features));
+  }
+
+  /** Checks the float32 values of a file's first rows, and reports the likely need of all rows. */
+  static void requireFirstRows(TextFile file, long rows, long values) {
+    if (values * Float.BYTES > MAX_HEAP_BYTES) {
+      throw HeapFullException.of(
+          "%s, judging by its first %,d rows,".formatted(file.name(), rows),
+          bytesAtEnd(file, rows, values),
+          null);
+    }
+  }
+
+  /** Returns whether a file would fit if it went on like its first rows. */
+  static boolean isLikelyToFit(TextFile file, long rows, long values) {
+    return bytesAtEnd(file, rows, values) <= MAX_HEAP_BYTES;
+  }
+
+  private static long bytesAtEnd(TextFile file, long rows, long values) {
+    return (long) (Math.max(1, (double) file.scannedLines() / rows) * values * Float.BYTES);
   }
 
   /** Checks the dense float32 samples of a table. */

@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.DateOrder;
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.preprocessing.Scaling;
 import dev.starling.data.text.NumberText;
@@ -94,9 +95,13 @@ public record TableOptions(
 
   /** Returns the parser for the numbers of a table whose column types are to be inferred. */
   NumberText numbers(TableFormat format) {
-    return reading.isAtLeast(ReadingVersion.V3)
-        ? NumberText.withAnyMinus(format.decimalComma())
-        : new NumberText(format.decimalComma());
+    return numbers(format.decimalComma());
+  }
+
+  NumberText numbers(boolean decimalComma) {
+    return reading.has(Rule.OTHER_MINUS_SIGNS)
+        ? NumberText.withAnyMinus(decimalComma)
+        : new NumberText(decimalComma);
   }
 
   public static TableOptions of(SourceSpec spec) {

@@ -15,14 +15,10 @@ import java.util.stream.IntStream;
 public final class TableRows implements PredictionInput {
   private final TextFile file;
   private final TableFormat format;
-  private final List<ColumnEncoder> encoders;
-
-  /** One for each of the {@link #encoders}. */
-  private final List<UnknownCategories> unknown;
+  private final RowEncoder encoder;
 
   private final NumberText numbers;
   private final RowScaler scaler;
-  private final double[] features;
 
   /** Minimum number of cells per row. */
   private final int needed;
@@ -30,11 +26,11 @@ public final class TableRows implements PredictionInput {
   public TableRows(TextFile file, TableFormat format, TableOptions options, DataSchema schema) {
     this.file = file;
     this.format = format;
-    encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
-    unknown = schema.columns().stream().map(UnknownCategories::new).toList();
+    List<ColumnEncoder> encoders = ColumnMatch.of(file.name(), format, options, schema).encoders();
+    encoder = new RowEncoder(file.name(), encoders);
     numbers = new NumberText(format.decimalComma());
     scaler = new RowScaler(file.name(), schema);
-    features = new double[schema.features()];
+
     needed = 1 + encoders.stream().mapToInt(ColumnEncoder::column).max().orElse(0);
   }
 
@@ -50,33 +46,22 @@ public final class TableRows implements PredictionInput {
 
   @Override
   public List<String> warnings() {
-    return unknown.stream().flatMap(column -> column.warnings().stream()).toList();
+    return encoder.warnings();
   }
 
   @Override
   public void forEach(Sink sink) {
-    TableSurvey.forEachRow(
+    format.forEachRow(
         file,
-        format,
         row -> {
           requireColumns(row);
-          int at = 0;
-          for (int index = 0; index < encoders.size(); index++) {
-            ColumnEncoder encoder = encoders.get(index);
-            encoder.encode(file.name(), row, features, at);
-            if (encoder.isUnknown(row, features, at)) {
-              unknown.get(index).add(row.cell(encoder.column()));
-            }
-            at += encoder.features();
-          }
-          sink.accept(cells(row), scaler.scaled(features, row.line()));
-        });
+          sink.accept(cells(row), scaler.scaled(encoder.encode(row), row.line()));
+        },
+        header -> {});
   }
 
   private void requireColumns(Row row) {
-    boolean isLonger =
-        IntStream.range(format.columns(), row.size()).anyMatch(column -> !row.isEmpty(column));
-    if (isLonger || row.size() < needed) {
+    if (row.hasCellsFrom(format.columns()) || row.size() < needed) {
       throw ShareableText.attach(
           new DataException(
               "%s: row %d has %d columns where others have %d; is a quote or a separator missing there?"
@@ -91,13 +76,13 @@ public final class TableRows implements PredictionInput {
   private List<Cell> cells(Row row) {
     List<Cell> cells = new ArrayList<>(format.columns());
     for (int column = 0; column < format.columns(); column++) {
-      cells.add(column < row.size() ? cell(row, column) : new Cell("", false));
+      cells.add(cell(row, column));
     }
     return cells;
   }
 
   private Cell cell(Row row, int column) {
-    double number = numbers.of(row.chars(), row.start(column), row.end(column));
+    double number = numbers.of(row.chars(column), row.start(column), row.end(column));
     String text = row.cell(column);
     boolean isNumber = !Double.isNaN(number);
     return new Cell(isNumber && !isPlain(text) ? Labels.nameOf(number) : text, isNumber);

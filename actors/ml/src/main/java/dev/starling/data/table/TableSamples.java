@@ -6,8 +6,6 @@ import dev.starling.data.ShareableText;
 import dev.starling.data.Target;
 import dev.starling.data.sample.SampleFile;
 import dev.starling.data.sample.SampleWeights;
-import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,50 +21,39 @@ import java.util.stream.IntStream;
  * missing value.
  */
 final class TableSamples implements SampleFile {
-  private final TextFile file;
+  private final Table table;
   private final TableFormat format;
-  private final TableOptions.Missing missing;
   private final TableOptions options;
   private final List<ColumnEncoder> encoders;
   private final int targetColumn;
   private final Labels labels;
   private final DataSchema schema;
-  private final int features;
-  private final int size;
+  private int size;
 
-  /** Marks a sample count that is not known yet. */
-  static final long UNCOUNTED = -1;
-
-  /**
-   * @param targetColumn zero-based position of the target
-   * @param samples the sample count, or {@link #UNCOUNTED} to count them in an extra pass
-   */
   TableSamples(
-      TextFile file,
-      TableFormat format,
-      TableOptions options,
+      Table table,
       List<ColumnEncoder> encoders,
       int targetColumn,
       Labels labels,
-      DataSchema schema,
-      long samples) {
-    this.file = file;
-    this.format = format;
-    this.options = options;
-    missing = options.missing();
+      DataSchema schema) {
+    this.table = table;
+    format = table.format();
+    options = table.options();
     this.encoders = encoders;
     this.targetColumn = targetColumn;
     this.labels = labels;
     this.schema = schema;
-    features = encoders.stream().mapToInt(ColumnEncoder::features).sum();
-    size = Math.toIntExact(samples == UNCOUNTED ? counted() : samples);
-    TableLimits.requireSamples(file.name(), size, features);
+    forEachSample((row, target) -> size = Math.incrementExact(size));
+    TableLimits.requireSamples(name(), size, schema.features());
   }
 
-  private long counted() {
-    long[] count = {0};
-    forEachSample((row, target) -> count[0]++);
-    return count[0];
+  /** Returns the samples of a table under an existing {@code schema}. */
+  static TableSamples like(
+      Table table, List<ColumnEncoder> encoders, int target, DataSchema schema) {
+    Labels labels =
+        Labels.known(
+            table.name(), table.format().describe(target), schema.target(), table.numbers());
+    return new TableSamples(table, encoders, target, labels, schema);
   }
 
   /** Returns the unfitted schema, without scales or imputation values. */
@@ -76,7 +63,7 @@ final class TableSamples implements SampleFile {
 
   @Override
   public String name() {
-    return file.name();
+    return table.name();
   }
 
   @Override
@@ -91,12 +78,8 @@ final class TableSamples implements SampleFile {
 
   @Override
   public void forEach(Sink sink) {
-    double[] coded = new double[features];
-    forEachSample(
-        (row, target) -> {
-          code(row, coded);
-          sink.accept(coded, target);
-        });
+    RowEncoder encoder = new RowEncoder(name(), encoders);
+    forEachSample((row, target) -> sink.accept(encoder.encode(row), target));
   }
 
   @Override
@@ -119,63 +102,57 @@ final class TableSamples implements SampleFile {
 
   @Override
   public List<String> cells(String column) {
-    int index = format.columnOf(column, file.name());
+    int index = format.columnOf(column, name());
     if (index == targetColumn) {
       throw new DataException(
           "%s: %s is the target, so the rows cannot be split by it"
-              .formatted(file.name(), format.describe(index)));
+              .formatted(name(), format.describe(index)));
     }
     List<String> cells = new ArrayList<>(size);
     Map<String, String> distinct = new HashMap<>();
     forEachSample(
-        (row, target) ->
-            cells.add(
-                distinct.computeIfAbsent(index < row.size() ? row.cell(index) : "", cell -> cell)));
+        (row, target) -> cells.add(distinct.computeIfAbsent(row.cell(index), cell -> cell)));
     return cells;
   }
 
   @Override
   public SampleFile withCategoriesOf(IntPredicate isTraining, List<String> notes) {
-    if (encoders.stream().allMatch(encoder -> encoder.categories() == null)) {
+    Map<Integer, TrainingCategories> counts = new HashMap<>();
+    encoders.stream()
+        .filter(encoder -> encoder.categories() != null)
+        .forEach(encoder -> counts.put(encoder.column(), new TrainingCategories(encoder)));
+    if (counts.isEmpty()) {
       return this;
     }
-    List<TrainingCategories> counts = encoders.stream().map(TrainingCategories::new).toList();
     int[] sample = {0};
     forEachSample(
         (row, target) -> {
           if (isTraining.test(sample[0]++)) {
-            counts.forEach(count -> count.add(row));
+            counts.values().forEach(count -> count.add(row));
           }
         });
     List<ColumnEncoder> fitted =
-        counts.stream().map(count -> count.encoder(options.maxCategories())).toList();
+        encoders.stream()
+            .map(
+                all ->
+                    all.categories() == null
+                        ? all
+                        : counts.get(all.column()).encoder(options.maxCategories()))
+            .toList();
     DataSchema own = unscaled(fitted, schema.target());
     int fewer = schema.features() - own.features();
     if (fewer > 0) {
       notes.add(
           "categories with too few training rows for a feature of their own: %,d".formatted(fewer));
     }
-    return new TableSamples(file, format, options, fitted, targetColumn, labels, own, size);
+    return new TableSamples(table, fitted, targetColumn, labels, own);
   }
 
   @Override
   public List<String> unknownCategories() {
-    List<UnknownCategories> unknown =
-        schema.columns().stream().map(UnknownCategories::new).toList();
-    double[] coded = new double[features];
-    forEachSample(
-        (row, target) -> {
-          code(row, coded);
-          int at = 0;
-          for (int index = 0; index < encoders.size(); index++) {
-            ColumnEncoder encoder = encoders.get(index);
-            if (encoder.isUnknown(row, coded, at)) {
-              unknown.get(index).add(row.cell(encoder.column()));
-            }
-            at += encoder.features();
-          }
-        });
-    return unknown.stream().flatMap(column -> column.warnings().stream()).toList();
+    RowEncoder encoder = new RowEncoder(name(), encoders);
+    forEachSample((row, target) -> encoder.encode(row));
+    return encoder.warnings();
   }
 
   @Override
@@ -188,63 +165,52 @@ final class TableSamples implements SampleFile {
     if (options.sampleWeights().isEmpty()) {
       return null;
     }
-    int column = format.columnOf(options.sampleWeights(), file.name());
+    int column = format.columnOf(options.sampleWeights(), name());
     if (column == targetColumn) {
       throw new DataException(
           "%s: %s cannot be both the target and the sample weight"
-              .formatted(file.name(), format.describe(column)));
+              .formatted(name(), format.describe(column)));
     }
-    NumberText numbers = options.numbers(format);
+
     DoubleStream.Builder weights = DoubleStream.builder();
     forEachSample(
-        (row, target) -> {
-          String cell = column < row.size() ? row.cell(column) : "";
-          weights.add(SampleWeights.checked(numbers.of(cell), cell, file.name(), row.line()));
-        });
+        (row, target) ->
+            weights.add(
+                SampleWeights.checked(row.number(column), row.cell(column), name(), row.line())));
     return weights.build().toArray();
   }
 
   /** Passes each row that is a sample, with its target, to {@code action}. */
   private void forEachSample(ObjDoubleConsumer<Row> action) {
-    TableSurvey.forEachRow(
-        file,
-        format,
+    table.forEachRow(
         row -> {
           double target = target(row);
-          if (Double.isNaN(target)
-              || (missing != TableOptions.Missing.FILL && hasMissingValue(row))) {
-            return;
+          if (!Double.isNaN(target)
+              && (options.missing() == TableOptions.Missing.FILL || !hasMissingValue(row))) {
+            action.accept(row, target);
           }
-          action.accept(row, target);
         });
   }
 
   private double target(Row row) {
-    return targetColumn >= row.size()
-        ? Double.NaN
-        : labels.of(row.chars(), row.start(targetColumn), row.end(targetColumn), row.line());
+    return labels.classes().isEmpty() && !Double.isNaN(row.number(targetColumn))
+        ? row.number(targetColumn)
+        : labels.of(
+            row.chars(targetColumn), row.start(targetColumn), row.end(targetColumn), row.line());
   }
 
   private boolean hasMissingValue(Row row) {
     Optional<ColumnEncoder> firstMissing =
         encoders.stream().filter(encoder -> encoder.isMissing(row)).findFirst();
-    if (firstMissing.isPresent() && missing == TableOptions.Missing.REFUSE) {
+    if (firstMissing.isPresent() && options.missing() == TableOptions.Missing.REFUSE) {
       throw ShareableText.attach(
           new DataException(
               ("%s: row %d, %s has a missing value (use --missing fill to impute it, or "
                       + "--missing drop to skip the row)")
-                  .formatted(file.name(), row.line(), firstMissing.get().name())),
+                  .formatted(name(), row.line(), firstMissing.get().name())),
           "row %d has a missing value; use --missing fill or drop",
           row.line());
     }
     return firstMissing.isPresent();
-  }
-
-  private void code(Row row, double[] coded) {
-    int at = 0;
-    for (ColumnEncoder encoder : encoders) {
-      encoder.encode(file.name(), row, coded, at);
-      at += encoder.features();
-    }
   }
 }

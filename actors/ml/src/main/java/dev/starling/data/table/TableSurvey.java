@@ -2,37 +2,32 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.ShareableText;
-import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
-import java.io.IOException;
-import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Per-column statistics from a first pass over a table. */
 final class TableSurvey {
-  private final TextFile file;
+  private final String file;
   private final TableFormat format;
+  private final TableOptions options;
+  private final int target;
   private final List<ColumnSurvey> columns = new ArrayList<>();
   private int shortestRow = Integer.MAX_VALUE;
   private long shortestLine;
 
-  private TableSurvey(TextFile file, TableFormat format) {
-    this.file = file;
-    this.format = format;
-  }
+  /** Reported only at the end, because the row may turn out to be a total. */
+  private DataException firstLongRow;
 
   /**
    * @param target the target column, whose distinct values are kept up to the maximum number of
    *     classes
-   * @throws DataException if a row's number of columns differs from the others'
    */
-  static TableSurvey of(TextFile file, TableFormat format, int target, TableOptions options) {
-    TableSurvey survey = new TableSurvey(file, format);
-    NumberText numbers = options.numbers(format);
-    List<Integer> categorical =
-        options.categorical().stream().map(name -> format.columnOf(name, file.name())).toList();
+  TableSurvey(String file, TableFormat format, TableOptions options, int target) {
+    this.file = file;
+    this.format = format;
+    this.options = options;
+    this.target = target;
+    List<Integer> categorical = format.columnsOf(options.categorical(), file);
     for (int column = 0; column < format.columns(); column++) {
       int maxDistinct =
           column == target
@@ -40,40 +35,28 @@ final class TableSurvey {
               : categorical.contains(column) || format.categorical().contains(column)
                   ? FrequentCategories.MAX_COUNTED
                   : TableColumns.MAX_CATEGORIES;
-      survey.columns.add(new ColumnSurvey(numbers, maxDistinct, options.reading()));
+      columns.add(new ColumnSurvey(maxDistinct, !format.hasOwnMissingMark(), options.reading()));
     }
-    forEachRow(file, format, survey::add);
-    survey.requireWholeRows();
-    return survey;
   }
 
-  /** Passes every data row to {@code action}, skipping all that are not samples. */
-  static void forEachRow(TextFile file, TableFormat format, Consumer<Row> action) {
-    forEachRow(file, format, action, skipped -> {});
+  /** Surveys a table that is parsed already; see {@link #requireWholeRows}. */
+  static TableSurvey of(Table table, int target) {
+    TableSurvey survey = new TableSurvey(table.name(), table.format(), table.options(), target);
+    table.forEachRow(survey::add);
+    return survey.requireWholeRows();
   }
 
-  /** Also passes the {@link NonSamples} below the header to {@code skipped}. */
-  static void forEachRow(
-      TextFile file, TableFormat format, Consumer<Row> action, Consumer<Row> skipped) {
-    int[] toSkip = {format.skippedRows() + (format.hasHeader() ? 1 : 0)};
-    try (Reader text = file.open()) {
-      format
-          .syntax()
-          .forEachRow(
-              file.name(),
-              text,
-              row -> {
-                if (toSkip[0] > 0) {
-                  toSkip[0]--;
-                } else if (format.nonSamples().contains(file.name(), row)) {
-                  skipped.accept(row);
-                } else {
-                  action.accept(row);
-                }
-                return true;
-              });
-    } catch (IOException error) {
-      throw file.unreadable(error);
+  void add(Row row) {
+    requireRoom();
+    if (row.size() < shortestRow) {
+      shortestRow = row.size();
+      shortestLine = row.line();
+    }
+    for (int column = 0; column < columns.size(); column++) {
+      columns.get(column).add(row, column);
+    }
+    if (firstLongRow == null && row.hasCellsFrom(columns.size())) {
+      firstLongRow = misfit(row.line(), row.size(), row.isQuoted(row.size() - 1));
     }
   }
 
@@ -83,40 +66,43 @@ final class TableSurvey {
     if (rows > 0 && rows <= TableColumns.MAX_CATEGORIES) {
       long values = columns.stream().mapToLong(column -> column.texts().size()).sum();
       TableLimits.requireDistinctValues(
-          file.name(), columns.size(), values, values * TableColumns.MAX_CATEGORIES / rows);
+          file, columns.size(), values, values * TableColumns.MAX_CATEGORIES / rows);
     }
   }
 
-  private void add(Row row) {
-    requireRoom();
-    if (row.size() < shortestRow) {
-      shortestRow = row.size();
-      shortestLine = row.line();
-    }
+  /** Returns a number of features and targets that the rows so far have, whatever rows follow. */
+  long minValues(long rows) {
+    List<Integer> without = format.columnsOf(options.without(), file);
+    long samples = rows - column(target).missingUnlessCategorical();
+    int features = 0;
     for (int column = 0; column < columns.size(); column++) {
-      boolean isThere = column < row.size();
-      columns
-          .get(column)
-          .add(
-              row.chars(),
-              isThere ? row.start(column) : 0,
-              isThere ? row.end(column) : 0,
-              row.line());
-    }
-    for (int column = columns.size(); column < row.size(); column++) {
-      if (!row.isEmpty(column)) {
-        throw misfit(row.line(), row.size(), row.isQuoted(row.size() - 1));
+      ColumnSurvey cells = column(column);
+      if (column != target && !without.contains(column)) {
+        features += cells.isEmpty() || TableColumns.isRowIndex(format, column, cells) ? 0 : 1;
+        samples -=
+            options.missing() == TableOptions.Missing.DROP && !cells.isEmpty()
+                ? cells.missingUnlessCategorical()
+                : 0;
       }
     }
+    return Math.max(0, samples) * (features + 1);
   }
 
-  /** Checks that short rows omit only columns that are empty in all rows. */
-  private void requireWholeRows() {
+  /**
+   * Ends the survey, and returns it.
+   *
+   * @throws DataException if a row is too long, or omits a column that has values in other rows
+   */
+  TableSurvey requireWholeRows() {
+    if (firstLongRow != null) {
+      throw firstLongRow;
+    }
     for (int column = shortestRow; column < columns.size(); column++) {
       if (!columns.get(column).isEmpty()) {
         throw misfit(shortestLine, shortestRow, true);
       }
     }
+    return this;
   }
 
   private DataException misfit(long line, int cells, boolean mayLackQuote) {
@@ -124,7 +110,7 @@ final class TableSurvey {
         new DataException(
             "%s: row %d has %d columns where most have %d%s"
                 .formatted(
-                    file.name(),
+                    file,
                     line,
                     cells,
                     format.columns(),
@@ -135,19 +121,7 @@ final class TableSurvey {
         format.columns());
   }
 
-  TextFile file() {
-    return file;
-  }
-
-  TableFormat format() {
-    return format;
-  }
-
   ColumnSurvey column(int column) {
     return columns.get(column);
-  }
-
-  int columns() {
-    return columns.size();
   }
 }

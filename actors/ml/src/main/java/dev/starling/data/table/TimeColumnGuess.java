@@ -2,6 +2,9 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DateOrder;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
+import dev.starling.data.text.TimeText;
 import java.util.Optional;
 
 /** Decides whether a column holds dates or timestamps, and in which {@link DateOrder}. */
@@ -15,8 +18,14 @@ final class TimeColumnGuess {
   private final TimeSurvey unambiguous = new TimeSurvey(DateOrder.AUTO);
   private final TimeSurvey dayFirst = new TimeSurvey(DateOrder.DAY_FIRST);
   private final TimeSurvey monthFirst = new TimeSurvey(DateOrder.MONTH_FIRST);
+  private final ReadingVersion reading;
   private long cells;
   private boolean isGivenUp;
+
+  TimeColumnGuess(ReadingVersion reading) {
+    this.reading = reading;
+    isGivenUp = !reading.has(Rule.DATES);
+  }
 
   /** Adds a cell that is not missing. */
   void add(char[] text, int from, int to, long line) {
@@ -25,11 +34,18 @@ final class TimeColumnGuess {
     }
     String cell = new String(text, from, to - from);
     cells++;
-    unambiguous.add(cell, line);
-    dayFirst.add(cell, line);
-    monthFirst.add(cell, line);
+    double seconds = TimeText.epochSeconds(cell, DateOrder.AUTO, reading);
+    unambiguous.add(cell, seconds, line);
+    dayFirst.add(cell, inOrder(DateOrder.DAY_FIRST, cell, seconds), line);
+    monthFirst.add(cell, inOrder(DateOrder.MONTH_FIRST, cell, seconds), line);
     long times = Math.max(dayFirst.times(), monthFirst.times());
     isGivenUp = cells - times > Math.max(MAX_OTHERS, times);
+  }
+
+  private double inOrder(DateOrder order, String cell, double unambiguousSeconds) {
+    return Double.isNaN(unambiguousSeconds)
+        ? TimeText.epochSeconds(cell, order, reading)
+        : unambiguousSeconds;
   }
 
   /**

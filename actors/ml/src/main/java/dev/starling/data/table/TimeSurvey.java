@@ -2,7 +2,6 @@ package dev.starling.data.table;
 
 import dev.starling.data.DateOrder;
 import dev.starling.data.TimeFeatures;
-import dev.starling.data.text.TimeText;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -39,9 +38,8 @@ final class TimeSurvey {
     this.order = order;
   }
 
-  /** Adds a cell that is not missing. */
-  void add(String cell, long line) {
-    double seconds = TimeText.epochSeconds(cell, order);
+  /** Adds a cell that is not missing; {@code seconds} is NaN if the cell is not a time. */
+  void add(String cell, double seconds, long line) {
     if (Double.isNaN(seconds)) {
       if (firstOther.isEmpty()) {
         firstOther = cell;

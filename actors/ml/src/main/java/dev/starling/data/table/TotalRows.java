@@ -1,7 +1,5 @@
 package dev.starling.data.table;
 
-import dev.starling.data.text.NumberText;
-import dev.starling.data.text.TextFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,8 +11,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Finds the rows of totals, subtotals and means that spreadsheets add to a table, in a pass of its
- * own. A label alone proves nothing, since "total" may be a category: every row with that label
+ * Finds the rows of totals, subtotals and means that spreadsheets add to a table, while it is
+ * parsed. A label alone proves nothing, since "total" may be a category: every row with that label
  * must also hold the sums or means of the rows above it. The last row needs no label if all its
  * numbers are sums. Used by one thread.
  */
@@ -51,7 +49,8 @@ final class TotalRows {
   /** With fewer terms, a row without a label may equal a sum by chance. */
   private static final int MIN_TERMS_UNLABELLED = 5;
 
-  private final NumberText numbers;
+  private final boolean dropsTotals;
+  private final List<Long> headers = new ArrayList<>();
   private final double[] values;
   private final Sums all;
   private Sums group;
@@ -61,38 +60,23 @@ final class TotalRows {
   private boolean isLastASum;
   private String lastNewLabel = "";
 
-  private TotalRows(TableFormat format, TableOptions options) {
-    numbers = options.numbers(format);
+  TotalRows(TableFormat format, TableOptions options) {
+    dropsTotals =
+        format.syntax() instanceof CheckedQuotes && options.totals() == TableOptions.Totals.DROP;
     values = new double[Math.min(MAX_COLUMNS, format.columns())];
     all = new Sums(values.length);
     group = new Sums(values.length);
   }
 
-  /** Returns {@code format} with the file's totals marked, and with notes on the dropped rows. */
-  static TableFormat marked(TextFile file, TableFormat format, TableOptions options) {
-    if (!(format.syntax() instanceof CheckedQuotes)) {
-      return format;
-    }
-    TotalRows totals = new TotalRows(format, options);
-    List<Long> headers = new ArrayList<>();
-    TableSurvey.forEachRow(
-        file,
-        format,
-        totals::add,
-        row -> {
-          if (format.nonSamples().isHeader(file.name(), row)) {
-            headers.add(row.line());
-          }
-        });
-    List<String> notes = new ArrayList<>();
+  void addRepeatedHeader(Row row) {
+    headers.add(row.line());
+  }
+
+  /** Returns the lines of the totals, and adds notes on the dropped rows. */
+  Set<Long> lines(List<String> notes) {
     if (!headers.isEmpty()) {
       notes.add("repetitions of the header were dropped: " + listed(headers));
     }
-    Set<Long> lines = options.totals() == TableOptions.Totals.KEEP ? Set.of() : totals.lines(notes);
-    return format.with(format.nonSamples().withTotals(lines), notes);
-  }
-
-  private Set<Long> lines(List<String> notes) {
     Set<Long> lines = new TreeSet<>();
     linesByLabel.values().forEach(lines::addAll);
     if (isLastASum) {
@@ -117,13 +101,15 @@ final class TotalRows {
         : "row %d and %,d more".formatted(lines.get(0), lines.size() - 1);
   }
 
-  private void add(Row row) {
+  /** Adds a row whose numbers are parsed. */
+  void add(Row row) {
+    if (!dropsTotals) {
+      return;
+    }
     String label = "";
     for (int column = 0; column < values.length; column++) {
-      boolean isThere = column < row.size();
-      values[column] =
-          isThere ? numbers.of(row.chars(), row.start(column), row.end(column)) : Double.NaN;
-      if (isThere && label.isEmpty() && column < LABEL_COLUMNS && Double.isNaN(values[column])) {
+      values[column] = row.number(column);
+      if (label.isEmpty() && column < LABEL_COLUMNS && Double.isNaN(values[column])) {
         label = label(row, column);
       }
     }

@@ -2,19 +2,17 @@ package dev.starling.data.table;
 
 import dev.starling.data.FeatureColumn;
 import dev.starling.data.preprocessing.CategoryIndex;
+import dev.starling.data.text.NumberText;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Selects a column's categories from the training rows alone. A category that only held-out rows
- * have would otherwise get a feature with untrained weights. Used by one thread.
+ * Selects a categorical column's categories from the training rows alone. A category that only
+ * held-out rows have would otherwise get a feature with untrained weights. Used by one thread.
  */
 final class TrainingCategories {
   private final ColumnEncoder encoder;
-
-  /** Null unless the column is categorical. */
-  private final CategoryIndex counted;
-
+  private final CategoryIndex counted = new CategoryIndex(FrequentCategories.MAX_COUNTED);
   private boolean hasMissingValues;
 
   /**
@@ -22,18 +20,19 @@ final class TrainingCategories {
    */
   TrainingCategories(ColumnEncoder encoder) {
     this.encoder = encoder;
-    counted =
-        encoder.categories() == null ? null : new CategoryIndex(FrequentCategories.MAX_COUNTED);
+    // A category such as NA stays even if only held-out rows have it, or else those would be
+    // missing.
+    encoder.categories().categories().stream()
+        .filter(category -> !category.isEmpty() && NumberText.isMissing(category))
+        .forEach(category -> counted.add(category.toCharArray(), 0, category.length(), 0));
   }
 
   void add(Row row) {
-    if (counted == null) {
-      return;
-    }
+    int column = encoder.column();
     if (encoder.isMissing(row)) {
       hasMissingValues = true;
     } else {
-      counted.add(row.chars(), row.start(encoder.column()), row.end(encoder.column()), row.line());
+      counted.add(row.chars(column), row.start(column), row.end(column), row.line());
     }
   }
 
@@ -43,9 +42,6 @@ final class TrainingCategories {
    * @param maxCategories the limit for a column whose rare categories are pooled
    */
   ColumnEncoder encoder(int maxCategories) {
-    if (counted == null) {
-      return encoder;
-    }
     List<String> categories =
         new ArrayList<>(
             encoder.isPooled()
@@ -55,12 +51,6 @@ final class TrainingCategories {
     if (hasMissingValues || categories.isEmpty()) {
       categories.add(FeatureColumn.MISSING);
     }
-    return new ColumnEncoder(
-        encoder.column(),
-        encoder.name(),
-        CategoryIndex.of(categories),
-        encoder.isPooled(),
-        null,
-        encoder.numbers());
+    return encoder.with(categories, encoder.isPooled());
   }
 }

@@ -1,9 +1,9 @@
 package dev.starling.data.table;
 
 import dev.starling.data.FeatureColumn;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,12 +15,12 @@ final class UnknownCategories {
   /** Maximum number of categories listed in the warning. */
   private static final int MAX_LISTED = 3;
 
-  private final FeatureColumn column;
+  private final ColumnEncoder column;
   private final Set<String> named = new LinkedHashSet<>();
   private boolean hasMore;
   private long rows;
 
-  UnknownCategories(FeatureColumn column) {
+  UnknownCategories(ColumnEncoder column) {
     this.column = column;
   }
 
@@ -33,26 +33,24 @@ final class UnknownCategories {
     }
   }
 
-  /** Returns one warning line, or none if all categories were known. */
-  List<String> warnings() {
-    List<String> lines = new ArrayList<>();
-    if (rows > 0) {
-      lines.add(
-          ("column '%s': %s %s%s, not seen in training and encoded as all zeros; known "
-                  + "categories: %s")
-              .formatted(
-                  column.name(),
-                  rows == 1 ? "1 row contains" : "%,d rows contain".formatted(rows),
-                  quoted(List.copyOf(named)),
-                  hasMore ? " and others" : "",
-                  known()));
-    }
-    return lines;
+  /** Returns a warning, unless all categories were known. */
+  Optional<String> warning() {
+    return rows == 0
+        ? Optional.empty()
+        : Optional.of(
+            ("column '%s': %s %s%s, not seen in training and encoded as all zeros; known "
+                    + "categories: %s")
+                .formatted(
+                    column.name(),
+                    rows == 1 ? "1 row contains" : "%,d rows contain".formatted(rows),
+                    quoted(List.copyOf(named)),
+                    hasMore ? " and others" : "",
+                    known()));
   }
 
   private String known() {
     List<String> categories =
-        column.categories().stream()
+        column.categories().categories().stream()
             .filter(category -> !category.equals(FeatureColumn.MISSING))
             .toList();
     return quoted(categories.subList(0, Math.min(MAX_LISTED, categories.size())))

@@ -1,6 +1,7 @@
 package dev.starling.data.text;
 
 import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,8 @@ final class Encodings {
     return wide != null ? new Found(wide, true) : narrow(bytes, reading);
   }
 
-  private static Charset wide(byte[] sample) {
+  /** Returns the UTF-16 of a text that starts with {@code sample}; null for a narrow encoding. */
+  static Charset wide(byte[] sample) {
     if (startsWith(sample, 0xFE, 0xFF)) {
       return StandardCharsets.UTF_16BE;
     }
@@ -82,12 +84,13 @@ final class Encodings {
     KoreanCodePage korean = new KoreanCodePage();
     byte[] chunk = new byte[CHUNK_BYTES];
     for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+      boolean isAscii = isAscii(chunk, count);
       utf8.add(chunk, count);
       if (!utf8.valid) {
         latin.add(chunk, count);
         korean.add(chunk, count);
       }
-      if (!detector.isDone() && !isAscii(chunk, count)) {
+      if (!detector.isDone() && !isAscii) {
         detector.handleData(chunk, 0, count);
         letters.add(chunk, count);
       }
@@ -99,7 +102,7 @@ final class Encodings {
     Charset likely = known(detector.getDetectedCharset());
     boolean isMistaken = letters.areLatin() && !isForTwoBytes(likely);
     Charset guess = isMistaken ? WESTERN : likely;
-    if (!reading.isAtLeast(ReadingVersion.V3)) {
+    if (!reading.has(Rule.MORE_CODE_PAGES)) {
       return new Found(guess, false);
     }
     String name = !isForTwoBytes(guess) && korean.isLikely() ? "EUC-KR" : guess.name();

@@ -49,6 +49,11 @@ final class LineLimit extends InputStream {
     return count;
   }
 
+  /** Returns the number of lines read so far, counting line feeds only. */
+  long lines() {
+    return line;
+  }
+
   private static boolean isLineEnd(byte b) {
     return b == '\n' || b == '\r';
   }

@@ -78,9 +78,17 @@ public final class NumberText {
     return from == to || isAmong(MISSING_MARKERS, text, from, to);
   }
 
+  public static boolean isMissing(String text) {
+    return isMissing(text.toCharArray(), 0, text.length());
+  }
+
   /** Returns whether the text is a missing value in a numeric column. */
   public static boolean isMissingNumber(char[] text, int from, int to) {
     return isMissing(text, from, to) || isAmong(NUMERIC_MISSING_MARKERS, text, from, to);
+  }
+
+  public static boolean isMissingNumber(String text) {
+    return isMissingNumber(text.toCharArray(), 0, text.length());
   }
 
   private static boolean isAmong(Set<String> words, char[] text, int from, int to) {

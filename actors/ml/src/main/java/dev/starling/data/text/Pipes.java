@@ -67,14 +67,18 @@ public final class Pipes {
     }
   }
 
+  /** Opens a file that only its owner may read, and that is deleted when it is closed. */
+  public static FileChannel temporaryFile() throws IOException {
+    return FileChannel.open(
+        Files.createTempFile("starling-data", ""),
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
+  }
+
   private static FileChannel copy(Path pipe) {
     try (InputStream in = Files.newInputStream(pipe)) {
-      FileChannel copy =
-          FileChannel.open(
-              Files.createTempFile("starling-pipe", ""),
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE);
+      FileChannel copy = temporaryFile();
       try {
         in.transferTo(Channels.newOutputStream(copy));
         return copy;

@@ -11,7 +11,9 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -26,12 +28,14 @@ public final class TextFile {
   private final Opener opener;
   private final Charset charset;
   private final boolean certain;
+  private final long lines;
 
-  private TextFile(String name, Opener opener, Charset charset, boolean certain) {
+  private TextFile(String name, Opener opener, Charset charset, boolean certain, long lines) {
     this.name = name;
     this.opener = opener;
     this.charset = charset;
     this.certain = certain;
+    this.lines = lines;
   }
 
   /** Opens a new stream of the decompressed bytes. */
@@ -45,18 +49,14 @@ public final class TextFile {
    * @throws DataException if the file does not exist or cannot be read
    */
   public static TextFile of(Path file) {
-    return of(file, "");
+    return of(file, "", ReadingVersion.LATEST);
   }
 
   /**
-   * @param encoding a charset name such as {@code windows-1251}; "" to detect it
+   * @param encoding a charset name such as {@code windows-1251}; "" to detect one that {@code
+   *     reading} knows
    * @throws DataException if there is no such file or encoding
    */
-  public static TextFile of(Path file, String encoding) {
-    return of(file, encoding, ReadingVersion.LATEST);
-  }
-
-  /** Like {@link #of(Path, String)}, detecting only the encodings that {@code reading} knows. */
   public static TextFile of(Path file, String encoding, ReadingVersion reading) {
     return of(file.toString(), () -> DataFile.open(file), encoding, reading);
   }
@@ -67,14 +67,19 @@ public final class TextFile {
 
   public static TextFile of(String name, Opener opener, String encoding, ReadingVersion reading) {
     if (!encoding.isEmpty()) {
-      return new TextFile(name, opener, charset(name, encoding), true);
+      return new TextFile(name, opener, charset(name, encoding), true, 0);
     }
-    try (InputStream in = limited(name, opener)) {
+    try (LineLimit in = limited(name, opener)) {
       Encodings.Found found = Encodings.of(in, reading);
-      return new TextFile(name, opener, found.charset(), found.isCertain());
+      return new TextFile(name, opener, found.charset(), found.isCertain(), in.lines());
     } catch (IOException e) {
       throw DataFile.unreadable(name, e);
     }
+  }
+
+  /** Returns an encoding that is right for the ASCII characters of a text with this start. */
+  public static String encodingOfAscii(byte[] start) {
+    return Objects.requireNonNullElse(Encodings.wide(start), StandardCharsets.ISO_8859_1).name();
   }
 
   /**
@@ -82,7 +87,7 @@ public final class TextFile {
    * stream after detection on its head.
    */
   public TextFile from(Opener bytes) {
-    return new TextFile(name, bytes, charset, certain);
+    return new TextFile(name, bytes, charset, certain, 0);
   }
 
   /** Returns this text, or the one in the {@link EarlierEncoding} if {@code schema} needs that. */
@@ -96,7 +101,7 @@ public final class TextFile {
         : this;
   }
 
-  private static InputStream limited(String name, Opener opener) throws IOException {
+  private static LineLimit limited(String name, Opener opener) throws IOException {
     return new LineLimit(name, opener.open(), Runtime.getRuntime().maxMemory());
   }
 
@@ -116,6 +121,11 @@ public final class TextFile {
   /** Returns the name that the user gave. */
   public String name() {
     return name;
+  }
+
+  /** Returns the number of lines that detecting the encoding has read; possibly 0. */
+  public long scannedLines() {
+    return lines;
   }
 
   /**

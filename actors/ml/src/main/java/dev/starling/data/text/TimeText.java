@@ -1,20 +1,27 @@
 package dev.starling.data.text;
 
 import dev.starling.data.DateOrder;
+import dev.starling.data.ReadingVersion;
+import dev.starling.data.ReadingVersion.Rule;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Parses dates and timestamps with a four-digit year: {@code 2024-01-31}, {@code 2024/01/31},
  * {@code 31.01.2024}, {@code 31/01/2024}, {@code 01/31/2024}, {@code 31 Jan 2024} and {@code Jan
  * 31, 2024}, each with an optional time such as {@code T17:30:00.5+01:00} or {@code 5:30 PM}, and
- * the month {@code 2024-01}. A time without an offset is taken as UTC. Stateless.
+ * the month {@code 2024-01}. A time without an offset is taken as UTC. The timestamps of other
+ * programs are first rewritten into these forms. Stateless.
  *
  * <p>Patterns select the fields and {@code java.time} validates them; trying a list of formatters
  * would cost an exception for most cells.
@@ -35,14 +42,94 @@ public final class TimeText {
       withTime("(?<month>[A-Z]{3,9})\\.? (?<day>\\d\\d?),? (?<year>\\d{4})");
   private static final Pattern MONTH_ONLY = Pattern.compile("((?:19|20)\\d\\d)-(0[1-9]|1[0-2])");
 
+  /** Leaves room for the name of a zone, which browsers spell out. */
+  private static final int MAX_REWRITTEN_LENGTH = 2 * MAX_LENGTH;
+
+  private static final List<Rewrite> REWRITES =
+      List.of(
+          new Rewrite("\\h+(at )?", " "), // CLDR: Jan 1, 2023 at 5:30 PM, with U+202F
+          new Rewrite("^(mon|tue|wed|thu|fri|sat|sun)[a-z]*,? ", ""), // RFC 5322
+          new Rewrite(" m=[+-][\\d.]+$", ""), // Go's monotonic clock
+          new Rewrite("^([a-z]{3} \\d\\d?) (\\d\\d:.*) (\\d{4})$", "$1 $3 $2"), // date(1), ctime(3)
+          new Rewrite("^(\\d\\d)/([a-z]{3})/(\\d{4}):", "$1 $2 $3 "), // logs of web servers
+          // A zone's name adds nothing to an offset: +0100 CET, +01:00[Europe/Paris], +0100 (CET)
+          new Rewrite("([+-]\\d\\d:?\\d\\d|Z)(\\[.+]| \\(.+\\)| [a-z]{3,5}| [+-]\\d{2,4})$", "$1"));
+
+  /**
+   * The zones of RFC 5322, and those of Europe and the Pacific that have one meaning. The JDK's
+   * rules for a region change with its version, and nodes must agree on their features.
+   */
+  private static final Map<String, String> OFFSETS =
+      offsets(
+          "-08 PST",
+          "-07 PDT MST",
+          "-06 MDT CST",
+          "-05 CDT EST",
+          "-04 EDT",
+          "+00 UT WET",
+          "+01 WEST CET",
+          "+02 CEST EET",
+          "+03 EEST MSK",
+          "+09 JST KST",
+          "+10 AEST",
+          "+11 AEDT",
+          "+12 NZST",
+          "+13 NZDT");
+
+  private static final Pattern RESEMBLES_TIME =
+      Pattern.compile(
+          "(?i)\\b\\d{1,4}([-/.])\\d\\d?\\1\\d{2,4}(?![.\\d-])|\\d{8}T\\d\\d"
+              + "|\\d.*\\b(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\b.*\\d\\d"
+              + "|\\d{4}\\b.*\\d:\\d\\d");
+
+  private record Rewrite(Pattern from, String to) {
+    Rewrite(String from, String to) {
+      this(Pattern.compile(from, Pattern.CASE_INSENSITIVE), to);
+    }
+  }
+
   private TimeText() {}
+
+  private static Map<String, String> offsets(String... offsetsAndZones) {
+    Map<String, String> offsets = new HashMap<>();
+    for (String line : offsetsAndZones) {
+      Stream.of(line.split(" ")).skip(1).forEach(zone -> offsets.put(zone, line.substring(0, 3)));
+    }
+    return Map.copyOf(offsets);
+  }
 
   private static Pattern withTime(String date) {
     return Pattern.compile(date + TIME, Pattern.CASE_INSENSITIVE);
   }
 
   /** Returns the seconds since 1970-01-01 UTC, or NaN if the trimmed text is not a valid time. */
-  public static double epochSeconds(String text, DateOrder order) {
+  public static double epochSeconds(String text, DateOrder order, ReadingVersion reading) {
+    double seconds = ofPlainForm(text, order);
+    boolean mayHaveOtherForm =
+        reading.has(Rule.MORE_TIME_FORMS)
+            && text.indexOf(':') > 0
+            && text.length() <= MAX_REWRITTEN_LENGTH;
+    return Double.isNaN(seconds) && mayHaveOtherForm
+        ? ofPlainForm(rewritten(text), order)
+        : seconds;
+  }
+
+  /** Returns whether people would take the text for a date, whether or not it can be parsed. */
+  public static boolean resemblesTime(String text) {
+    return text.length() <= MAX_REWRITTEN_LENGTH && RESEMBLES_TIME.matcher(text).find();
+  }
+
+  private static String rewritten(String text) {
+    String plain = text;
+    for (Rewrite rewrite : REWRITES) {
+      plain = rewrite.from().matcher(plain).replaceAll(rewrite.to());
+    }
+    int zone = plain.lastIndexOf(' ') + 1;
+    return plain.substring(0, zone)
+        + OFFSETS.getOrDefault(plain.substring(zone), plain.substring(zone));
+  }
+
+  private static double ofPlainForm(String text, DateOrder order) {
     if (text.length() < MIN_LENGTH || text.length() > MAX_LENGTH || !hasFields(text)) {
       return Double.NaN;
     }

@@ -79,7 +79,7 @@ class SparseReaderTest {
 
     DataSet evaluated = DataSources.like(wider, schema);
     List<float[]> predicted = new ArrayList<>();
-    new LibsvmRows(TextFile.of(Path.of(wider), ""), schema)
+    new LibsvmRows(TextFile.of(Path.of(wider)), schema)
         .forEach((cells, features) -> predicted.add(features.clone()));
 
     assertThat(evaluated.isSparse()).isEqualTo(!options.contains("standard"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.starling.data.DataException;
 import dev.starling.data.DataFingerprint;
 import dev.starling.data.HeapFullException;
+import dev.starling.data.SourceSpec;
 import dev.starling.data.text.Pipes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,13 +92,41 @@ class InputFormsTest {
   @ParameterizedTest
   @ValueSource(strings = {"1 | 2.5 | oak", "1|red oak|2", "PAR1,PAR2,y", "ORCID,x", "[m],[kg]"})
   void shouldNotTakeATableForAnotherFormat(String start) throws IOException {
-    assertThat(FileKind.of(write(start.getBytes(UTF_8)), "")).isEqualTo(FileKind.TABLE);
+    assertThat(kindOf(start)).isEqualTo(FileKind.TABLE);
   }
 
   @Test
   void shouldRecognizeALibsvmLineOfManyPairs() throws IOException {
-    assertThat(FileKind.of(write(("1" + " 7:1".repeat(50_000)).getBytes(UTF_8)), ""))
-        .isEqualTo(FileKind.LIBSVM);
+    assertThat(kindOf("1" + " 7:1".repeat(50_000))).isEqualTo(FileKind.LIBSVM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2023-01-01 07:00:00,0.6,0.2",
+        "0.6,2023-01-01 07:00:00,0.2",
+        "0.6,2023-01-01 07:00",
+        "\"2023-01-01 07:00:00\",1",
+        "31.01.2024 17:30;0,5",
+        "2023-01-01 07:00:00+01:00|1",
+        "2023-01-01 07:00,123",
+        "Mon 07:00,3,4",
+        "4,John 3:16,a"
+      })
+  void shouldTakeCellsWithASpaceBeforeAColonForATable(String row) throws IOException {
+    assertThat(kindOf("a,b\n" + (row + "\n").repeat(3))).isEqualTo(FileKind.TABLE);
+    assertThat(kindOf(row)).isEqualTo(FileKind.TABLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"1 7:00", "1,2 3:0.5 4:1", "spam 1:1,000", "1 1:0,5", "1 1:x", "a,b qid:x 1:2"})
+  void shouldStillTakePairsForLibsvmEvenIfTheyAreMalformed(String line) throws IOException {
+    assertThat(kindOf(line)).isEqualTo(FileKind.LIBSVM);
+  }
+
+  private FileKind kindOf(String text) throws IOException {
+    return FileKind.of(SourceSpec.parse("csv:" + write(text.getBytes(UTF_8))));
   }
 
   @ParameterizedTest

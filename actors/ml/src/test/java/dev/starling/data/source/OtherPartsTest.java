@@ -55,7 +55,8 @@ class OtherPartsTest {
     assertThatThrownBy(() -> DataSources.open(all + "?test=t.csv", 7))
         .hasMessageEndingWith("t.csv: row 2 has the label 'maybe'; the classes are no, yes");
     assertThatThrownBy(() -> DataSources.open(all + "?validation=v.csv", 7))
-        .hasMessageEndingWith("v.csv has the columns a, c, y, but the model needs 'b'");
+        .hasMessageEndingWith(
+            "v.csv has the columns a, c, y, but the model needs 'b'; row 1 was taken for the header, and the nearest names are 'a', 'c', 'y'");
     assertThatThrownBy(() -> DataSources.open(all + "?test=none.csv", 7))
         .hasMessageEndingWith("none.csv does not exist");
   }

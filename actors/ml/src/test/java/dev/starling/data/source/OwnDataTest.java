@@ -63,7 +63,8 @@ class OwnDataTest {
 
     write(own, "mine.csv", "kind,b\ndog,0.5\n");
     assertThatThrownBy(() -> OwnData.read(own, run))
-        .hasMessageEndingWith("mine.csv has the columns kind, b, but the model needs 'a'");
+        .hasMessageEndingWith(
+            "mine.csv has the columns kind, b, but the model needs 'a'; row 1 was taken for the header, and the nearest names are 'b', 'kind'");
   }
 
   @Test

@@ -26,7 +26,7 @@ public record ReadSamples(
   public static ReadSamples ofTable(byte[] bytes, String options) {
     List<String> notes = new ArrayList<>();
     SourceSpec spec = SourceSpec.parse("csv:f" + options);
-    return of(TableFile.open(file(bytes, spec), spec, notes), notes);
+    return of(new TableFile(file(bytes, spec)).open(spec, notes), notes);
   }
 
   public static ReadSamples ofLibsvm(String text, String options) {

@@ -51,6 +51,19 @@ class TableFileTest {
   }
 
   @Test
+  void shouldSayWhichRowIsTheHeaderWhenAColumnIsNotFound() {
+    assertThatThrownBy(
+            () ->
+                read(
+                    "sep=,\nHouses\n\nfloors,area,Price (EUR)\n1,2,3\n4,5,6\n",
+                    "?target=price eur"))
+        .hasMessageContaining(
+            "row 4 was taken for the header, and the nearest names are 'Price (EUR)', ");
+    assertThatThrownBy(() -> read("1,5\n3,4\n", "?target=price"))
+        .hasMessageContaining("no row was taken for a header (override with --header yes)");
+  }
+
+  @Test
   void shouldTakeRepeatedWholeNumbersForClassesInTheirOrder() {
     ReadSamples data = read("1,-1\n2,1\n3,10\n4,-1\n5,1\n6,10\n", "");
 
@@ -209,7 +222,7 @@ class TableFileTest {
           x,y\\n                     |            | f has no rows below its header; at least one is needed
           ''                        |            | f is empty; at least one row of numbers is needed
           7\\n8                      |            | f: rows have one column; at least a feature and a target are needed
-          area,price\\n1,2           | ?target=prize | f has no column 'prize' (did you mean price?); name one by its header or a number from 1 to 2
+          area,price\\n1,2           | ?target=prize | f has no column 'prize' (did you mean price?); row 1 was taken for the header, and the nearest names are 'price', 'area'; name one by its header or a number from 1 to 2
           1,2\\n3,4                  | ?task=guess | data 'csv:f?task=guess': task must be classification or regression, was 'guess'
           1,2\\n3,4                  | ?missing=guess | data 'csv:f?missing=guess': missing must be one of fill, drop, refuse, was 'guess'
           1,2\\n3,4                  | ?classes=x | data 'csv:f?classes=x': classes must be a number, was 'x'

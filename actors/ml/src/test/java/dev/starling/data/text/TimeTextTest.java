@@ -3,6 +3,7 @@ package dev.starling.data.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.data.DateOrder;
+import dev.starling.data.ReadingVersion;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,16 +29,53 @@ class TimeTextTest {
           March 4, 2024, 5:30 pm         | AUTO        | 2024-03-04T17:30:00Z
           """)
   void shouldReadCommonNotations(String text, DateOrder order, Instant expected) {
-    assertThat(TimeText.epochSeconds(text, order)).isEqualTo(expected.toEpochMilli() / 1000.0);
+    assertThat(TimeText.epochSeconds(text, order, ReadingVersion.V3))
+        .isEqualTo(expected.toEpochMilli() / 1000.0);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "", "20240304", "2023-02-29", "2024-03-04 25:00", "2024-03-04 13:00 PM", "2024-03/04",
-        "03/04/2024", "3/4/24", "1.2.10", "2023-24", "4 Main 2024", "2024-03-04T10:00+25:00"
+        "2023-01-01 16:07:00 +0000 UTC",
+        "2023-01-01 17:07:00.000 +0100 CET m=+0.000012",
+        "2023-01-01 19:07:00 +0300 +03",
+        "2023-01-01T17:07+01:00[Europe/Paris]",
+        "2023-01-01T16:07:00Z[UTC]",
+        "Jan 1, 2023, 4:07:00\u202FPM",
+        "Sunday, January 1, 2023 at 11:07\u00A0AM EST",
+        "2023-01-01 17:07:00 CET",
+        "Sun, 01 Jan 2023 16:07:00 GMT",
+        "Sun, 1 Jan 2023 08:07:00 -0800 (PST)",
+        "Sun Jan 01 2023 17:07:00 GMT+0100 (Central European Standard Time)",
+        "Sun Jan 01 17:07:00 CET 2023",
+        "Sun Jan  1 16:07:00 2023",
+        "01/Jan/2023:17:07:00 +0100"
+      })
+  void shouldReadTheTimestampsOfOtherProgramsFromVersion4On(String text) {
+    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, ReadingVersion.V4))
+        .isEqualTo((double) Instant.parse("2023-01-01T16:07:00Z").getEpochSecond());
+    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, ReadingVersion.V3)).isNaN();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "20240304",
+        "2023-02-29",
+        "2024-03-04 25:00",
+        "2024-03-04 13:00 PM",
+        "2024-03/04",
+        "03/04/2024",
+        "3/4/24",
+        "1.2.10",
+        "2023-24",
+        "4 Main 2024",
+        "2024-03-04T10:00+25:00",
+        "2024-03-04 10:00 IST",
+        "2024-03-04T10:00[Europe/Paris]"
       })
   void shouldRejectWhatIsInvalidOrAmbiguous(String text) {
-    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO)).isNaN();
+    assertThat(TimeText.epochSeconds(text, DateOrder.AUTO, ReadingVersion.LATEST)).isNaN();
   }
 }
