@@ -22,7 +22,8 @@ import java.util.function.IntFunction;
 public final class LossyNetwork implements AutoCloseable {
   public static final long SECOND = 1_000_000_000L;
 
-  private static final int FRAME_LENGTH = 4;
+  /** Each frame draws its own length, as over TCP, so a repeated message is cut differently. */
+  private static final int MAX_FRAME_LENGTH = 7;
 
   public final Learner[] learners;
 
@@ -152,7 +153,11 @@ public final class LossyNetwork implements AutoCloseable {
     public void send(PeerMessage message) {
       List<FrameCopy> copies = new ArrayList<>();
       TestFrames.of(
-          message, id, FRAME_LENGTH, new TestFrame(), frame -> copies.add(new FrameCopy(frame)));
+          message,
+          id,
+          () -> 1 + random.nextInt(MAX_FRAME_LENGTH),
+          new TestFrame(),
+          frame -> copies.add(new FrameCopy(frame)));
       for (FrameCopy copy : copies) {
         if (isHealed || random.nextDouble() >= loss) {
           dispatch(message.target(), copy);

@@ -2,6 +2,7 @@ package dev.starling.learning;
 
 import dev.starling.learning.message.PeerMessage;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** Cuts what a learner asks to be sent into frames, as a host does. */
 public final class TestFrames {
@@ -10,6 +11,16 @@ public final class TestFrames {
   /** Hands the frames of {@code message} to {@code each}, all in the one object {@code frame}. */
   public static void of(
       PeerMessage message, int source, int length, TestFrame frame, Consumer<TestFrame> each) {
+    of(message, source, () -> length, frame, each);
+  }
+
+  /** Cuts {@code message} into frames of at most the lengths that {@code lengths} supplies. */
+  public static void of(
+      PeerMessage message,
+      int source,
+      IntSupplier lengths,
+      TestFrame frame,
+      Consumer<TestFrame> each) {
     frame
         .push(source, message.target(), message.sequence())
         .sourceVersion(message.sourceVersion())
@@ -18,12 +29,13 @@ public final class TestFrames {
       each.accept(frame.value(message.headKind(), message.value()));
     }
     long[] versions = message.versions();
-    for (int at = 0; versions != null && at < versions.length; at += length) {
-      int count = Math.min(length, versions.length - at);
+    int count;
+    for (int at = 0; versions != null && at < versions.length; at += count) {
+      count = Math.min(lengths.getAsInt(), versions.length - at);
       each.accept(frame.versions(versions, at, count).as(message.versionsKind()));
     }
-    for (int at = message.firstParameter(); at < message.endParameter(); at += length) {
-      int count = Math.min(length, message.endParameter() - at);
+    for (int at = message.firstParameter(); at < message.endParameter(); at += count) {
+      count = Math.min(lengths.getAsInt(), message.endParameter() - at);
       each.accept(frame.parameters(message.parameters(), at, count).as(message.parametersKind()));
     }
   }

@@ -30,7 +30,7 @@ final class DelayedFrames {
       new PriorityQueue<>(
           Comparator.comparingLong((Held held) -> held.dueNs).thenComparing(held -> held.order));
 
-  /** Free lists indexed by log2 of the capacity; the frames of a run have few sizes. */
+  /** Free lists indexed by log2 of the capacity. */
   private final List<Deque<Held>> free =
       Stream.generate(() -> (Deque<Held>) new ArrayDeque<Held>()).limit(Integer.SIZE).toList();
 
@@ -63,7 +63,7 @@ final class DelayedFrames {
     int room = BitUtil.findNextPositivePowerOfTwo(Math.max(LEAST_ROOM_BYTES, length));
     Held held = freeOf(room).poll();
     if (held == null) {
-      if (madeBytes + room > MAX_BYTES) {
+      if (!makeRoom(room)) {
         return null;
       }
       madeBytes += room;
@@ -102,6 +102,16 @@ final class DelayedFrames {
   /** Returns the allocated bytes, both queued and on the free lists. */
   long bytes() {
     return madeBytes;
+  }
+
+  /** Drops free buffers until a new one fits, because a link's frames change their size. */
+  private boolean makeRoom(int room) {
+    for (Deque<Held> ofOneSize : free) {
+      while (madeBytes + room > MAX_BYTES && !ofOneSize.isEmpty()) {
+        madeBytes -= ofOneSize.remove().bytes.capacity();
+      }
+    }
+    return madeBytes + room <= MAX_BYTES;
   }
 
   private Deque<Held> freeOf(int room) {

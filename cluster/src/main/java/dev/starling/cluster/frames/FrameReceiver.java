@@ -1,9 +1,7 @@
 package dev.starling.cluster.frames;
 
 import dev.starling.cluster.aeron.DataPlane;
-import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.measure.LaneLog;
-import dev.starling.cluster.seal.FrameSealer;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.push.LagSampler;
 import dev.starling.measure.LaneCounter;
@@ -11,6 +9,7 @@ import dev.starling.wire.FrameFault;
 import dev.starling.wire.FrameFlyweight;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -20,8 +19,8 @@ import org.agrona.concurrent.NanoClock;
  * undeliverable frames are dropped and counted by reason. Used by the lane's thread.
  */
 public final class FrameReceiver implements FragmentHandler {
-  /** More than one round of ticks produces, so that mixing keeps up with sending. */
-  private static final int MAX_PUSHES_PER_POLL = 8;
+  /** Aeron limits a poll in frames, so a budget in bytes is spent in batches of this size. */
+  private static final int FRAMES_PER_BATCH = 16;
 
   private final DataPlane plane;
   private final int lane;
@@ -33,12 +32,17 @@ public final class FrameReceiver implements FragmentHandler {
   private final DuplicatedPushes copies = new DuplicatedPushes(held);
   private FragmentHandler handler = this;
 
-  /** Handles frames that arrive over UDP. */
+  /** Handles frames from other machines. */
   private FragmentHandler outerHandler = this;
 
   private FrameRun run;
-  private int maxIpcFragments = MAX_PUSHES_PER_POLL;
-  private int maxUdpFragments = MAX_PUSHES_PER_POLL;
+  private long maxBytesPerPoll;
+  private long receivedBytes;
+
+  private final FragmentHandler onLocal =
+      (buffer, offset, length, header) -> count(handler, buffer, offset, length, header);
+  private final FragmentHandler onRemote =
+      (buffer, offset, length, header) -> count(outerHandler, buffer, offset, length, header);
 
   public FrameReceiver(DataPlane plane, int lane, NanoClock clock, LaneLog log) {
     this.plane = plane;
@@ -57,23 +61,43 @@ public final class FrameReceiver implements FragmentHandler {
     handler = run == null ? this : run.watch().before(this);
     boolean isSealed = run != null && run.seal().isOn();
     outerHandler = isSealed ? new SealedFrames(run, handler, log) : handler;
-    // A node with jumbo frames may have peers that send packets of the usual size.
-    int udpBytes =
-        Math.min(plane.maxUdpPayloadBytes(), DataPlane.DEFAULT_UDP_MTU_BYTES)
-            - (isSealed ? FrameSealer.OVERHEAD_BYTES : 0);
-    maxIpcFragments = MAX_PUSHES_PER_POLL * framesPerPush(NodeDriver.MAX_PAYLOAD_BYTES);
-    maxUdpFragments = MAX_PUSHES_PER_POLL * framesPerPush(udpBytes);
+    maxBytesPerPoll = run == null ? 0 : run.maxBytesPerPoll();
   }
 
-  private int framesPerPush(int payloadBytes) {
-    return run == null ? 1 : run.framesPerPush(payloadBytes);
-  }
-
+  /**
+   * Handles the frames that have arrived. Shared memory and the network each get a budget of {@link
+   * FrameRun#maxBytesPerPoll}, which the last batch may exceed.
+   *
+   * @return the number of frames
+   */
   public int poll() {
-    int frames =
-        plane.pollIpc(lane, handler, maxIpcFragments)
-            + plane.pollUdp(lane, outerHandler, maxUdpFragments);
+    int frames = pollWithinBudget(false) + pollWithinBudget(true);
     return held.isEmpty() ? frames : frames + deliverHeld();
+  }
+
+  /** Returns the bytes of all frames so far, valid or not, including Aeron's headers. */
+  public long receivedBytes() {
+    return receivedBytes;
+  }
+
+  private int pollWithinBudget(boolean isRemote) {
+    long untilBytes = receivedBytes + maxBytesPerPoll;
+    int frames = 0;
+    int batch;
+    do {
+      batch =
+          isRemote
+              ? plane.pollUdp(lane, onRemote, FRAMES_PER_BATCH)
+              : plane.pollIpc(lane, onLocal, FRAMES_PER_BATCH);
+      frames += batch;
+    } while (batch == FRAMES_PER_BATCH && receivedBytes < untilBytes);
+    return frames;
+  }
+
+  private void count(
+      FragmentHandler next, DirectBuffer buffer, int offset, int length, Header header) {
+    receivedBytes += DataHeaderFlyweight.HEADER_LENGTH + length;
+    next.onFragment(buffer, offset, length, header);
   }
 
   @Override

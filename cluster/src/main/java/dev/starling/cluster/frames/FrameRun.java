@@ -11,8 +11,8 @@ public interface FrameRun {
   /** Returns the key that distinguishes this run's frames from those of other runs. */
   long key();
 
-  /** Returns the number of frames in one push, at up to {@code payloadBytes} per frame. */
-  int framesPerPush(int payloadBytes);
+  /** Returns the bytes of frames after which a poll lets the lane do its other work. */
+  long maxBytesPerPoll();
 
   /** Returns the mean absolute parameter value above which a model counts as diverged. */
   double parameterBound();

@@ -214,26 +214,26 @@ public final class FrameSender {
    * @return the number of frames sent
    */
   public int advance() {
-    return advance(Integer.MAX_VALUE);
-  }
-
-  /** Sends like {@link #advance()}, but at most {@code maxFrames} frames. */
-  public int advance(int maxFrames) {
-    return advance(maxFrames, () -> true);
+    return advance(Long.MAX_VALUE, () -> true);
   }
 
   /**
-   * Sends like {@link #advance(int)}, from parameters that another thread may overwrite.
+   * Sends like {@link #advance()}, from parameters that another thread may overwrite.
    *
+   * @param maxBytes no further frame begins once this call has sent so many bytes
    * @param isIntact called after each slice is copied, as by the reader of a seqlock; if it returns
    *     false, that frame is discarded, and the next call copies the slice again
    */
-  public int advance(int maxFrames, BooleanSupplier isIntact) {
+  public int advance(long maxBytes, BooleanSupplier isIntact) {
     int frames = 0;
-    while (active && frames < maxFrames) {
+    long bytesBefore = log.get(LaneCounter.BYTES_SENT);
+    while (active) {
       if (isDone()) {
         log.add(LaneCounter.PUSHES_REMOTE, isRemote ? 1 : 0);
         end(Offer.SENT);
+        break;
+      }
+      if (log.get(LaneCounter.BYTES_SENT) - bytesBefore >= maxBytes) {
         break;
       }
       long result = sendNext(isIntact);

@@ -167,7 +167,7 @@ public final class GroupNode implements AutoCloseable {
     actor = group;
     lane.onStateChanged(() -> group.tell(GroupActor.Signal.STATE_CHANGED));
     finder.start(addresses -> group.tell(new GroupActor.Found(addresses)));
-    runner = new AgentRunner(new MemberWait(), this::failLane, null, lane);
+    runner = new AgentRunner(new MemberWait(lane::transferredBytes), this::failLane, null, lane);
     AgentRunner.startOnThread(runner, GroupNode::daemon);
     CompletableFuture.delayedExecutor(settings.joinTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .execute(timeoutOf(joined, settings));

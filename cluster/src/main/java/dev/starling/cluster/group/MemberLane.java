@@ -114,6 +114,11 @@ final class MemberLane implements Agent {
     return totals;
   }
 
+  /** Returns the bytes of all frames sent and received so far. Called on the lane's thread. */
+  long transferredBytes() {
+    return log.get(LaneCounter.BYTES_SENT) + receiver.receivedBytes();
+  }
+
   @Override
   public int doWork() {
     shared.add(HeaderWord.HEARTBEAT, 1);

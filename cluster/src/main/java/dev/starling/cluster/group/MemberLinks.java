@@ -21,7 +21,7 @@ import dev.starling.version.Origins;
  */
 final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
   /** Bounds the time for which one poll keeps the inbox locked. */
-  private static final int FRAMES_PER_POLL_UNIT = 16;
+  static final int MAX_BYTES_PER_POLL = 1 << 20;
 
   private final ExternalLearner learner;
   private final long key;
@@ -53,8 +53,8 @@ final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
   }
 
   @Override
-  public int framesPerPush(int payloadBytes) {
-    return FRAMES_PER_POLL_UNIT;
+  public long maxBytesPerPoll() {
+    return MAX_BYTES_PER_POLL;
   }
 
   @Override

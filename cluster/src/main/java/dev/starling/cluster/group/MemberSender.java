@@ -19,7 +19,8 @@ import java.util.function.Supplier;
  * trainer has paused. Sets of slots are bit masks. Used by the lane's thread.
  */
 final class MemberSender {
-  private static final int MAX_FRAMES_PER_CYCLE = 128;
+  /** Per peer, so that a push to a fast peer delays neither receiving nor the other pushes. */
+  private static final int MAX_BYTES_PER_CYCLE = 1 << 20;
 
   private final long self;
   private final SharedModel shared;
@@ -141,7 +142,7 @@ final class MemberSender {
     long pauses = shared.get(HeaderWord.PAUSES);
     BooleanSupplier isIntact =
         () -> shared.get(HeaderWord.PAUSES) == pauses && lifecycle.holds(request);
-    int frames = shared.isPaused() ? 0 : sender.advance(MAX_FRAMES_PER_CYCLE, isIntact);
+    int frames = shared.isPaused() ? 0 : sender.advance(MAX_BYTES_PER_CYCLE, isIntact);
     if (sender.hasOutcome()) {
       end(slot, sender.takeOutcome(), peers);
     }

@@ -44,6 +44,9 @@ import org.agrona.concurrent.NanoClock;
  * the lane's thread.
  */
 public final class LaneRun implements FrameRun, AutoCloseable {
+  /** More than one round of ticks produces, so that mixing keeps up with sending. */
+  private static final int MAX_PUSHES_PER_POLL = 8;
+
   private final PreparedRun prepared;
   private final NanoClock clock;
   private final LaneClock laneClock;
@@ -128,11 +131,12 @@ public final class LaneRun implements FrameRun, AutoCloseable {
   }
 
   @Override
-  public int framesPerPush(int payloadBytes) {
-    int versions = FrameWriter.maxVersionsPerFrame(payloadBytes);
-    int parameters = FrameWriter.maxParametersPerFrame(payloadBytes);
-    return ceilDiv(prepared.assembly().origins().count(), versions)
-        + ceilDiv(workspace.parameters(), parameters);
+  public long maxBytesPerPoll() {
+    long pushBytes =
+        FrameWriter.versionFrameBytes(prepared.assembly().origins().count())
+            + FrameWriter.headerBytes()
+            + (long) workspace.parameters() * Float.BYTES;
+    return MAX_PUSHES_PER_POLL * pushBytes;
   }
 
   @Override
@@ -421,10 +425,6 @@ public final class LaneRun implements FrameRun, AutoCloseable {
     }
     returns.note(slot, ModelOrigin.CHECKPOINT, ResumedLearner.NOBODY);
     noteProgress(slot);
-  }
-
-  private static int ceilDiv(int amount, int part) {
-    return (amount + part - 1) / part;
   }
 
   @Override

@@ -49,6 +49,23 @@ class DelayedFramesTest {
     assertThat(hold(0, 0)).isTrue();
   }
 
+  @Test
+  void shouldUseTheRoomOfSmallFramesForLargeOnes() {
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[1 << 16]);
+    for (int bytes : new int[] {1 << 15, 1 << 16}) {
+      int frames = 0;
+      while (held.hold(frame, 0, bytes, 0, 0)) {
+        frames++;
+      }
+
+      assertThat(frames).isEqualTo(DelayedFrames.MAX_BYTES / bytes);
+      assertThat(held.bytes()).isEqualTo(DelayedFrames.MAX_BYTES);
+      while (!held.isEmpty()) {
+        held.giveBack(held.pollDue(0));
+      }
+    }
+  }
+
   private boolean hold(int mark, long dueNs) {
     return held.hold(new UnsafeBuffer(new byte[] {(byte) mark}), 0, 1, 0, dueNs);
   }

@@ -55,7 +55,7 @@ class OverwrittenFrameTest {
       from.set(1_000);
       AtomicInteger discarded = new AtomicInteger();
       BooleanSupplier never = () -> discarded.incrementAndGet() < 0;
-      await(plane, () -> sender.advance(9, never) == 0 && discarded.get() > 0);
+      await(plane, () -> sender.advance(Long.MAX_VALUE, never) == 0 && discarded.get() > 0);
       from.set(3);
       await(
           plane,
