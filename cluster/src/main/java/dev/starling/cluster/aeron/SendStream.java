@@ -114,6 +114,7 @@ public final class SendStream {
     if (retired) {
       return Publication.CLOSED;
     }
+    boolean wasEmpty = unsent != null && unsentBytes() <= 0;
     boolean isOverLimit = unsent != null && !hasRoom() && publication.isConnected();
     long result = isOverLimit ? Publication.BACK_PRESSURED : publication.tryClaim(bytes, claim);
     if (result > 0) {
@@ -121,6 +122,9 @@ public final class SendStream {
       stuck = false;
       claimed.setRelease(result);
       if (unsent != null) {
+        if (wasEmpty) {
+          unsent.onEmpty();
+        }
         unsent.onAccepted(bytes, clock.nanoTime());
       }
     } else if (result == Publication.BACK_PRESSURED) {

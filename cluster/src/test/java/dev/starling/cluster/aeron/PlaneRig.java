@@ -137,7 +137,7 @@ final class PlaneRig implements AutoCloseable {
     CloseHelper.closeAll(List.of(first, second));
   }
 
-  private static Route route(String node, String host, SharedDriver driver, int streamBase) {
+  static Route route(String node, String host, SharedDriver driver, int streamBase) {
     int port = UdpPort.choose(host, UdpPort.ANY);
     return new Route(node, host, driver.key(), port, streamBase, 1)
         .withTransport(TransportChoice.AUTO);

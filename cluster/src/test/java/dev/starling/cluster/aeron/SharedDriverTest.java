@@ -311,7 +311,7 @@ class SharedDriverTest {
     }
   }
 
-  private static List<ProcessHandle> driversOf(Path parent) {
+  static List<ProcessHandle> driversOf(Path parent) {
     return ProcessHandle.current()
         .children()
         .filter(child -> child.info().commandLine().orElse("").contains(parent.toString()))

@@ -209,6 +209,36 @@ class TransportBudgetTest {
     return cluster;
   }
 
+  @Test
+  void shouldLengthenTcpTermsWithTheRoundTrip() {
+    List<Route> nodes = List.of(node(0, 0, 1, 6 * GIB), node(1, 1, 1, 6 * GIB));
+    assertThat(List.of(0L, 8L, 20L, 80L, 500L))
+        .map(
+            ms ->
+                TransportBudget.termBytes(nodes.get(0), nodes.get(1), ms * 1_000_000, nodes) / MIB)
+        .map(Number::intValue)
+        .containsExactly(4, 4, 16, 32, 32);
+  }
+
+  @Test
+  void shouldKeepLongTermsWithinTheBudgetOfBothNodes() {
+    for (long available = 64L * MIB; available <= 16L * GIB; available *= 2) {
+      for (int lanes = 1; lanes <= 2; lanes++) {
+        List<Route> nodes =
+            List.of(
+                node(0, 0, lanes, 64L * GIB),
+                node(1, 1, lanes, available),
+                node(2, 2, lanes, 64L * GIB));
+        int near = TransportBudget.termBytes(nodes.get(0), nodes.get(1), 0, nodes);
+        int far = TransportBudget.termBytes(nodes.get(0), nodes.get(1), 80_000_000, nodes);
+        long remoteLogs = 2L * lanes * 2 * lanes;
+        assertThat(far == near || remoteLogs * TransportBudget.logBytes(far) <= available / 2)
+            .as("terms of %d bytes for %d lanes in %d bytes", far, lanes, available)
+            .isTrue();
+      }
+    }
+  }
+
   private static Route node(int number, int host, int lanes, long availableBytes) {
     return new Route("n" + number, "h" + host, "shm", 1 + number, 1, lanes, availableBytes);
   }

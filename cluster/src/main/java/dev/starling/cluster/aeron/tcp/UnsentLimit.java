@@ -34,6 +34,7 @@ public final class UnsentLimit {
   private long blockedNs;
   private long absentNs;
   private int blocks;
+  private boolean ranEmpty;
 
   /**
    * @param targetNs the time that a byte should wait in a full queue
@@ -59,6 +60,14 @@ public final class UnsentLimit {
     lastRefusalNs = nowNs;
   }
 
+  /**
+   * Records that the queue is empty. If the writer was blocked until now, the link has been idle,
+   * so the measured rate is only a lower bound, and the next estimate doubles the limit.
+   */
+  public void onEmpty() {
+    ranEmpty |= isBlocked;
+  }
+
   /** Records that the queue took {@code bytes}. */
   public void onAccepted(int bytes, long nowNs) {
     if (isBlocked) {
@@ -74,12 +83,16 @@ public final class UnsentLimit {
   }
 
   private void estimate() {
+    int before = limitBytes;
     if (blockedNs > 0) {
       double wanted = (double) acceptedBytes / blockedNs * (targetNs + (double) absentNs / blocks);
-      double step = Math.max(limitBytes / 2.0, Math.min(2.0 * limitBytes, wanted));
+      double step =
+          ranEmpty ? 2.0 * before : Math.max(before / 2.0, Math.min(2.0 * before, wanted));
       limitBytes = (int) Math.min(maxBytes, Math.max(MIN_BYTES, step));
     }
-    acceptedBytes = 0;
+    // The bytes that only fill a longer queue say nothing of the rate.
+    acceptedBytes = (long) before - limitBytes;
+    ranEmpty = false;
     blockedNs = 0;
     absentNs = 0;
     blocks = 0;
