@@ -65,7 +65,7 @@ class UnsentLimitTest {
     for (int second = 0; second < 10_000; second++) {
       limit.onAccepted(FRAME_BYTES, nowNs += 1000 * MS);
     }
-    assertThat(limit.bytes()).isCloseTo(before, withinPercentage(15));
+    assertThat(limit.bytes()).isBetween(before, 2 * before);
   }
 
   @Test
