@@ -91,8 +91,36 @@ class OlderBehaviourTest {
     assertThat(experiment(3)).contains("rows.csv holds runs of another behaviour version");
   }
 
-  /** Returns the standard error of an experiment with the given number of seeds. */
+  @Test
+  void shouldContinueAnExperimentOfVersion3WithItsDefaults() throws IOException {
+    Path rows = folder.resolve("out/rows.csv");
+    // Version 3 did not double the learning rate of a run as short as this one.
+    experiment(2, "steps.size = 0.3, algorithm.name = anchored-gossip");
+    String former = lastAccuracy(rows);
+    Files.move(folder.resolve("out"), folder.resolve("former"));
+    experiment(2, "algorithm.name = anchored-gossip");
+    assertThat(lastAccuracy(rows)).isNotEqualTo(former);
+    Files.write(rows, Files.readAllLines(rows).subList(0, 2));
+    Files.writeString(folder.resolve("out/behaviour-version.txt"), "behaviour-version 3\n");
+
+    assertThat(experiment(2, "algorithm.name = anchored-gossip"))
+        .doesNotContain("behaviour version");
+
+    assertThat(lastAccuracy(rows)).isEqualTo(former);
+  }
+
+  private static String lastAccuracy(Path rows) throws IOException {
+    List<String> lines = Files.readAllLines(rows);
+    int column = List.of(lines.get(0).split(",", -1)).indexOf("worst_accuracy");
+    return lines.get(lines.size() - 1).split(",", -1)[column];
+  }
+
   private String experiment(int seeds) throws IOException {
+    return experiment(seeds, "");
+  }
+
+  /** Returns the standard error of an experiment with the given number of seeds. */
+  private String experiment(int seeds, String keys) throws IOException {
     Path file = folder.resolve("tiny.conf");
     Files.writeString(
         file,
@@ -102,11 +130,14 @@ class OlderBehaviourTest {
         engine = learners
         measure = worst-accuracy
         seed = 1
-        sweep { run { learners = 2, model = softmax, updates = 20 }, data.source = digits }
+        sweep { run { learners = 2, model = softmax, updates = 20 }, data.source = digits, %s }
         arms = [{ label = a }]
-        """);
+        """
+            .formatted(keys));
     String out = folder.resolve("out").toString();
-    Capture run = Capture.of("experiment", file.toString(), "--seeds", "" + seeds, "--out", out);
+    Capture run =
+        Capture.of(
+            "experiment", file.toString(), "--seeds", "" + seeds, "--jobs", "1", "--out", out);
     assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
     return run.err();
   }

@@ -99,6 +99,25 @@ class StrictSitesTest {
   }
 
   @Test
+  void shouldOnlySurveyTheSitesInADryRun() throws IOException {
+    Capture run = sites.train(folder.resolve("out"), "--target", "ill", "--dry-run");
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .contains(
+            "run.model = logistic ",
+            "run.learners = 3 ",
+            "run.updates = 1000 ",
+            "gossip.control = off ")
+        .contains("training rows at all sites");
+    assertThat(folder).isEmptyDirectory();
+    assertThat(Files.readAllLines(sites.of("b").resolve("audit.jsonl")))
+        .filteredOn(line -> line.contains("-dry"))
+        .anyMatch(line -> line.contains("surveyed"))
+        .noneMatch(line -> line.contains("proposed"));
+  }
+
+  @Test
   void shouldLeaveOneModelAtEverySiteAndGiveTheSubmitterWhatThePoliciesRelease()
       throws IOException {
     Path out = folder.resolve("out");

@@ -33,10 +33,8 @@ class AnchoredGossipTest {
       strings = {
         "algorithm.name=gossip",
         "gossip.mixing=age",
-        "gossip.mixing=uniform",
         "gossip.weight=0.25",
         "gossip.capacity=freshest",
-        "gossip.capacity=fixed gossip.rate=0",
         "run.learners=1",
         "run.stages=2"
       })

@@ -1,11 +1,8 @@
 package dev.starling.config;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
-import com.typesafe.config.ConfigValueFactory;
 import dev.starling.algorithm.AlgorithmSettings;
-import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.registry.AlgorithmRegistry;
 import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.data.NearestName;
@@ -43,8 +40,8 @@ public final class AlgorithmKeys {
     String name = settings.text(NAME);
     spec = settings.checked(NAME, () -> lookUp(name));
     Set<String> keys = settings.config().getObject(BLOCK).keySet();
-    // Earlier releases wrote every legacy key into config.conf, whether it applied or not.
-    boolean isFromEarlierRelease = keys.containsAll(AlgorithmSpec.LEGACY_KEYS);
+    // Earlier releases wrote every legacy key, whether it applied or not; that needs no warning.
+    boolean listsLegacyKeys = keys.containsAll(AlgorithmSpec.LEGACY_KEYS);
     Map<String, String> given = new LinkedHashMap<>();
     for (String key : byPriority(keys, settings, layers)) {
       String path = PREFIX + key;
@@ -54,7 +51,7 @@ public final class AlgorithmKeys {
       if (applies || !(AlgorithmSpec.LEGACY_KEYS.contains(key) || isOverridden(key, layers))) {
         check(key, text, settings.place(path));
         given.put(key, text);
-      } else if (!isFromEarlierRelease && !text.equals(AlgorithmSpec.AUTO)) {
+      } else if (!listsLegacyKeys && !text.equals(AlgorithmSpec.AUTO)) {
         warnings.add(settings.idle(path, spec.noSuchSetting()));
       }
     }
@@ -80,22 +77,6 @@ public final class AlgorithmKeys {
   /** Returns one line for each setting that is tolerated but has no effect. */
   List<String> warnings() {
     return List.copyOf(warnings);
-  }
-
-  /** Returns the configuration with the algorithm's registered name and its actual compression. */
-  Config resolve(Config config) {
-    Config named = with(config, NAME, spec.name());
-    // With gossip, auto leaves the choice to the nodes' controllers during the run.
-    return spec.timing() == Timing.GOSSIP
-        ? named
-        : with(named, PREFIX + "compression", values.compression());
-  }
-
-  private static Config with(Config config, String key, String text) {
-    return config.getString(key).equals(text)
-        ? config
-        : config.withValue(
-            key, ConfigValueFactory.fromAnyRef(text).withOrigin(config.getValue(key).origin()));
   }
 
   /**
@@ -165,12 +146,6 @@ public final class AlgorithmKeys {
   }
 
   private static Optional<String> textIn(Config layer, String key) {
-    String path = ConfigUtil.joinPath(BLOCK, key);
-    try {
-      return layer.hasPath(path) ? Optional.of(layer.getAnyRef(path).toString()) : Optional.empty();
-    } catch (ConfigException.NotResolved substitution) {
-      // The file sets the key by a reference, which only the merged layers resolve.
-      return Optional.of("");
-    }
+    return SettingLayers.textIn(layer, ConfigUtil.joinPath(BLOCK, key));
   }
 }

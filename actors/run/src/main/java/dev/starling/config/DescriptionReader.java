@@ -44,7 +44,11 @@ final class DescriptionReader {
   private final Settings settings;
   private final AlgorithmKeys algorithm;
 
-  DescriptionReader(Settings settings, AlgorithmKeys algorithm) {
+  /** Gives the initial values of the keys that stay {@code auto}. */
+  private final Resolver resolver;
+
+  DescriptionReader(Settings settings, AlgorithmKeys algorithm, Resolver resolver) {
+    this.resolver = resolver;
     this.algorithm = algorithm;
     this.settings = settings;
   }
@@ -180,10 +184,7 @@ final class DescriptionReader {
   private RunDescription.Steps steps(RunDescription.Limits limits) {
     return new RunDescription.Steps(
         new UpdateSettings(
-            settings.unlessAuto(Keys.TAU).orElse(1),
-            0,
-            settings.get(Keys.ATOMIC),
-            UpdatePace.NATURAL),
+            resolver.get(Keys.TAU), 0, settings.get(Keys.ATOMIC), UpdatePace.NATURAL),
         settings.get(Keys.BATCH),
         new OptimizerSettings(
             optimizerRule(),
@@ -233,28 +234,25 @@ final class DescriptionReader {
             settings.get(Keys.UPDATE_RATE),
             (long) (settings.get(Keys.COMPUTE_DELAY) * NANOS_PER_SECOND)),
         settings.get(Keys.SPEEDS),
-        settings
-            .unlessAuto(Keys.LEAD)
-            .orElseGet(
-                () -> AutoValues.lead(settings, algorithm.spec(), settings.get(Keys.LEARNERS))),
+        resolver.get(Keys.LEAD),
         settings.get(Keys.SPARE_SLOW_NODES));
   }
 
   private RunDescription.Gossip gossip() {
-    RunDescription.Gossip gossip =
-        new RunDescription.Gossip(
-            protocol(),
-            settings.get(Keys.CAPACITY),
-            settings.get(Keys.GOSSIP_RATE),
-            new CapacitySettings.Law(
-                settings.get(Keys.STALENESS_TARGET),
-                settings.get(Keys.FEEDBACK),
-                settings.get(Keys.FEEDBACK_GAIN)),
-            mixing(),
-            algorithm(),
-            settings.get(Keys.GOSSIP_TIMEOUT),
-            ControlSettings.OFF);
-    return gossip.withControl(ControlKeys.read(settings, gossip));
+    return new RunDescription.Gossip(
+        protocol(),
+        settings.get(Keys.CAPACITY),
+        settings.get(Keys.GOSSIP_RATE),
+        new CapacitySettings.Law(
+            settings.get(Keys.STALENESS_TARGET),
+            settings.get(Keys.FEEDBACK),
+            settings.get(Keys.FEEDBACK_GAIN)),
+        mixing(),
+        algorithm(),
+        settings.get(Keys.GOSSIP_TIMEOUT),
+        resolver.get(Keys.CONTROL).equals(ControlRules.OFF)
+            ? ControlSettings.OFF
+            : ControlRules.read(settings));
   }
 
   private GossipMixingRule mixing() {
@@ -299,7 +297,7 @@ final class DescriptionReader {
 
   /** Refuses the options of plain gossip that anchored gossip does not have. */
   private void requirePlainPushes() {
-    for (Key<?> key : DefaultAlgorithm.PLAIN_GOSSIP_KEYS) {
+    for (Key<?> key : RunRules.PLAIN_GOSSIP_KEYS) {
       if (!settings.isDefault(key)) {
         throw settings.refused(
             key.name(),

@@ -9,9 +9,13 @@ import dev.starling.baseline.BaselineCache;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
 import dev.starling.run.RunDescription;
+import dev.starling.rundir.RunDirectory;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -28,40 +32,90 @@ public final class RunConfig {
 
   private final Settings settings;
   private final AlgorithmKeys algorithm;
+  private final Map<String, DerivedValue> derived = new HashMap<>();
 
   /** Has a placeholder id until the caller names the run. */
   private final RunDescription run;
 
-  private RunConfig(Settings settings, AlgorithmKeys algorithm) {
-    this.algorithm = algorithm;
-    this.settings = settings;
-    run = new DescriptionReader(settings, algorithm).read();
+  /**
+   * @param layers the user's file and each override, in ascending priority
+   * @param sites empty unless the run is among sites
+   * @param recorded the derived values of a stored run
+   */
+  private RunConfig(
+      List<Config> layers, Optional<SiteConfig.Survey> sites, List<DerivedValue> recorded) {
+    Resolver resolver = new Resolver(layers, sites);
+    Settings resolved = resolver.settings();
+    algorithm = new AlgorithmKeys(resolved, layers);
+    settings = resolved.with(AlgorithmKeys.NAME, algorithm.spec().name());
+    Stream.concat(recorded.stream(), resolver.derived().stream())
+        .forEach(value -> derived.put(value.key(), value));
+    run = new DescriptionReader(settings, algorithm, resolver).read();
+    requireValid();
   }
 
   /**
    * Reads and validates a configuration.
    *
-   * @param file HOCON or JSON with the keys that differ from the defaults
+   * @param file HOCON or JSON with the keys that differ from the defaults; the {@code config.conf}
+   *     of a stored run is migrated
    * @param overrides such as {@code run.model=mlp:64}; the last one for a key wins
    * @throws RunConfigException with a one-line message if the configuration is invalid
    */
   public static RunConfig load(Optional<Path> file, List<String> overrides) {
-    return of(SettingLayers.read(file, overrides));
+    return of(SettingLayers.read(file, overrides), Optional.empty());
   }
 
-  /** Validates the user's file and each override, given in ascending priority. */
-  static RunConfig of(List<Config> layers) {
-    Settings typed = new Settings(SettingLayers.merge(layers));
-    Settings started =
-        new Settings(PrivacyDefaults.in(new Settings(WarmStartDefaults.in(typed)), layers));
-    DataPreview preview = new DataPreview(started);
-    Settings named = new Settings(DefaultAlgorithm.in(started, layers, preview));
-    Settings given = new Settings(ControlKeys.in(named));
-    AlgorithmKeys algorithm = new AlgorithmKeys(given, layers);
-    RunConfig config =
-        new RunConfig(new Settings(AutoValues.in(given, algorithm, preview)), algorithm);
-    config.requireValid();
-    return config;
+  /**
+   * Reads the configuration of a stored run of any release, with the reasons that it records.
+   *
+   * @throws RunConfigException as {@link #load}
+   */
+  public static RunConfig open(RunDirectory directory) {
+    Config stored = SettingLayers.readStored(directory);
+    List<DerivedValue> recorded = new ArrayList<>();
+    stored
+        .entrySet()
+        .forEach(
+            entry ->
+                entry
+                    .getValue()
+                    .origin()
+                    .comments()
+                    .forEach(
+                        comment ->
+                            DerivedValue.ofComment(
+                                    entry.getKey(),
+                                    entry.getValue().unwrapped().toString(),
+                                    comment)
+                                .ifPresent(recorded::add)));
+    return new RunConfig(List.of(stored), Optional.empty(), recorded);
+  }
+
+  static RunConfig of(List<Config> layers, Optional<SiteConfig.Survey> sites) {
+    return new RunConfig(layers, sites, List.of());
+  }
+
+  /** Returns the values that Starling chose, in the order of {@link Keys}. */
+  public List<DerivedValue> derived() {
+    return Keys.names().stream().filter(derived::containsKey).map(derived::get).toList();
+  }
+
+  /** Returns the values that another key selected, and {@code gossip.control} if it is off. */
+  public List<DerivedValue> announced() {
+    Stream<DerivedValue> switchedOff =
+        Stream.of(
+                new DerivedValue(
+                    Keys.CONTROL.name(),
+                    ControlRules.OFF,
+                    "no controller holds the staleness target between machines",
+                    true))
+            .filter(
+                off ->
+                    settings.get(Keys.CONTROL).equals(off.value())
+                        && !derived.containsKey(off.key()));
+    return Stream.concat(derived().stream().filter(DerivedValue::isAnnounced), switchedOff)
+        .toList();
   }
 
   /** Returns the run's description, with a placeholder for its id. */
@@ -214,8 +268,8 @@ public final class RunConfig {
   }
 
   /**
-   * Renders all keys as HOCON, in the order of {@link Keys}. Paths are absolute, so the result can
-   * be loaded from any directory.
+   * Renders all keys as HOCON, in the order of {@link Keys}, with the reason for each derived value
+   * as a comment. Paths are absolute, so the result can be loaded from any directory.
    */
   public String render() {
     StringBuilder text = new StringBuilder();
@@ -227,6 +281,9 @@ public final class RunConfig {
         text.append(section.isEmpty() ? "" : "}\n\n");
         section = key.substring(0, dot);
         text.append(section).append(" {\n");
+      }
+      if (derived.containsKey(key)) {
+        text.append("  # ").append(derived.get(key).comment().replaceAll("\\R", " ")).append('\n');
       }
       text.append("  ").append(key, dot + 1, key.length()).append(" = ");
       text.append(rendered(declared)).append('\n');

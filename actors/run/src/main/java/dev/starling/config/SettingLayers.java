@@ -8,9 +8,9 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import dev.starling.keys.Keys;
+import dev.starling.rundir.RunDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Merges the defaults, the user's file and the overrides, and rejects unknown keys. Values are
@@ -29,21 +30,6 @@ import java.util.stream.Collectors;
 final class SettingLayers {
   /** The block that is passed to Akka unchecked. */
   static final String AKKA = "akka";
-
-  /** Values that reproduce the behaviour of the versions before each key existed. */
-  private static final Map<String, Object> FORMER =
-      Map.of(
-          "data.reading",
-          1,
-          "clock.lead",
-          0,
-          "run.normalizer",
-          "ignore",
-          "algorithm.name",
-          "gossip");
-
-  /** A configuration file next to this file belongs to a run directory. */
-  private static final String METRICS = "metrics.csv";
 
   /** Parsed once, because an experiment loads thousands of configurations. */
   private static final Config DEFAULTS =
@@ -86,18 +72,36 @@ final class SettingLayers {
     return Set.copyOf(sections);
   }
 
-  /** Reads a file; in an older run directory, missing keys get their {@link #FORMER} values. */
+  /**
+   * Returns whether a file is complete, as a stored configuration and the template of {@code
+   * starling config} are.
+   */
+  static boolean listsEveryKey(Config file) {
+    // Later releases have more keys; all have these, from the first, a middle and the last section.
+    return Stream.of(Keys.LEARNERS, Keys.STEP_TIME, Keys.OUTPUT_DIRECTORY)
+        .allMatch(key -> textIn(file, key.name()).isPresent());
+  }
+
+  /** Returns the value that one layer gives a key. */
+  static Optional<String> textIn(Config layer, String key) {
+    try {
+      return layer.hasPath(key) ? Optional.of(layer.getAnyRef(key).toString()) : Optional.empty();
+    } catch (ConfigException.NotResolved substitution) {
+      // The file sets the key by a reference, which only the merged layers resolve.
+      return Optional.of("");
+    }
+  }
+
+  /** Reads the configuration of a stored run. */
+  static Config readStored(RunDirectory directory) {
+    return RunMigration.migrate(resolved(parse(directory.config())), directory);
+  }
+
   private static Config readFile(Path file) {
     Config config = parse(file);
-    if (Files.exists(file.resolveSibling(METRICS))) {
-      for (Map.Entry<String, Object> former : FORMER.entrySet()) {
-        if (!config.hasPath(former.getKey())) {
-          config =
-              config.withValue(former.getKey(), ConfigValueFactory.fromAnyRef(former.getValue()));
-        }
-      }
-    }
-    return config;
+    return RunMigration.isConfigOfRun(file, config)
+        ? readStored(RunDirectory.at(file.resolveSibling("")))
+        : config;
   }
 
   private static Config parse(Path file) {

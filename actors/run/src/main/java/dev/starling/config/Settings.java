@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import dev.starling.keys.Key;
 import dev.starling.keys.Keys;
@@ -35,6 +36,13 @@ final class Settings {
 
   Config config() {
     return config;
+  }
+
+  /** Returns a copy in which a key has another value, and keeps its file and line. */
+  Settings with(String key, String text) {
+    return new Settings(
+        config.withValue(
+            key, ConfigValueFactory.fromAnyRef(text).withOrigin(config.getValue(key).origin())));
   }
 
   String text(String key) {

@@ -4,5 +4,9 @@
  * <p>{@link dev.starling.config.RunConfig} turns a HOCON file and command-line overrides into a
  * {@link dev.starling.run.RunDescription}. {@link dev.starling.keys.Keys} declares the keys. An
  * error is one line with the file and line, the key, the value, and a valid alternative.
+ *
+ * <p>{@code Resolver} derives each value that the user leaves open by the one {@code Rule} of its
+ * key. {@link dev.starling.config.RunMigration} makes the configuration of an older run describe
+ * that run as it was.
  */
 package dev.starling.config;

@@ -87,8 +87,7 @@ public final class Keys {
       choice("run.normalizer", "use", "use", "ignore")
           .help(
               "Whether the normalizer stored in dl4j:FILE scales the data.",
-              "ignore: the data are scaled as for any other model. A run directory without"
-                  + " this key means ignore.");
+              "ignore: the data are scaled as for any other model. A run directory without this key means ignore.");
 
   public static final Key<Integer> STAGES =
       integer("run.stages", "1", "[1, " + MAX_LEARNERS / 2 + "]")
@@ -270,8 +269,7 @@ public final class Keys {
               "Adam copes with features of any scale. On strongly non-IID data it converges well only with anchored-gossip.")
           .auto(
               "sgd",
-              "adam for a table that is partitioned iid or by quantity, else sgd; sgd or"
-                  + " momentum if steps.size or steps.momentum is set; momentum for a linear model on sparse data");
+              "adam for a table that is partitioned iid or by quantity, momentum for dmsgd or a linear model on sparse data, else sgd; setting steps.size or steps.momentum selects sgd or momentum");
 
   public static final Key<Double> STEP_SIZE =
       number("steps.size", "auto", "(0, inf)")
@@ -309,7 +307,7 @@ public final class Keys {
               "Too large a value underfits.")
           .auto(
               "0",
-              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; more for a small table if the optimizer is auto too, and for a linear model on sparse data; always 0 for dl4j:FILE, which declares its own");
+              "0.1 for adam (0.01 with anchored-gossip on non-IID partitions), else 0; for a linear model or an mlp on a table, it follows the number of rows; always 0 for dl4j:FILE, which declares its own");
 
   public static final Key<Boolean> ATOMIC =
       flag("steps.atomic", false)
@@ -421,7 +419,7 @@ public final class Keys {
                   + " block; 'starling config' lists them at its end.")
           .auto(
               "anchored-gossip",
-              "anchored-gossip; gossip with run.stages, with one learner, with the default steps of a linear model on sparse data, with a gossip rate of 0, or with an option that only gossip has (gossip.protocol, gossip.mixing, gossip.weight, an opportunistic gossip.capacity)");
+              "anchored-gossip; gossip with run.stages, with one learner, for a linear model on sparse data, or with a value that only gossip supports (of gossip.protocol, gossip.mixing, gossip.weight or gossip.capacity)");
 
   public static final Key<String> AGGREGATION =
       text("algorithm.mixing", "mean")
@@ -480,7 +478,7 @@ public final class Keys {
       choice("gossip.control", "auto", "auto", "on", "off")
           .help(
               "Whether each node's controller holds the staleness target between machines.",
-              "It prefers peers on the same machine, and chooses the bits per push, the steps per update and the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph.");
+              "It prefers peers on the same machine, and chooses the bits per push, the steps per update and the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph. A run says so if the controller is off.");
 
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)

@@ -359,10 +359,6 @@ public record RunDescription(
       this(protocol, capacity, rate, law, mixing, algorithm, 0, ControlSettings.OFF);
     }
 
-    public Gossip withControl(ControlSettings changed) {
-      return new Gossip(protocol, capacity, rate, law, mixing, algorithm, timeoutSeconds, changed);
-    }
-
     /** Returns S*, the target for the mean staleness in updates. */
     public double stalenessTarget() {
       return law.target();

@@ -15,6 +15,7 @@ import java.util.Objects;
  *
  * @param run identity and end of the run; never null
  * @param problems reasons why models are unusable
+ * @param notices values that another key selected, and a controller that is off
  * @param target name of the target column
  * @param accuracy test accuracy of each learner's final model, 0 to 1; classification only
  * @param loss mean test loss, over learners
@@ -49,6 +50,7 @@ import java.util.Objects;
 public record RunSummary(
     RunIdentity run,
     List<Problem> problems,
+    List<Notice> notices,
     String target,
     AccuracySummary accuracy,
     Spread loss,
@@ -82,6 +84,7 @@ public record RunSummary(
   public RunSummary {
     Objects.requireNonNull(run, "run");
     problems = problems == null ? null : List.copyOf(problems);
+    notices = notices == null ? null : List.copyOf(notices);
     sites = sites == null ? null : List.copyOf(sites);
     departures = departures == null ? null : List.copyOf(departures);
     arrivals = arrivals == null ? null : List.copyOf(arrivals);

@@ -197,12 +197,12 @@ class RunConfigTest {
     assertThat(again.lanes()).isEqualTo(config.lanes());
     assertThat(again.outputDirectory()).isEqualTo(config.outputDirectory());
     assertThat(again.akka()).isEqualTo(config.akka());
-    assertThat(again.render()).isEqualTo(config.render());
+    assertThat(withoutComments(again)).isEqualTo(withoutComments(config));
   }
 
   @Test
   void shouldRenderInTheOrderOfTheKeys() {
-    assertThat(set().render())
+    assertThat(withoutComments(set()))
         .startsWith(
             """
             run {
@@ -255,23 +255,12 @@ class RunConfigTest {
   }
 
   @Test
-  void shouldReadTablesAsBeforeWhereARunDirectoryHasNoReading(@TempDir Path folder)
-      throws IOException {
-    Path config = Files.writeString(folder.resolve("config.conf"), "data.source = \"csv:a.csv\"");
-    assertThat(source(config)).isEqualTo("csv:a.csv");
-
-    Files.writeString(folder.resolve("metrics.csv"), "");
-
-    assertThat(source(config)).isEqualTo("csv:a.csv?reading=1");
+  void shouldPassAnOlderReadingToTheSource() {
     assertThat(source("data.source=a.csv", "data.reading=2")).isEqualTo("a.csv?reading=2");
   }
 
   private static String source(String... overrides) {
     return RunConfig.load(Optional.empty(), List.of(overrides)).describe("r").data().source();
-  }
-
-  private static String source(Path config) {
-    return RunConfig.load(Optional.of(config), List.of()).describe("r").data().source();
   }
 
   @Test
@@ -298,6 +287,10 @@ class RunConfigTest {
   void shouldTolerateAValueOutOfRangeThatTheRunDoesNotUse() {
     assertThat(set("network.loss=2").warningsInRealTime()).hasSize(1);
     assertThat(set("gossip.mixing=age", "gossip.weight=0").warnings()).hasSize(1);
+  }
+
+  private static String withoutComments(RunConfig config) {
+    return config.render().replaceAll(" *# .*\n", "");
   }
 
   private static RunConfig set(String... overrides) {

@@ -25,8 +25,8 @@ class SparseDefaultsTest {
     "run.model=logistic steps.weight-decay=0, gossip, momentum, 7.5, 0",
     "run.model=logistic data.placement=local, gossip, momentum, 7.5, 0",
     "run.model=logistic algorithm.name=anchored-gossip, anchored-gossip, momentum, 2.5, 0.001",
-    "run.model=logistic steps.optimizer=adam, anchored-gossip, adam, 0.01, 0.1",
-    "run.model=logistic steps.size=0.1, anchored-gossip, sgd, 0.1, 0",
+    "run.model=logistic steps.optimizer=adam, gossip, adam, 0.01, 0.1",
+    "run.model=logistic steps.size=0.1, gossip, sgd, 0.1, 0.001",
     "run.model=logistic data.reading=2, anchored-gossip, adam, 0.01, 0.1",
     "run.model=mlp:4, anchored-gossip, adam, 0.01, 0.1"
   })
@@ -39,7 +39,7 @@ class SparseDefaultsTest {
         IntStream.range(0, 100).mapToObj(i -> i % 2 + " " + (i + 1) + ":0.6 200:0.8").toList());
     String source = "data.source=%s?validation=%s&test=%s ".formatted(file, file, file);
 
-    RunDescription run = AutoValuesTest.set((source + given).split(" ")).describe("run");
+    RunDescription run = StepRulesTest.set((source + given).split(" ")).describe("run");
 
     RunDescription.Steps steps = run.steps();
     assertThat(run.gossip().algorithmName()).isEqualTo(algorithm);

@@ -97,13 +97,14 @@ class FrameFuzzTest {
         .commonInit(false)
         .gossip(
             new RunDescription.Gossip(
-                    protocol,
-                    capacity,
-                    200,
-                    CapacitySettings.Law.closedLoop(1),
-                    rule(mixing),
-                    AlgorithmSettings.GOSSIP)
-                .withControl(words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF))
+                protocol,
+                capacity,
+                200,
+                CapacitySettings.Law.closedLoop(1),
+                rule(mixing),
+                AlgorithmSettings.GOSSIP,
+                0,
+                words.length > 3 ? ControlSettings.AUTO : ControlSettings.OFF))
         .build();
   }
 

@@ -76,7 +76,8 @@ final class LearnerReader {
               Set.copyOf(wanted),
               stepSizes(),
               number(LearnerSweep.STEP_SIZE_FACTOR, learners, lambda, 0),
-              condition(texts.getOrDefault("algorithm.name", "gossip")));
+              condition(texts.getOrDefault("algorithm.name", "gossip")),
+              host.hasFormerDefaults());
       LearnerTrial trial = new LearnerTrial(host, plan, texts);
       trial.check(seed);
       return trial;

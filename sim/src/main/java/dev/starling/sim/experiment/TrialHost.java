@@ -24,4 +24,9 @@ public interface TrialHost {
 
   /** Names the directory for the results of tuning, and loads those of an earlier start. */
   default void resumeIn(Path directory) {}
+
+  /** Returns whether the runs continue an experiment of behaviour version 3 or earlier. */
+  default boolean hasFormerDefaults() {
+    return false;
+  }
 }

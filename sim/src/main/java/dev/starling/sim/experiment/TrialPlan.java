@@ -1,6 +1,7 @@
 package dev.starling.sim.experiment;
 
 import dev.starling.config.RunConfig;
+import dev.starling.config.RunMigration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Set;
  *     is neither the smallest nor the largest; 0 to try only {@code stepSizes}
  * @param condition further overrides that are not applied while the learning rate is tuned; null if
  *     there is none. Without a condition or a factor, the rate is tuned anew in each run
+ * @param hasFormerDefaults whether the experiment began under behaviour version 3 or earlier
  */
 public record TrialPlan(
     List<String> overrides,
@@ -29,7 +31,8 @@ public record TrialPlan(
     Set<LearnerFigure> figures,
     List<String> stepSizes,
     double stepSizeFactor,
-    List<String> condition) {
+    List<String> condition,
+    boolean hasFormerDefaults) {
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
 
@@ -56,7 +59,8 @@ public record TrialPlan(
   public TrialPlan with(String override) {
     List<String> all = new ArrayList<>(overrides);
     all.add(override);
-    return new TrialPlan(all, method, burnInSeconds, repeats, figures, List.of(), 0, condition);
+    return new TrialPlan(
+        all, method, burnInSeconds, repeats, figures, List.of(), 0, condition, hasFormerDefaults);
   }
 
   /** Returns a copy with more overrides, which take precedence over those of the condition. */
@@ -64,7 +68,15 @@ public record TrialPlan(
     List<String> all = new ArrayList<>(condition);
     all.addAll(List.of(more));
     return new TrialPlan(
-        overrides, method, burnInSeconds, repeats, figures, stepSizes, stepSizeFactor, all);
+        overrides,
+        method,
+        burnInSeconds,
+        repeats,
+        figures,
+        stepSizes,
+        stepSizeFactor,
+        all,
+        hasFormerDefaults);
   }
 
   /** Returns whether the learning rate is tuned once, without the condition, and then reused. */
@@ -76,13 +88,29 @@ public record TrialPlan(
   public TrialPlan quiet() {
     List<String> none = condition == null ? null : List.of();
     return new TrialPlan(
-        overrides, method, burnInSeconds, repeats, figures, stepSizes, stepSizeFactor, none);
+        overrides,
+        method,
+        burnInSeconds,
+        repeats,
+        figures,
+        stepSizes,
+        stepSizeFactor,
+        none,
+        hasFormerDefaults);
   }
 
   /** Returns a copy that measures nothing. */
   public TrialPlan withoutMetrics() {
     return new TrialPlan(
-        overrides, method, burnInSeconds, repeats, Set.of(), stepSizes, stepSizeFactor, condition);
+        overrides,
+        method,
+        burnInSeconds,
+        repeats,
+        Set.of(),
+        stepSizes,
+        stepSizeFactor,
+        condition,
+        hasFormerDefaults);
   }
 
   /** Returns the seed of repeat {@code k}, counted from 0; repeat 0 uses {@code seed} itself. */
@@ -99,6 +127,8 @@ public record TrialPlan(
       all.addAll(condition);
     }
     all.add("run.seed=" + seed);
-    return RunConfig.load(Optional.empty(), all);
+    return hasFormerDefaults
+        ? RunMigration.withDefaultsOfVersion3(all)
+        : RunConfig.load(Optional.empty(), all);
   }
 }

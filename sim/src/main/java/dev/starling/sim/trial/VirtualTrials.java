@@ -26,6 +26,21 @@ public final class VirtualTrials implements TrialHost {
   private final StepSizeChoice choice =
       new StepSizeChoice((plan, seed) -> log.loss(plan, seed, () -> validationLoss(plan, seed)));
 
+  private final boolean hasFormerDefaults;
+
+  public VirtualTrials() {
+    this(false);
+  }
+
+  public VirtualTrials(boolean hasFormerDefaults) {
+    this.hasFormerDefaults = hasFormerDefaults;
+  }
+
+  @Override
+  public boolean hasFormerDefaults() {
+    return hasFormerDefaults;
+  }
+
   @Override
   public void resumeIn(Path directory) {
     log.open(directory);

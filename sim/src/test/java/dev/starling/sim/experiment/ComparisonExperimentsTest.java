@@ -31,7 +31,15 @@ class ComparisonExperimentsTest {
   void shouldMeanPlainGossipIfNoAlgorithmIsNamed() {
     TrialPlan plan =
         new TrialPlan(
-            List.of("run.learners=8"), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(), 0, null);
+            List.of("run.learners=8"),
+            TrialMethod.GOSSIP,
+            0,
+            1,
+            Set.of(),
+            List.of(),
+            0,
+            null,
+            false);
 
     assertThat(plan.config(1).describe("trial").gossip().algorithm().name()).isEqualTo("gossip");
   }

@@ -45,7 +45,8 @@ class SynchronousAveragingTest {
             "gossip.capacity=fixed",
             "gossip.rate=" + gossipRate);
     Set<LearnerFigure> figures = Set.of(LearnerFigure.WORST_LOSS, LearnerFigure.MEAN_LOSS);
-    TrialPlan plan = new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null);
+    TrialPlan plan =
+        new TrialPlan(run, TrialMethod.SYNCHRONOUS, 0, 1, figures, List.of(), 0, null, false);
     return new LearnerTrial(new VirtualTrials(), plan, Map.of());
   }
 }

@@ -49,6 +49,7 @@ class EqualWorkTest {
         Set.of(),
         List.of(),
         0,
-        List.of(condition.split(";")));
+        List.of(condition.split(";")),
+        false);
   }
 }

@@ -103,7 +103,8 @@ class LearnerExperimentTest {
     double[] measured =
         new VirtualTrials()
             .run(
-                new TrialPlan(growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null),
+                new TrialPlan(
+                    growing, TrialMethod.GOSSIP, 0, 1, figures, List.of(), 0, null, false),
                 SEED);
     // Who has come stays in the window of 5 s, so it cannot be sooner.
     assertThat(of(measured, LearnerFigure.SETTLING)).as("seed %d", SEED).isBetween(5.0, 10.0);
@@ -133,7 +134,7 @@ class LearnerExperimentTest {
 
   private static TrialPlan plan(List<String> overrides, LearnerFigure... figures) {
     return new TrialPlan(
-        overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null);
+        overrides, TrialMethod.GOSSIP, 0, REPEATS, Set.of(figures), List.of(), 0, null, false);
   }
 
   private static double of(double[] figures, LearnerFigure figure) {

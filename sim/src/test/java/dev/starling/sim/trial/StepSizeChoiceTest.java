@@ -115,6 +115,6 @@ class StepSizeChoiceTest {
 
   private static TrialPlan plan(double factor, String... rates) {
     return new TrialPlan(
-        List.of(), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(rates), factor, List.of());
+        List.of(), TrialMethod.GOSSIP, 0, 1, Set.of(), List.of(rates), factor, List.of(), false);
   }
 }

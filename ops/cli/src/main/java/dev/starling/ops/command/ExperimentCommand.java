@@ -113,7 +113,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     } else {
       Path directory = out == null ? Path.of(RUNS, ExperimentCatalogue.nameOf(name)) : out;
       loadKernelsOf(directory);
-      run(asStartedIn(directory, open(name)), name, directory);
+      run(asStartedIn(directory, open(name, directory)), name, directory);
     }
     console.result().flush();
     return ExitCode.OK.number();
@@ -122,7 +122,9 @@ public final class ExperimentCommand implements Callable<Integer> {
   private void runAll(Path directory) throws InterruptedException {
     ExperimentCatalogue.quickNames().forEach(each -> loadKernelsOf(directory.resolve(each)));
     List<Experiment> experiments =
-        ExperimentCatalogue.quickNames().stream().map(this::open).toList();
+        ExperimentCatalogue.quickNames().stream()
+            .map(each -> open(each, directory.resolve(each)))
+            .toList();
     for (Experiment each : experiments) {
       run(each, each.name(), directory.resolve(each.name()));
       console.result().println();
@@ -139,8 +141,12 @@ public final class ExperimentCommand implements Callable<Integer> {
     KernelRecord.selectForExperiment(directory.resolve(SweepRows.FILE));
   }
 
-  private Experiment open(String nameOrFile) {
-    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), new VirtualTrials());
+  private Experiment open(String nameOrFile, Path directory) {
+    return ExperimentCatalogue.open(nameOrFile, sets, seedCount(), trialsIn(directory));
+  }
+
+  private static VirtualTrials trialsIn(Path directory) {
+    return new VirtualTrials(BehaviourVersion.hasFormerDefaults(directory.resolve(SweepRows.FILE)));
   }
 
   private OptionalInt seedCount() {
@@ -155,7 +161,7 @@ public final class ExperimentCommand implements Callable<Integer> {
       return current;
     }
     Optional<Experiment> earlier =
-        ExperimentCatalogue.openEarlier(name, sets, seedCount(), new VirtualTrials())
+        ExperimentCatalogue.openEarlier(name, sets, seedCount(), trialsIn(directory))
             .filter(each -> !SweepRows.hasOtherColumns(directory, each));
     if (earlier.isPresent()) {
       console

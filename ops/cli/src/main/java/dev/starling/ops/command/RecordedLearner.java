@@ -1,7 +1,6 @@
 package dev.starling.ops.command;
 
 import dev.starling.config.RunConfig;
-import dev.starling.ops.results.BehaviourVersion;
 import dev.starling.ops.terminal.Console;
 import dev.starling.recording.InputReplay;
 import dev.starling.run.RunAssembly;
@@ -26,7 +25,7 @@ final class RecordedLearner {
    * @throws IllegalArgumentException if the recording is missing or belongs to another run
    */
   static boolean replay(RunDirectory directory, String runId, Console console) {
-    RunConfig config = BehaviourVersion.configForReplay(directory, runId);
+    RunConfig config = RunConfig.open(directory);
     Path recording =
         config.recordedLearner().stream()
             .mapToObj(directory::inputs)

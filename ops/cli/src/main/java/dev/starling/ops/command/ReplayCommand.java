@@ -73,7 +73,7 @@ public final class ReplayCommand implements Callable<Integer> {
         .ifPresent(warning -> console.people().println("starling: warning: " + warning));
     if (!first.host().equals(VIRTUAL)) {
       boolean same = RecordedLearner.replay(directory, first.id(), console);
-      return conclude(same, directory, first);
+      return conclude(same, directory);
     }
     Optional<RunHashes> hashes = RunHashes.read(directory);
     if (hashes.isEmpty()) {
@@ -85,21 +85,21 @@ public final class ReplayCommand implements Callable<Integer> {
       return ExitCode.INTERRUPTED.number();
     }
     boolean same = compare(hashes.get(), RunHashes.of(again));
-    return conclude(same, directory, first);
+    return conclude(same, directory);
   }
 
   /** Names the corrections that may explain a difference, and returns the exit code. */
-  private int conclude(boolean same, RunDirectory directory, RunIdentity first) {
+  private int conclude(boolean same, RunDirectory directory) {
     if (same) {
       return ExitCode.OK.number();
     }
-    BehaviourVersion.corrections(directory, first.id())
+    BehaviourVersion.corrections(directory)
         .forEach(each -> console.people().println("starling: " + each));
     return ExitCode.FAILED.number();
   }
 
   private VirtualOutcome again(RunDirectory directory, RunIdentity first) {
-    RunConfig config = BehaviourVersion.configForReplay(directory, first.id());
+    RunConfig config = RunConfig.open(directory);
     RunDescription run = config.describe(first.id());
     VirtualOptions options = VirtualOptionsReader.read(config.virtual(), run);
     interruption.note();

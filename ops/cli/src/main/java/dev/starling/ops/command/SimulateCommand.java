@@ -79,13 +79,13 @@ public final class SimulateCommand implements Callable<Integer> {
                   + " from its configuration");
     }
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
-    return new TrainingRun(
+    TrainingRun run =
+        new TrainingRun(
             request,
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
-            interruption)
-        .execute()
-        .number();
+            interruption);
+    return (options.isDryRun() ? run.dryRun() : run.execute()).number();
   }
 }

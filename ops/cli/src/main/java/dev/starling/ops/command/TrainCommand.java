@@ -57,6 +57,7 @@ import picocli.CommandLine.Option;
       "  starling train",
       "  starling train --learners 4 --data digits --model softmax --updates 500",
       "  starling train --web",
+      "  starling train --data mine.csv --dry-run",
       "  starling train --data fashion-mnist --model mlp:100 --until accuracy:0.85",
       "  starling train --learners 32 --update-rate 20 --gossip-rate 80 --seconds 60",
       "  starling train --data csv:mine.csv --set steps.momentum=0.9 --step-size 0.03",
@@ -160,7 +161,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (standing != null && options.isResume()) {
       Optional<TrainRequest> abandoned = options.abandoned();
       if (abandoned.isPresent()) {
-        return follow(abandoned.get());
+        return options.isDryRun() ? dryRunForCluster(abandoned.get()) : follow(abandoned.get());
       }
     }
     TrainRequest request = options.request(console);
@@ -173,10 +174,19 @@ public final class TrainCommand implements Callable<Integer> {
       return train(request, new ClusterTrainer(request, console, interruption));
     }
     requireFitForNodes(request);
+    if (options.isDryRun()) {
+      return dryRunForCluster(request);
+    }
     // Connect first: printing details of the run is pointless if the cluster is unreachable.
     try (ClusterClient cluster = reach(request.config())) {
       return train(request, new RemoteTrainer(request, () -> cluster, console, interruption));
     }
+  }
+
+  /** Does not connect, since no derived value depends on the cluster. */
+  private int dryRunForCluster(TrainRequest request) throws InterruptedException {
+    return train(
+        request, new RemoteTrainer(request, () -> reach(request.config()), console, interruption));
   }
 
   private int trainAtSites() throws InterruptedException {
@@ -185,9 +195,9 @@ public final class TrainCommand implements Callable<Integer> {
     JvmFlags.require();
     try (ClusterClient cluster = reach(config)) {
       Credentials credentials = Credentials.of(standing.identity(config));
-      return new SitesRun(request, cluster, credentials, console, interruption)
-          .execute(standing.seal != Seal.OFF)
-          .number();
+      SitesRun run = new SitesRun(request, cluster, credentials, console, interruption);
+      boolean isSealed = standing.seal != Seal.OFF;
+      return (options.isDryRun() ? run.dryRun(isSealed) : run.execute(isSealed)).number();
     }
   }
 
@@ -254,14 +264,14 @@ public final class TrainCommand implements Callable<Integer> {
         .config()
         .warningsInRealTime()
         .forEach(line -> console.people().println("starling: " + line));
-    return new TrainingRun(
+    TrainingRun run =
+        new TrainingRun(
             request,
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
-            interruption)
-        .execute()
-        .number();
+            interruption);
+    return (options.isDryRun() ? run.dryRun() : run.execute()).number();
   }
 
   private static void requireFitForNodes(TrainRequest request) {

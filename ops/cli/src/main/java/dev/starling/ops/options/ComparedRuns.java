@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +67,7 @@ public record ComparedRuns(String name, List<MetricsSeries> others) {
    */
   private static String schedule(RunDirectory run) {
     try {
-      return RunConfig.load(Optional.of(run.config()), List.of()).describe().steps().schedule();
+      return RunConfig.open(run).describe().steps().schedule();
     } catch (IllegalArgumentException unknown) {
       return "";
     }

@@ -50,6 +50,12 @@ public final class TrainOptions {
   private List<String> sets = List.of();
 
   @Option(
+      names = "--dry-run",
+      description =
+          "Prints each value that Starling derives, with its reason, and trains nothing. With --sites, it surveys the sites first.")
+  private boolean dryRun;
+
+  @Option(
       names = "--resume",
       paramLabel = "RUN_DIR",
       description =
@@ -133,6 +139,10 @@ public final class TrainOptions {
   /** Returns whether {@code --resume} was given. */
   public boolean isResume() {
     return resumed != null;
+  }
+
+  public boolean isDryRun() {
+    return dryRun;
   }
 
   private TrainRequest newRun(Console console) {

@@ -1,6 +1,7 @@
 package dev.starling.ops.results;
 
 import dev.starling.config.RunConfig;
+import dev.starling.config.RunMigration;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
 import java.io.IOException;
@@ -14,48 +15,25 @@ import java.util.Optional;
 /**
  * The version of the learners' behaviour, recorded in {@code versions.txt}. It is raised when a
  * correction changes the result of an unchanged configuration. A run that records none has version
- * 1.
+ * 1. {@link RunMigration} migrates the runs of earlier versions.
  */
 public final class BehaviourVersion {
-  private static final String PREFIX = "behaviour-version ";
+  /** Version 4 changed only defaults, which a run stores as resolved values. */
+  private static final int CURRENT = 4;
 
   /** The line of {@code versions.txt}, with its line break. */
-  static final String LINE = PREFIX + "3\n";
+  static final String LINE = RunMigration.VERSION_PREFIX + CURRENT + "\n";
 
   private static final String EXPERIMENT_FILE = "behaviour-version.txt";
 
   private BehaviourVersion() {}
 
-  /**
-   * Returns the configuration of a stored run. Version 1 had fixed timeouts, and computed LeNet in
-   * DL4J. Versions 1 and 2 had no drift limit in anchored gossip.
-   */
-  public static RunConfig configForReplay(RunDirectory directory, String runId) {
-    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
-    int version = versionOf(directory);
-    if (version > 2) {
-      return config;
-    }
-    RunDescription run = config.describe(runId);
-    List<String> overrides = new ArrayList<>();
-    if (run.gossip().algorithm().isAnchored()) {
-      overrides.add("algorithm.max-drift=0");
-    }
-    if (version == 1 && run.gossip().timeoutSeconds() <= 0) {
-      overrides.add("gossip.timeout=" + (run.gossip().isInRounds() ? "50ms" : "1s"));
-    }
-    if (version == 1 && run.model().equals("lenet")) {
-      overrides.add("run.model=lenet:dl4j");
-    }
-    return RunConfig.load(Optional.of(directory.config()), overrides);
-  }
-
   /** Returns a sentence for each later correction that may make a replay of the run differ. */
-  public static List<String> corrections(RunDirectory directory, String runId) {
-    if (versionOf(directory) > 1) {
+  public static List<String> corrections(RunDirectory directory) {
+    if (RunMigration.version(directory.versions()) > 1) {
       return List.of();
     }
-    RunDescription.Gossip gossip = configForReplay(directory, runId).describe(runId).gossip();
+    RunDescription.Gossip gossip = RunConfig.open(directory).describe().gossip();
     List<String> corrections = new ArrayList<>();
     if (gossip.algorithmName().equals("gradient-tracking")) {
       corrections.add("gradient-tracking now weights learners by the sizes of their partitions");
@@ -72,6 +50,11 @@ public final class BehaviourVersion {
         .toList();
   }
 
+  /** Returns whether an experiment has finished runs with the defaults of version 3 or earlier. */
+  public static boolean hasFormerDefaults(Path rows) {
+    return hasRuns(rows) && RunMigration.version(rows.resolveSibling(EXPERIMENT_FILE)) <= 3;
+  }
+
   /**
    * Records the version in the directory of an experiment that has no results yet.
    *
@@ -81,16 +64,17 @@ public final class BehaviourVersion {
   public static Optional<String> recordForExperiment(Path rows) {
     Path record = rows.resolveSibling(EXPERIMENT_FILE);
     try {
-      if (!Files.exists(rows) || Files.readAllLines(rows).size() < 2) {
+      if (!hasRuns(rows)) {
         Files.createDirectories(record.toAbsolutePath().getParent());
         Files.writeString(record, LINE);
-      }
-      if (Files.exists(record) && Files.readString(record).strip().equals(LINE.strip())) {
-        return Optional.empty();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot write to " + rows.getParent() + ": " + e.getMessage(), e);
+    }
+    int version = RunMigration.version(record);
+    if (version >= 3 && version <= CURRENT) {
+      return Optional.empty();
     }
     return Optional.of(
         rows
@@ -99,19 +83,11 @@ public final class BehaviourVersion {
             + " all runs, choose another directory with --out");
   }
 
-  private static int versionOf(RunDirectory directory) {
+  private static boolean hasRuns(Path rows) {
     try {
-      if (!Files.exists(directory.versions())) {
-        return 1;
-      }
-      return Files.readAllLines(directory.versions()).stream()
-          .filter(line -> line.matches(PREFIX + "\\d{1,9}"))
-          .mapToInt(line -> Integer.parseInt(line.substring(PREFIX.length())))
-          .findFirst()
-          .orElse(1);
+      return Files.exists(rows) && Files.readAllLines(rows).size() > 1;
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "cannot read " + directory.versions() + ": " + e.getMessage(), e);
+      throw new UncheckedIOException("cannot read " + rows + ": " + e.getMessage(), e);
     }
   }
 }

@@ -6,8 +6,10 @@ import dev.starling.metrics.SettlingAnalysis;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.request.TrainRequest;
 import dev.starling.rundir.RunDirectory;
+import dev.starling.summary.Notice;
 import dev.starling.summary.RunSummariser;
 import dev.starling.summary.RunSummary;
+import java.util.List;
 
 /**
  * Completes the summary of a finished run and writes it to {@code summary.json}. {@link
@@ -29,6 +31,10 @@ record SummaryJsonWriter(
    * @param baselines null if they have not been computed
    */
   RunSummary write(Baselines baselines) {
+    List<Notice> notices =
+        request.config().announced().stream()
+            .map(each -> new Notice(each.key(), each.value(), each.reason()))
+            .toList();
     RunSummary measured =
         RunSummariser.summarise(
                 outcome.measured(),
@@ -37,6 +43,7 @@ record SummaryJsonWriter(
                 baselines)
             .toBuilder()
             .settling(SettlingAnalysis.analyse(metrics.rows(), request.run()))
+            .notices(notices.isEmpty() ? null : notices)
             .resumed(request.resumed().orElse(null))
             .build();
     RunSummary summary = evaluator.complete(measured, outcome, metrics.rows(), baselines);

@@ -31,7 +31,7 @@ public final class DetachedRun {
     if (hasResults(directory, note.part())) {
       return Optional.empty();
     }
-    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
+    RunConfig config = RunConfig.open(directory);
     RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     Checkpoints checkpoints = StoppedRun.inside(directory, first.checkpoints());
     List<MetricsRow> rows =

@@ -37,7 +37,7 @@ public final class StoppedRun {
     RunDirectory directory = RunDirectory.ofStopped(folder);
     ResumeNote note = ResumeNote.read(directory);
     requireUnfinished(directory);
-    RunConfig config = RunConfig.load(Optional.of(directory.config()), List.of());
+    RunConfig config = RunConfig.open(directory);
     RunDescription first = config.describe(note.id()).withDataFingerprint(note.data());
     requireCheckpoints(directory, first);
     if (!first.churn().events().isEmpty()) {

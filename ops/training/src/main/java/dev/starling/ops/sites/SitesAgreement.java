@@ -2,6 +2,8 @@ package dev.starling.ops.sites;
 
 import dev.starling.algorithm.Setting;
 import dev.starling.cluster.messages.SiteMessage;
+import dev.starling.config.DerivedValue;
+import dev.starling.config.RunConfig;
 import dev.starling.config.SiteConfig;
 import dev.starling.data.schema.AgreedSchema;
 import dev.starling.data.schema.SchemaJson;
@@ -23,19 +25,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A run to which every site has consented.
+ * A run among sites: drafted by {@link #survey}, and agreed once {@link #proposeTo} has returned.
  *
- * @param warnings about the sites' columns, one line each
+ * @param siteWarnings about the columns, by site
  */
-record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> warnings) {
+record SitesAgreement(
+    SiteRequest request, AgreedSchema schema, SortedMap<String, List<String>> siteWarnings) {
 
   /**
-   * Surveys the sites, merges their statistics unless a schema is declared, and proposes the run.
+   * Surveys the sites, and merges their statistics unless a schema is declared.
    *
    * @param isSealed false if the user asked for unencrypted frames
    * @throws RunFailedException if a site refuses
    */
-  static SitesAgreement reach(SitesRequest asked, SiteGroup sites, String runId, boolean isSealed) {
+  static SitesAgreement survey(
+      SitesRequest asked, SiteGroup sites, String runId, boolean isSealed) {
     Optional<SavedModel> start = asked.start();
     Optional<AgreedSchema> declared = asked.declaredSchema(start);
     Draft draft =
@@ -60,18 +64,62 @@ record SitesAgreement(SiteRequest request, AgreedSchema schema, List<String> war
             .openTo(holdings.values().stream().map(SiteMessage.Holdings::peers).toList());
     // Fails here, with the full message, if the model does not fit the target.
     ModelDescription.of("", request.keys().get(Keys.MODEL.name()), schema.data());
+    return new SitesAgreement(request, schema, warnings);
+  }
+
+  /**
+   * Asks every site for its consent, adds the sites' warnings, and returns this agreement.
+   *
+   * @throws RunFailedException if a site refuses
+   */
+  SitesAgreement proposeTo(SiteGroup sites) {
     sites
         .askAll(new SiteMessage.Proposal(request), SiteMessage.Consent.class)
-        .forEach((site, consent) -> warnings.get(site).addAll(consent.warnings()));
+        .forEach((site, consent) -> siteWarnings.get(site).addAll(consent.warnings()));
+    return this;
+  }
+
+  /** Returns one line for each warning. */
+  List<String> warnings() {
     List<String> lines = new ArrayList<>();
-    warnings.forEach(
+    siteWarnings.forEach(
         (site, texts) -> texts.forEach(text -> lines.add("site " + site + ": " + text)));
-    return new SitesAgreement(request, schema, lines);
+    return lines;
   }
 
   /** Returns the description that every site derives from the request too. */
   RunDescription run() {
     return request.describe(RunKeys.admit(request.keys()));
+  }
+
+  RunConfig config() {
+    return request.configure(RunKeys.admit(request.keys()));
+  }
+
+  /**
+   * Returns the values that the survey added to the user's keys, then those that every site
+   * derives.
+   */
+  List<DerivedValue> derived(SitesRequest asked) {
+    List<DerivedValue> values = new ArrayList<>();
+    String ofModel =
+        request.start().length > 0
+            ? "the model that run.from names"
+            : "the linear model of the target";
+    request
+        .keys()
+        .forEach(
+            (key, value) -> {
+              if (!asked.config().forSites().containsKey(key)) {
+                String reason =
+                    key.equals(Keys.MODEL.name())
+                        ? ofModel
+                        : "the most that every site's budget allows";
+                values.add(new DerivedValue(key, value, reason, false));
+              }
+            });
+    values.addAll(config().derived());
+    return values;
   }
 
   /** Reports a mistyped value here, since a site sends no details of an error. */

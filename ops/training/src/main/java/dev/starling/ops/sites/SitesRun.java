@@ -21,6 +21,7 @@ import dev.starling.ops.results.ResultFiles;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.training.DryRun;
 import dev.starling.ops.training.RunFollower;
 import dev.starling.run.RunDescription;
 import dev.starling.rundir.RunDirectory;
@@ -79,17 +80,14 @@ public final class SitesRun {
    */
   public ExitCode execute(boolean isSealed) throws InterruptedException {
     RunConfig config = asked.config().own();
-    String runId =
-        RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
+    String runId = newRunId();
     RunDirectory directory =
         RunDirectory.create(config.outputDirectory().orElse(RunStore.DEFAULT.resolve(runId)));
     SitesAgreement agreed;
     RunResult result;
     try {
-      ClusterStatus status = cluster.awaitCoordinator();
-      cluster.alsoContact(status.nodes());
-      SiteGroup sites = SiteGroup.of(status, calls);
-      agreed = SitesAgreement.reach(asked, sites, runId, isSealed);
+      SiteGroup sites = findSites();
+      agreed = SitesAgreement.survey(asked, sites, runId, isSealed).proposeTo(sites);
       announce(agreed);
       result = train(agreed.run(), sites);
     } catch (RuntimeException fault) {
@@ -101,6 +99,29 @@ public final class SitesRun {
     }
     write(agreed, collect(result), directory);
     return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
+  }
+
+  /**
+   * Surveys the sites and prints the derived values. No run is proposed, so no privacy budget is
+   * spent.
+   */
+  public ExitCode dryRun(boolean isSealed) {
+    // A site admits an id once, and the real run may follow within the same second.
+    SitesAgreement drafted =
+        SitesAgreement.survey(asked, findSites(), newRunId() + "-dry", isSealed);
+    drafted.warnings().forEach(this::warn);
+    DryRun.print(drafted.derived(asked), asked.json(), console);
+    return ExitCode.OK;
+  }
+
+  private String newRunId() {
+    return RunId.of(SystemEpochClock.INSTANCE, ZoneId.systemDefault(), asked.config().seed());
+  }
+
+  private SiteGroup findSites() {
+    ClusterStatus status = cluster.awaitCoordinator();
+    cluster.alsoContact(status.nodes());
+    return SiteGroup.of(status, calls);
   }
 
   private void announce(SitesAgreement agreed) {
@@ -120,6 +141,7 @@ public final class SitesRun {
     if (agreed.run().privacy().isEnabled()) {
       say(SitesText.privacy(agreed.run()));
     }
+    agreed.config().announced().forEach(value -> say(value.toString()));
     agreed.warnings().forEach(this::warn);
   }
 

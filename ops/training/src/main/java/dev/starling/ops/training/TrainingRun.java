@@ -80,15 +80,24 @@ public final class TrainingRun {
    * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
-    List<Path> pipes = DataSources.pipes(run.data().source());
-    if (!pipes.isEmpty() && !hostsAllLearners()) {
-      throw new DataException(
-          pipes.get(0) + " is a pipe, which other nodes cannot read: write the data to a file");
-    }
     try {
       return openAndExecute();
     } finally {
-      pipes.forEach(Pipes::release);
+      DataSources.pipes(run.data().source()).forEach(Pipes::release);
+    }
+  }
+
+  /**
+   * Checks the run and its data as {@link #execute} does, and prints the derived values. Writes no
+   * file.
+   */
+  public ExitCode dryRun() {
+    try {
+      open();
+      DryRun.print(request.config().derived(), request.json(), console);
+      return ExitCode.OK;
+    } finally {
+      DataSources.pipes(run.data().source()).forEach(Pipes::release);
     }
   }
 
@@ -96,13 +105,23 @@ public final class TrainingRun {
     return trainer instanceof VirtualTrainer || trainer instanceof ClusterTrainer;
   }
 
-  private ExitCode openAndExecute() throws InterruptedException {
+  private RunAssembly open() {
+    List<Path> pipes = DataSources.pipes(run.data().source());
+    if (!pipes.isEmpty() && !hostsAllLearners()) {
+      throw new DataException(
+          pipes.get(0) + " is a pipe, which other nodes cannot read: write the data to a file");
+    }
     if (run.isStaged() && !(trainer instanceof VirtualTrainer)) {
       requireFitForStagesOnNodes();
     }
     RunAssembly assembly =
         hostsAllLearners() ? RunAssembly.openForAllLearners(run) : RunAssembly.open(run);
     requireClassesToReachAnAccuracy(assembly);
+    return assembly;
+  }
+
+  private ExitCode openAndExecute() throws InterruptedException {
+    RunAssembly assembly = open();
     evaluator = new RunEvaluator(assembly);
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
@@ -132,6 +151,7 @@ public final class TrainingRun {
                 .println(
                     (console.isTerminal() ? "\n" : "")
                         + "starling: stopping: writing the results; press again to exit immediately"));
+    request.config().announced().forEach(value -> say(value.toString()));
     Split split = tellSplit(assembly);
     page.showPartitions(split.table());
     try {

@@ -57,6 +57,7 @@ final class SteppingPair implements Contender {
       keys.add("gossip.feedback=false");
       keys.add("gossip.staleness-target=" + STALENESS_TARGET);
     } else {
+      keys.add("algorithm.name=gossip");
       keys.add("gossip.capacity=fixed");
       keys.add("gossip.rate=0");
     }

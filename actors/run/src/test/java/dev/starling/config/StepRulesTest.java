@@ -17,15 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AutoValuesTest {
+class StepRulesTest {
 
   @ParameterizedTest
   @CsvSource({
     "'', sgd, 0.6, 0, 0",
     "algorithm.name=gossip, sgd, 0.3, 0, 0",
     "run.model=lenet, sgd, 0.3, 0, 0",
-    "run.updates=20, sgd, 0.3, 0, 0",
-    "gossip.staleness-target=4, sgd, 0.3, 0, 0",
+    "run.updates=20, sgd, 0.6, 0, 0",
+    "gossip.staleness-target=4, sgd, 0.6, 0, 0",
     "steps.optimizer=sgd, sgd, 0.6, 0, 0",
     "steps.optimizer=momentum, momentum, 0.03, 0.9, 0",
     "steps.optimizer=adam, adam, 0.02, 0, 0.01",
@@ -39,6 +39,8 @@ class AutoValuesTest {
     "steps.momentum=0.5, momentum, 0.03, 0.5, 0",
     "steps.momentum=0.9, momentum, 0.03, 0.9, 0",
     "algorithm.name=dmsgd, momentum, 0.3, 0.9, 0",
+    "algorithm.name=dmsgd steps.optimizer=momentum, momentum, 0.3, 0.9, 0",
+    "gossip.capacity=fixed gossip.rate=0, sgd, 0.6, 0, 0",
     "data.split=iid, sgd, 0.6, 0, 0",
   })
   void shouldTakeWhatBelongsToTheOptimizer(
@@ -58,7 +60,7 @@ class AutoValuesTest {
     "data.source=my.csv steps.size=0.1, sgd, 0.1, 0, 0",
     "data.source=my.csv steps.size=0.1 steps.momentum=0.5, momentum, 0.1, 0.5, 0",
   })
-  void shouldStepWithAdamWhereLearnersShareATableByChance(
+  void shouldUseAdamForATableWithIidPartitions(
       String given, String optimizer, double size, double momentum, double weightDecay) {
     assertSteps(given, optimizer, size, momentum, weightDecay);
   }
@@ -118,8 +120,8 @@ class AutoValuesTest {
   }
 
   @Test
-  void shouldRenderWhatWasDecidedAndNotThatItWas() {
-    assertThat(set("data.source=my.csv").render())
+  void shouldRenderTheDerivedValues() {
+    assertThat(set("data.source=my.csv").render().replaceAll(" *#.*\n", ""))
         .contains("run {\n  learners = 4\n")
         .contains("  split = \"iid\"\n")
         .contains("  optimizer = \"adam\"\n  size = 0.01\n")

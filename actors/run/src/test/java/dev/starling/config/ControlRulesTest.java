@@ -3,20 +3,18 @@ package dev.starling.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.starling.algorithm.registry.AlgorithmSpec;
 import dev.starling.gossiprate.ControlSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ControlKeysTest {
+class ControlRulesTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
@@ -62,19 +60,6 @@ class ControlKeysTest {
   void shouldGiveFewLearnersTheirWiderLeadThoughItStaysAuto() throws IOException {
     assertThat(reload(load("run.learners=4").render()).describe().clock().lead()).isEqualTo(8);
     assertThat(load("run.learners=5").describe().clock().lead()).isEqualTo(2);
-  }
-
-  @Test
-  void shouldKeepThePerLearnerCompressionOfARunThatAnEarlierReleaseStored() throws IOException {
-    String legacyKeys =
-        AlgorithmSpec.LEGACY_KEYS.stream()
-            .map(key -> "algorithm." + key + " = auto\n")
-            .collect(Collectors.joining());
-
-    RunConfig stored = reload(legacyKeys + "algorithm { name = gossip, compression = adaptive }");
-
-    assertThat(stored.describe().gossip().isCompressedPush()).isTrue();
-    assertThat(reload(stored.render()).describe().gossip()).isEqualTo(stored.describe().gossip());
   }
 
   @Test

@@ -1,0 +1,165 @@
+package dev.starling.config;
+
+import static dev.starling.keys.Keys.ALGORITHM;
+import static dev.starling.keys.Keys.ATOMIC;
+import static dev.starling.keys.Keys.CAPACITY;
+import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.COMPRESSION;
+import static dev.starling.keys.Keys.CONTROL;
+import static dev.starling.keys.Keys.FAULTS_EGRESS;
+import static dev.starling.keys.Keys.FEEDBACK;
+import static dev.starling.keys.Keys.LEAD;
+import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.PROTOCOL;
+import static dev.starling.keys.Keys.SPLIT;
+import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.TAU;
+import static dev.starling.keys.Keys.TOPOLOGY;
+import static dev.starling.keys.Keys.UPDATES;
+
+import dev.starling.algorithm.AlgorithmSettings.Timing;
+import dev.starling.algorithm.compress.Compressors;
+import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+import dev.starling.gossiprate.ControlSettings;
+import java.util.List;
+
+/**
+ * The rules for the nodes' controllers, and for the values that a controller may change during the
+ * run. Those keys stay {@code auto} in the run directory.
+ */
+final class ControlRules {
+  static final String OFF = "off";
+  private static final String ON = "on";
+
+  static final List<Rule<?>> RULES =
+      List.of(
+          Rule.of(CONTROL, ControlRules::control)
+              .reads(ALGORITHM, PROTOCOL, COMPRESSION, CAPACITY, FEEDBACK)
+              .reads(TOPOLOGY, STAGES, CLOCK, NETWORK_BANDWIDTH, FAULTS_EGRESS)
+              .alsoFor(ON),
+          Rule.of(COMPRESSION, ControlRules::compression)
+              .reads(ALGORITHM, CONTROL)
+              .alsoFor(Compressors.ADAPTIVE),
+          Rule.of(TAU, ControlRules::tau),
+          Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
+
+  /**
+   * Up to this many learners, a third of the others is a single learner, whose known version is
+   * often stale by chance. The default staleness bound would then slow equally fast learners by a
+   * fifth or more.
+   */
+  private static final int FEW_LEARNERS = 4;
+
+  /** Sum of the staleness bounds in such a small run, equal to that of 16 learners. */
+  private static final int LEADS_OF_FEW = 32;
+
+  /**
+   * Known versions are about one update old, so a learner whose lead spans fewer of the longer
+   * updates than this would wait all the time.
+   */
+  private static final int MIN_LEAD_PER_LENGTH = 4;
+
+  /** A run keeps at least this many of the longest updates, so that its models still agree. */
+  private static final int MIN_LONG_UPDATES = 50;
+
+  private ControlRules() {}
+
+  /** Returns what resolved settings leave to a controller that is on. */
+  static ControlSettings read(Settings settings) {
+    boolean isNatural = settings.get(CLOCK).equals("natural");
+    boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));
+    boolean mayLengthen = isNatural && settings.unlessAuto(TAU).isEmpty() && !settings.get(ATOMIC);
+    return new ControlSettings(
+        true,
+        settings.unlessAuto(COMPRESSION).isEmpty(),
+        mayLengthen ? maxUpdateLength(settings, isIid) : 1,
+        isNatural,
+        settings.unlessAuto(LEAD).isEmpty(),
+        isIid);
+  }
+
+  private static int maxUpdateLength(Settings settings, boolean isIid) {
+    int byData = ControlSettings.MAX_NON_IID_LENGTH;
+    if (isIid) {
+      long updates = settings.get(UPDATES);
+      long byRun = updates == 0 ? Long.MAX_VALUE : updates / MIN_LONG_UPDATES;
+      byData = (int) Math.max(byData, Math.min(ControlSettings.MAX_IID_LENGTH, byRun));
+    }
+    int lead = settings.unlessAuto(LEAD).orElse(0);
+    return lead == 0 ? byData : Math.max(1, Math.min(byData, lead / MIN_LEAD_PER_LENGTH));
+  }
+
+  private static Choice<String> control(Inputs in) {
+    String missing = missingForControl(in);
+    if (in.stated(CONTROL).isPresent()) {
+      if (!missing.isEmpty()) {
+        throw in.refused("on requires " + missing);
+      }
+      return null;
+    }
+    if (missing.isEmpty() && in.is(CLOCK, "natural")) {
+      return Choice.of(ON, "a controller holds the staleness target between machines").keptAuto();
+    }
+    String needed = missing.isEmpty() ? "clock.kind = natural, or gossip.control = on" : missing;
+    return Choice.of(OFF, "the controller between machines requires " + needed).announced();
+  }
+
+  /** Returns the setting that a controller would need; empty if it lacks none. */
+  private static String missingForControl(Inputs in) {
+    String compression = in.stated(COMPRESSION).orElse(Compressors.NONE);
+    // These two limits apply where there are no links between machines, and so no controller.
+    boolean replacesCompression =
+        compression.equals(Compressors.ADAPTIVE)
+            && in.isDefault(NETWORK_BANDWIDTH)
+            && in.isDefault(FAULTS_EGRESS);
+    if (in.algorithm().timing() != Timing.GOSSIP
+        || in.algorithm().has(Capability.PAIRWISE_EXCHANGE)
+        || !in.is(PROTOCOL, "push")
+        || !(compression.equals(Compressors.NONE) || replacesCompression)) {
+      return "the algorithm gossip or anchored-gossip, with algorithm.compression = auto or none";
+    }
+    if (!in.is(CAPACITY, "law") || !in.get(FEEDBACK)) {
+      return "gossip.capacity = law and gossip.feedback = true";
+    }
+    if (!in.is(TOPOLOGY, "complete")) {
+      return "run.topology = complete";
+    }
+    return in.get(STAGES) > 1 ? "a run without pipeline stages" : "";
+  }
+
+  private static Choice<String> compression(Inputs in) {
+    if (in.is(CONTROL, ON)) {
+      return Choice.of(Compressors.NONE, "between machines, the controller may quantize pushes")
+          .keptAuto();
+    }
+    if (in.stated(COMPRESSION).isPresent()) {
+      return null;
+    }
+    Choice<String> declared =
+        Choice.of(in.algorithm().defaultCompression(), "the default of " + in.algorithm().name());
+    return in.algorithm().timing() == Timing.GOSSIP ? declared.keptAuto() : declared;
+  }
+
+  private static Choice<Integer> tau(Inputs in) {
+    return Choice.of(1, "a controller may count several steps as one update").keptAuto();
+  }
+
+  private static Choice<Integer> lead(Inputs in) {
+    boolean areFew =
+        in.get(LEARNERS) <= FEW_LEARNERS
+            && in.is(STAGES, 1)
+            && in.is(CLOCK, "natural")
+            && in.algorithm().timing() == Timing.GOSSIP;
+    Choice<Integer> lead =
+        areFew
+            ? Choice.of(LEADS_OF_FEW / in.get(LEARNERS), "32/n for gossip among n learners up to 4")
+            : Choice.of(2, "the default staleness bound");
+    return in.is(CONTROL, ON)
+        ? Choice.of(lead.value(), lead.reason() + ", which the controller may widen").keptAuto()
+        : lead;
+  }
+}

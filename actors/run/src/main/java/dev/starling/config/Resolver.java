@@ -1,0 +1,161 @@
+package dev.starling.config;
+
+import com.typesafe.config.Config;
+import dev.starling.algorithm.Setting;
+import dev.starling.algorithm.registry.AlgorithmSpec;
+import dev.starling.config.Rule.Choice;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Derives the values that the user has left open, each by the one {@link Rule} of its key. A rule
+ * runs when its value is first needed, so the order of the rules has no meaning.
+ *
+ * <p>A rule that reads its inputs with {@link Inputs#get} cannot tell a stated value from a derived
+ * one, so stating a key at its resolved value changes nothing. Not thread-safe.
+ */
+final class Resolver {
+  static final Map<Key<?>, Rule<?>> RULES =
+      Stream.of(RunRules.RULES, StepRules.RULES, ControlRules.RULES, PrivacyRules.RULES)
+          .flatMap(List::stream)
+          .collect(Collectors.toUnmodifiableMap(Rule::key, rule -> rule));
+
+  private final Settings given;
+  private final List<Config> layers;
+  private final DataPreview data;
+  private final Optional<SiteConfig.Survey> sites;
+  private final Map<Key<?>, Optional<Choice<?>>> choices = new HashMap<>();
+
+  /**
+   * @param layers the user's file and each override, in ascending priority
+   * @param sites empty unless the run is among sites
+   */
+  Resolver(List<Config> layers, Optional<SiteConfig.Survey> sites) {
+    this.layers = layers;
+    this.sites = sites;
+    given = new Settings(SettingLayers.merge(layers));
+    data = new DataPreview(given);
+  }
+
+  /** Returns the value with which the run starts. */
+  @SuppressWarnings("unchecked") // Rule<T> pairs each key with a choice of its type.
+  <T> T get(Key<T> key) {
+    return choice(key).map(choice -> (T) choice.value()).orElseGet(() -> given.get(key));
+  }
+
+  /** Returns the derived values in the order of {@link Keys}. */
+  List<DerivedValue> derived() {
+    return Keys.all().stream()
+        .flatMap(key -> choice(key).map(choice -> derived(key, choice)).stream())
+        .toList();
+  }
+
+  /** Returns the user's settings with the derived values in place. */
+  Settings settings() {
+    Settings settings = given;
+    for (DerivedValue each : derived()) {
+      settings = settings.with(each.key(), each.value());
+    }
+    return settings;
+  }
+
+  private static DerivedValue derived(Key<?> key, Choice<?> choice) {
+    String text =
+        choice.value() instanceof Double number
+            ? Setting.format(number)
+            : choice.value().toString();
+    if (!choice.staysAuto()) {
+      return new DerivedValue(key.name(), text, choice.reason(), choice.isAnnounced());
+    }
+    return new DerivedValue(
+        key.name(), Key.AUTO, text + "; " + choice.reason(), choice.isAnnounced());
+  }
+
+  private Optional<Choice<?>> choice(Key<?> key) {
+    Rule<?> rule = RULES.get(key);
+    if (rule == null || (isStated(key) && !given.text(key.name()).equals(rule.alsoFor()))) {
+      return Optional.empty();
+    }
+    // Not computeIfAbsent: a rule adds the choices of its inputs.
+    if (!choices.containsKey(key)) {
+      choices.put(key, Optional.ofNullable(rule.function().apply(new Inputs(rule))));
+    }
+    return choices.get(key);
+  }
+
+  private boolean isStated(Key<?> key) {
+    return key.defaultText().equals(Key.AUTO)
+        ? !given.text(key.name()).equals(Key.AUTO)
+        : layers.stream().anyMatch(layer -> SettingLayers.textIn(layer, key.name()).isPresent());
+  }
+
+  /** The view of one rule, which throws an IllegalStateException for an undeclared input. */
+  final class Inputs {
+    private final Rule<?> rule;
+
+    private Inputs(Rule<?> rule) {
+      this.rule = rule;
+    }
+
+    /** Returns a key's value, whether it is stated, derived or the default. */
+    <T> T get(Key<T> key) {
+      return Resolver.this.get(declared(key));
+    }
+
+    <T> boolean is(Key<T> key, T value) {
+      return get(key).equals(value);
+    }
+
+    /** Returns whether a key with a fixed default has that value. */
+    boolean isDefault(Key<?> key) {
+      return given.isDefault(declared(key));
+    }
+
+    /**
+     * Returns the user's value; empty if the key is unset or {@code auto}. A rule that asks this of
+     * another key may let an option change more than it names, and must then announce its choice.
+     */
+    <T> Optional<T> stated(Key<T> key) {
+      return isStated(declared(key)) ? Optional.of(given.get(key)) : Optional.empty();
+    }
+
+    AlgorithmSpec algorithm() {
+      String name = get(Keys.ALGORITHM);
+      return checked(Keys.ALGORITHM, () -> AlgorithmKeys.lookUp(name));
+    }
+
+    DataPreview data() {
+      declared(Keys.SOURCE);
+      return data;
+    }
+
+    /** Returns the size of a run among sites; empty for any other run. */
+    Optional<SiteConfig.Survey> sites() {
+      return sites;
+    }
+
+    /** Runs {@code maker}, and prefixes its error with a key and that key's file and line. */
+    <T> T checked(Key<?> key, Supplier<T> maker) {
+      return given.checked(key.name(), maker);
+    }
+
+    /** Returns the error for the user's value of the rule's own key. */
+    RunConfigException refused(String reason) {
+      return given.refused(rule.key().name(), reason);
+    }
+
+    private <T> Key<T> declared(Key<T> key) {
+      if (!key.equals(rule.key()) && !rule.inputs().contains(key)) {
+        throw new IllegalStateException("the rule of " + rule.key() + " does not declare " + key);
+      }
+      return key;
+    }
+  }
+}

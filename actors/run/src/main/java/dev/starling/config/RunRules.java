@@ -1,0 +1,168 @@
+package dev.starling.config;
+
+import static dev.starling.keys.Keys.ALGORITHM;
+import static dev.starling.keys.Keys.BATCH;
+import static dev.starling.keys.Keys.CAPACITY;
+import static dev.starling.keys.Keys.CLOCK;
+import static dev.starling.keys.Keys.DP_DELTA;
+import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.FROM;
+import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.MIXING;
+import static dev.starling.keys.Keys.MODEL;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.PROTOCOL;
+import static dev.starling.keys.Keys.READING;
+import static dev.starling.keys.Keys.SCHEMA;
+import static dev.starling.keys.Keys.SOURCE;
+import static dev.starling.keys.Keys.SPLIT;
+import static dev.starling.keys.Keys.STAGES;
+import static dev.starling.keys.Keys.TAU;
+import static dev.starling.keys.Keys.UPDATES;
+import static dev.starling.keys.Keys.UPDATE_RATE;
+import static dev.starling.keys.Keys.WEIGHT;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+import dev.starling.data.partition.Partitioners;
+import dev.starling.keys.Key;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rules for the shape of a run. A user's table gets defaults for a good model: a few learners
+ * and IID partitions. Other data sets get defaults for studying gossip: many learners and label
+ * skew.
+ */
+final class RunRules {
+  /** The keys that anchored gossip accepts only with their defaults. */
+  static final List<Key<?>> PLAIN_GOSSIP_KEYS = List.of(PROTOCOL, MIXING, WEIGHT);
+
+  static final List<Rule<?>> RULES =
+      List.of(
+          Rule.of(LEARNERS, RunRules::learners).reads(SOURCE, SPLIT, PLACEMENT, STAGES),
+          Rule.of(SPLIT, RunRules::split).reads(SOURCE, PLACEMENT, STAGES),
+          // The template of `starling config` states the default model.
+          Rule.of(MODEL, RunRules::model)
+              .reads(SOURCE, FROM, SCHEMA, DP_EPSILON)
+              .alsoFor(MODEL.defaultText()),
+          // The option --seconds sets no limit of updates, which DP-SGD needs.
+          Rule.of(UPDATES, RunRules::updates).reads(DP_EPSILON, DP_DELTA, TAU).alsoFor("0"),
+          Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
+          Rule.of(CLOCK, RunRules::clock),
+          Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
+          Rule.of(ALGORITHM, RunRules::algorithm)
+              .reads(SOURCE, READING, MODEL, FROM)
+              .reads(LEARNERS, STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT));
+
+  private static final long SITE_UPDATES = 1000;
+  private static final int SITE_EPOCHS = 10;
+  private static final int MIN_SITE_BATCH = 32;
+  private static final int MAX_SITE_BATCH = 1024;
+
+  private RunRules() {}
+
+  /** Returns whether the partitions are IID, though possibly of different sizes. */
+  static boolean isIid(String split, String placement) {
+    return placement.equals("shared") && (split.equals("iid") || split.startsWith("quantity"));
+  }
+
+  private static Choice<Integer> learners(Inputs in) {
+    // Each node with local data needs a learner, and the number of nodes is not yet known.
+    boolean isShared = in.is(PLACEMENT, "shared");
+    Optional<Integer> sites =
+        isShared && Partitioners.isBySite(in.get(SPLIT))
+            ? in.data().sites()
+            : in.sites().map(SiteConfig.Survey::sites);
+    if (sites.isPresent()) {
+      return Choice.of(sites.get(), "one learner per site");
+    }
+    if (in.get(STAGES) > 1) {
+      return Choice.of(2 * in.get(STAGES), "two replicas of the pipeline stages");
+    }
+    return isShared && in.data().isTable()
+        ? Choice.of(4, "a few learners for a table")
+        : Choice.of(16, isShared ? "the data are not a table" : "the nodes have their own data");
+  }
+
+  private static Choice<String> split(Inputs in) {
+    if (in.is(PLACEMENT, "shared") && in.data().hasFilesPerSite()) {
+      return Choice.of("sites", "the source has a table per site");
+    }
+    if (in.data().isTable() || in.get(STAGES) > 1) {
+      return Choice.of(
+          "iid", in.data().isTable() ? "the data are a table" : "the run has pipeline stages");
+    }
+    return Choice.of("dirichlet:0.1", "strong label skew, since the data are not a table");
+  }
+
+  private static Choice<String> model(Inputs in) {
+    Optional<String> saved = in.data().savedModel(in.get(FROM));
+    if (saved.isPresent()) {
+      return Choice.of(saved.get(), "the model that run.from names");
+    }
+    if (in.get(DP_EPSILON) == 0 || in.is(SCHEMA, "") || in.stated(MODEL).isPresent()) {
+      return null;
+    }
+    return Choice.of(
+        SiteConfig.modelFor(in.data().schemaTarget()),
+        "a linear model, since every parameter takes the noise of DP-SGD");
+  }
+
+  private static Choice<Long> updates(Inputs in) {
+    if (in.get(DP_EPSILON) > 0) {
+      return PrivacyRules.updates(in);
+    }
+    return in.sites().isPresent() && in.stated(UPDATES).isEmpty()
+        ? Choice.of(SITE_UPDATES, "the default among sites")
+        : null;
+  }
+
+  private static Choice<Integer> batch(Inputs in) {
+    if (in.sites().isEmpty() || in.get(DP_EPSILON) > 0) {
+      return null;
+    }
+    SiteConfig.Survey survey = in.sites().get();
+    long batch = SITE_EPOCHS * survey.rows() / survey.sites() / SITE_UPDATES;
+    return Choice.of(
+        (int) Math.max(MIN_SITE_BATCH, Math.min(MAX_SITE_BATCH, batch)),
+        "ten epochs in 1,000 updates at a site of average size, from 32 to 1,024");
+  }
+
+  private static Choice<String> clock(Inputs in) {
+    return in.sites().isEmpty()
+        ? null
+        : Choice.of("paced", "the links between sites serve other work too");
+  }
+
+  private static Choice<Double> updateRate(Inputs in) {
+    if (in.sites().isEmpty() || in.is(CLOCK, "natural")) {
+      return null;
+    }
+    return in.get(DP_EPSILON) > 0
+        ? Choice.of(25.0, "the few steps of DP-SGD should outlast the delays between sites")
+        : Choice.of(100.0, "the default among sites");
+  }
+
+  private static Choice<String> algorithm(Inputs in) {
+    String plain = AlgorithmSettings.GOSSIP.name();
+    if (in.sites().isPresent()) {
+      return Choice.of(plain, "approaches the pooled optimum although the sites' rows differ");
+    }
+    for (Key<?> key : List.of(STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT)) {
+      if (!in.isDefault(key) && !(key.equals(CAPACITY) && in.is(CAPACITY, "fixed"))) {
+        String reason = "selected by " + key + ", whose value anchored-gossip does not support";
+        return Choice.of(plain, reason).announced();
+      }
+    }
+    if (in.is(LEARNERS, 1)) {
+      return Choice.of(plain, "selected by run.learners: a single learner has no use for an anchor")
+          .announced();
+    }
+    return StepRules.sparse(in).isPresent()
+        ? Choice.of(
+            plain, "the long steps of a linear model on sparse data oscillate with an anchor")
+        : Choice.of(AlgorithmSettings.ANCHORED_GOSSIP, "the default algorithm");
+  }
+}

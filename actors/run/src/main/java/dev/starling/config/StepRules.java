@@ -1,0 +1,263 @@
+package dev.starling.config;
+
+import static dev.starling.keys.Keys.ALGORITHM;
+import static dev.starling.keys.Keys.BATCH;
+import static dev.starling.keys.Keys.DP_EPSILON;
+import static dev.starling.keys.Keys.FROM;
+import static dev.starling.keys.Keys.MODEL;
+import static dev.starling.keys.Keys.MOMENTUM;
+import static dev.starling.keys.Keys.OPTIMIZER;
+import static dev.starling.keys.Keys.PLACEMENT;
+import static dev.starling.keys.Keys.READING;
+import static dev.starling.keys.Keys.SOURCE;
+import static dev.starling.keys.Keys.SPLIT;
+import static dev.starling.keys.Keys.STEP_SIZE;
+import static dev.starling.keys.Keys.WEIGHT_DECAY;
+
+import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
+import dev.starling.config.Resolver.Inputs;
+import dev.starling.config.Rule.Choice;
+import dev.starling.data.ReadingVersion;
+import dev.starling.learning.settings.OptimizerSettings;
+import dev.starling.run.LearningRates;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rules for the optimizer and its hyperparameters, which follow from the data, the model and
+ * the algorithm. Adam copes with features of any scale, but unlike SGD it misses the common optimum
+ * on non-IID data. On sparse data it moves the weight of a rare feature as far as that of a
+ * frequent one, and so fits the noise.
+ */
+final class StepRules {
+  static final List<Rule<?>> RULES =
+      List.of(
+          Rule.of(OPTIMIZER, StepRules::optimizer)
+              .reads(SOURCE, READING, SPLIT, PLACEMENT, MODEL)
+              .reads(FROM, ALGORITHM, STEP_SIZE, MOMENTUM, DP_EPSILON),
+          Rule.of(STEP_SIZE, StepRules::learningRate)
+              .reads(SOURCE, READING, MODEL, FROM, ALGORITHM)
+              .reads(OPTIMIZER, MOMENTUM, BATCH, DP_EPSILON),
+          Rule.of(MOMENTUM, StepRules::momentum).reads(SPLIT, PLACEMENT, ALGORITHM, OPTIMIZER),
+          Rule.of(WEIGHT_DECAY, StepRules::weightDecay)
+              .reads(SOURCE, READING, SPLIT, PLACEMENT, MODEL)
+              .reads(FROM, ALGORITHM, OPTIMIZER, DP_EPSILON));
+
+  private static final Set<String> LINEAR_MODELS = Set.of("linear", "logistic", "softmax");
+  private static final double MIN_ADAM_DECAY = 0.1;
+  private static final double MAX_ADAM_DECAY = 10;
+  private static final double MAX_SGD_DECAY = 0.1;
+
+  /** A target of which a linear model leaves this share or more gets the full decay. */
+  private static final double FULL_DECAY_RESIDUAL_SHARE = 0.1;
+
+  /** The C of scikit-learn's {@code LogisticRegression}, for sparse rows of norm 1. */
+  private static final double INVERSE_REGULARIZATION = 10;
+
+  private static final int FULL_SPARSE_BATCH = 32;
+
+  private StepRules() {}
+
+  /** Returns the training rows of a new linear model on sparse data; empty for any other run. */
+  static Optional<DataPreview.Sparse> sparse(Inputs in) {
+    return LINEAR_MODELS.contains(in.get(MODEL)) && isFittedToData(in)
+        ? in.data().sparse()
+        : Optional.empty();
+  }
+
+  /** Rounds to two significant digits. */
+  static double rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+
+  private static Choice<String> optimizer(Inputs in) {
+    Optional<Double> momentum = in.stated(MOMENTUM);
+    if (PrivacyRules.choosesSteps(in)) {
+      return Choice.of("sgd", "the default of DP-SGD");
+    }
+    if (in.algorithm().has(Capability.MOMENTUM_BY_DEFAULT)) {
+      return Choice.of("momentum", in.algorithm().name() + " is defined with momentum");
+    }
+    Choice<String> byData = optimizerByData(in);
+    String selected = momentum.orElse(0.0) > 0 ? "momentum" : "sgd";
+    if ((momentum.isEmpty() && in.stated(STEP_SIZE).isEmpty()) || selected.equals(byData.value())) {
+      return byData;
+    }
+    String reason = "selected by %s in place of %s; set steps.optimizer to choose";
+    return Choice.of(
+            selected, reason.formatted(momentum.isPresent() ? MOMENTUM : STEP_SIZE, byData.value()))
+        .announced();
+  }
+
+  private static Choice<String> optimizerByData(Inputs in) {
+    if (sparse(in).isPresent()) {
+      return Choice.of(
+          "momentum", "a linear model on sparse data, whose rare features adam overfits");
+    }
+    if (!in.data().isTable()) {
+      return Choice.of("sgd", "the data are not a table");
+    }
+    return isIid(in)
+        ? Choice.of("adam", "a table with IID partitions")
+        : Choice.of("sgd", "a table whose partitions may be non-IID");
+  }
+
+  private static Choice<Double> learningRate(Inputs in) {
+    String model = in.get(MODEL);
+    String optimizer = in.get(OPTIMIZER);
+    if (PrivacyRules.choosesSteps(in)) {
+      // Only a linear classifier has a loss that stays flat and convex under long, noisy steps.
+      boolean isLinearClassifier = model.equals("logistic") || model.equals("softmax");
+      return Choice.of(isLinearClassifier ? 0.5 : 0.2, "the default of DP-SGD for " + model);
+    }
+    if (!optimizer.equals("adam") && sparse(in).isPresent()) {
+      return sparseLearningRate(in, sparse(in).get().squaredNorm());
+    }
+    boolean isTable = in.data().isTable();
+    if (!isTable
+        && optimizer.equals("momentum")
+        && in.algorithm().has(Capability.MOMENTUM_BY_DEFAULT)) {
+      return Choice.of(
+          LearningRates.plainDefault(OptimizerSettings.Rule.SGD, false),
+          "the rate of the SGD variants with which " + in.algorithm().name() + " is compared");
+    }
+    double rate =
+        LearningRates.plainDefault(
+            OptimizerSettings.Rule.valueOf(optimizer.toUpperCase(Locale.ROOT)), isTable);
+    boolean isNewImageClassifier =
+        (model.equals("softmax") || model.startsWith("mlp"))
+            && !isTable
+            && !in.get(SOURCE).startsWith("synthetic")
+            && in.is(FROM, "");
+    return isNewImageClassifier && isAnchored(in) && in.get(MOMENTUM) == 0
+        ? Choice.of(
+            2 * rate,
+            "twice the rate of "
+                + optimizer
+                + ", for anchored-gossip with softmax or mlp on images")
+        : Choice.of(rate, "the rate of " + optimizer + (isTable ? " for a table" : ""));
+  }
+
+  /**
+   * With the intercept, the curvature λ of the logistic loss is at most (‖x‖² + 1)/4, and momentum
+   * 0.9 is stable for rates below 3.8/λ. Softmax has up to twice that curvature. The squared loss
+   * has four times as much and, having no bounded gradient, needs a wider margin. Smaller batches
+   * have noisier gradients, and the delayed steps of anchored gossip oscillate at the full rate.
+   */
+  private static Choice<Double> sparseLearningRate(Inputs in, double squaredNorm) {
+    double factor =
+        switch (in.get(MODEL)) {
+          case "logistic" -> 15;
+          case "softmax" -> 7.5;
+          default -> 0.5;
+        };
+    double rate = factor / (squaredNorm + 1) / (isAnchored(in) ? 3 : 1);
+    int batch = Math.min(in.get(BATCH), FULL_SPARSE_BATCH);
+    return Choice.of(
+        rounded(rate * batch / FULL_SPARSE_BATCH),
+        "from the mean squared norm "
+            + rounded(squaredNorm)
+            + " of the sparse rows"
+            + (batch < FULL_SPARSE_BATCH ? ", lowered for small batches" : ""));
+  }
+
+  private static Choice<Double> momentum(Inputs in) {
+    if (isAnchoredAdamOnNonIidData(in)) {
+      return Choice.of(
+          0.0,
+          "on non-IID partitions it would carry a learner's own classes along, and the anchor already smooths");
+    }
+    return Choice.of(in.is(OPTIMIZER, "sgd") ? 0 : 0.9, "the default of " + in.get(OPTIMIZER));
+  }
+
+  private static Choice<Double> weightDecay(Inputs in) {
+    String model = in.get(MODEL);
+    boolean isAdam = in.is(OPTIMIZER, "adam");
+    boolean isNetwork = model.startsWith("mlp");
+    if (in.get(DP_EPSILON) > 0) {
+      return Choice.of(0.0, "no default of DP-SGD may depend on the rows");
+    }
+    if (model.startsWith("dl4j:")) {
+      return Choice.of(0.0, "a DL4J network declares its own regularization");
+    }
+    long siteRows = in.sites().map(SiteConfig.Survey::rows).orElse(0L);
+    if (siteRows > 0 && !isAdam) {
+      return Choice.of(
+          sgdDecay(isNetwork, siteRows), "for " + siteRows + " training rows at all sites");
+    }
+    // With local data, the source is only the held-out set and does not give the number of rows.
+    if (in.is(PLACEMENT, "shared")
+        && (isNetwork || LINEAR_MODELS.contains(model))
+        && isFittedToData(in)) {
+      Optional<Choice<Double>> fitted =
+          sparse(in)
+              .filter(rows -> !isAdam)
+              .map(StepRules::sparseDecay)
+              .or(() -> in.data().table().map(table -> tableDecay(table, isAdam, isNetwork)));
+      if (fitted.isPresent()) {
+        return fitted.get();
+      }
+    }
+    return isAnchoredAdamOnNonIidData(in)
+        ? Choice.of(0.01, "the default of adam for anchored-gossip on non-IID partitions")
+        : Choice.of(isAdam ? MIN_ADAM_DECAY : 0, "the default of " + in.get(OPTIMIZER));
+  }
+
+  private static Choice<Double> sparseDecay(DataPreview.Sparse rows) {
+    return Choice.of(
+        rounded(rows.squaredNorm() / (INVERSE_REGULARIZATION * rows.samples())),
+        "from the number (" + rows.samples() + ") and the norm of the sparse training rows");
+  }
+
+  /**
+   * Returns a decay that falls as 1/n, as the weight of a fixed prior does. AdamW's decoupled decay
+   * d bounds each weight by 1/d, so it must also grow with the number of features. As in ridge
+   * regression, the decay is in proportion to the noise of a nearly linear target. The factors were
+   * chosen on small UCI tables.
+   */
+  private static Choice<Double> tableDecay(
+      DataPreview.Table table, boolean isAdam, boolean isNetwork) {
+    double ofAdam =
+        (isNetwork ? 20.0 * table.features() + 50 : 3.0 * table.features()) / table.samples();
+    double decay =
+        isAdam
+            ? Math.max(MIN_ADAM_DECAY, Math.min(MAX_ADAM_DECAY, ofAdam))
+            : sgdDecay(isNetwork, table.samples());
+    double noise = Math.min(1, table.residualShare() / FULL_DECAY_RESIDUAL_SHARE);
+    // A network's spare units need some decay even without noise.
+    return Choice.of(
+        rounded(Math.max(isAdam && isNetwork ? MIN_ADAM_DECAY : 0, decay * noise)),
+        "for "
+            + table.samples()
+            + " independent training rows with "
+            + table.features()
+            + " features"
+            + (noise < 1 ? " and a nearly linear target" : ""));
+  }
+
+  private static double sgdDecay(boolean isNetwork, long samples) {
+    return Math.min(MAX_SGD_DECAY, (isNetwork ? 6.0 : 1.0) / samples);
+  }
+
+  /** Returns whether the defaults may follow the rows, which a run among sites never reads. */
+  private static boolean isFittedToData(Inputs in) {
+    return in.sites().isEmpty() && in.is(FROM, "") && in.get(READING) >= ReadingVersion.V3.number();
+  }
+
+  private static boolean isAnchoredAdamOnNonIidData(Inputs in) {
+    return in.is(OPTIMIZER, "adam") && isAnchored(in) && !isIid(in);
+  }
+
+  private static boolean isAnchored(Inputs in) {
+    return in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP);
+  }
+
+  private static boolean isIid(Inputs in) {
+    return RunRules.isIid(in.get(SPLIT), in.get(PLACEMENT));
+  }
+}

@@ -1,0 +1,299 @@
+package dev.starling.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import dev.starling.keys.Key;
+import dev.starling.keys.Keys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An option changes what it names, and nothing else. */
+class ResolverTest {
+  private static final long SEED = 46;
+  private static final int RUNS_PER_DATA = 6;
+
+  /** The exceptions in "Training defaults": without a stated optimizer, these keys select one. */
+  private static final Set<Key<?>> SELECT_THE_OPTIMIZER = Set.of(Keys.STEP_SIZE, Keys.MOMENTUM);
+
+  /** Under DP-SGD, these keys replace the sampling rate or the limit of the noise. */
+  private static final Set<Key<?>> OF_DP_SGD = Set.of(Keys.BATCH, Keys.STEP_SIZE, Keys.MOMENTUM);
+
+  /** Each run draws at most one setting from each list. */
+  private static final List<List<String>> SETTINGS =
+      List.of(
+          List.of("run.model=softmax", "run.model=mlp:8"),
+          List.of(
+              "algorithm.name=gossip",
+              "algorithm.name=dmsgd",
+              "algorithm.name=swift",
+              "gossip.mixing=age",
+              "gossip.protocol=exchange",
+              "algorithm.compression=adaptive"),
+          List.of(
+              "steps.optimizer=adam",
+              "steps.optimizer=momentum",
+              "steps.size=0.05",
+              "steps.momentum=0.5"),
+          List.of("run.learners=1", "run.learners=3", "run.learners=8"),
+          List.of(
+              "clock.kind=paced",
+              "gossip.capacity=fixed",
+              "gossip.staleness-target=4",
+              "gossip.control=off"),
+          List.of("run.updates=50", "steps.batch=8", "steps.tau=3"));
+
+  @TempDir private static Path folder;
+
+  @BeforeAll
+  static void writeData() throws IOException {
+    Random random = new Random(SEED);
+    write(
+        "classes.csv",
+        "a,site,y\n",
+        i -> random.nextGaussian() + ",s" + i % 3 + "," + (i % 2 == 0 ? "oak" : "elm"));
+    write("numbers.csv", "a,y\n", i -> i + "," + (i + random.nextGaussian()));
+    write("words.svm", "", i -> i % 2 + " " + (i + 1) + ":0.6 200:0.8");
+    Files.createDirectory(folder.resolve("sites"));
+    write("sites/north.csv", "a,y\n", i -> random.nextGaussian() + "," + i % 2);
+    write("sites/south.csv", "a,y\n", i -> random.nextGaussian() + "," + i % 2);
+    Files.writeString(
+        folder.resolve("schema.json"),
+        """
+        {"format": 1, "features": [{"name": "a", "range": [-3, 3]}], "target": {"name": "y", "classes": ["elm", "oak"]}}
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "data.source=fashion-mini",
+        "data.source=digits data.split=iid",
+        "data.source=synthetic:linear",
+        "data.source=@/classes.csv",
+        "data.source=@/classes.csv data.split=dirichlet:0.5",
+        "data.source=@/classes.csv data.split=by:site",
+        "data.source=@/classes.csv data.placement=local",
+        "data.source=@/classes.csv data.schema=@/schema.json privacy.epsilon=2",
+        "data.source=@/numbers.csv run.model=linear",
+        "data.source=@/words.svm run.model=logistic",
+        "data.source=@/sites"
+      })
+  void shouldChangeNothingWhenAKeyIsStatedAtItsResolvedValue(String data) throws IOException {
+    Random random = new Random(SEED + data.hashCode());
+    for (int run = 0; run < RUNS_PER_DATA; run++) {
+      List<String> given = new ArrayList<>(split(data));
+      for (List<String> choices : SETTINGS) {
+        if (run > 0 && random.nextBoolean()) {
+          given.add(choices.get(random.nextInt(choices.size())));
+        }
+      }
+      RunConfig config = RunConfig.load(Optional.empty(), given);
+      Map<String, String> resolved = values(config);
+      boolean isPrivate = config.describe().privacy().isEnabled();
+      for (Key<?> key : Keys.all()) {
+        String setting = key + "=" + resolved.get(key.name());
+        RunConfig bySet =
+            RunConfig.load(
+                Optional.empty(), Stream.concat(given.stream(), Stream.of(setting)).toList());
+        String what = "seed %d: %s and %s".formatted(SEED, given, setting);
+        if (Resolver.RULES.containsKey(key) || RunRules.PLAIN_GOSSIP_KEYS.contains(key)) {
+          Path file = Files.writeString(folder.resolve("my.conf"), setting);
+          List<String> others = given.stream().filter(each -> !each.startsWith(key + "=")).toList();
+          assertThat(RunConfig.load(Optional.of(file), others).render())
+              .as(what)
+              .isEqualTo(bySet.render());
+        }
+        if (SELECT_THE_OPTIMIZER.contains(key)
+            && !isPrivate
+            && !values(bySet).get("steps.optimizer").equals(resolved.get("steps.optimizer"))) {
+          assertThat(bySet.announced())
+              .as(what)
+              .anyMatch(
+                  value ->
+                      value.key().equals("steps.optimizer") && value.reason().contains(key.name()));
+        } else if (!(isPrivate && OF_DP_SGD.contains(key))) {
+          assertThat(values(bySet)).as(what).isEqualTo(resolved);
+        }
+      }
+      Path stored = Files.writeString(folder.resolve("all.conf"), config.render());
+      assertThat(values(RunConfig.load(Optional.of(stored), List.of())))
+          .as("seed %d: %s", SEED, given)
+          .isEqualTo(resolved);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.staleness-target=0.5, gossip.staleness-target=1",
+    "gossip.staleness-target=1, gossip.staleness-target=4",
+    "run.updates=50, run.updates=2000",
+    "gossip.capacity=fixed gossip.rate=0, gossip.capacity=fixed gossip.rate=80"
+  })
+  void shouldDifferInOneLineAlone(String one, String other) {
+    for (String data : List.of("fashion-mini", "@/classes.csv", "@/words.svm run.model=logistic")) {
+      List<String> first = load("data.source=" + data + " " + one).render().lines().toList();
+      List<String> second = load("data.source=" + data + " " + other).render().lines().toList();
+
+      assertThat(second).hasSameSizeAs(first);
+      assertThat(
+              IntStream.range(0, first.size())
+                  .filter(line -> !first.get(line).equals(second.get(line))))
+          .as(data)
+          .hasSize(1);
+    }
+  }
+
+  @Test
+  void shouldKeepGossipAndTheLengthOfTheRunFromTheRulesOfTheOptimizer() {
+    Set<Key<?>> inputs = new HashSet<>();
+    Stream.of(Keys.OPTIMIZER, Keys.STEP_SIZE, Keys.MOMENTUM, Keys.WEIGHT_DECAY)
+        .forEach(key -> addWithInputs(key, inputs));
+
+    assertThat(inputs)
+        .contains(Keys.SOURCE, Keys.MODEL, Keys.ALGORITHM)
+        .doesNotContain(Keys.STALENESS_TARGET, Keys.GOSSIP_RATE, Keys.UPDATES, Keys.SECONDS);
+  }
+
+  @Test
+  void shouldHaveARuleForEveryAutoKeyThatIsNotLeftToANodeOrTheReader() {
+    assertThat(
+            Keys.all().stream()
+                .filter(
+                    key -> key.defaultText().equals(Key.AUTO) && !Resolver.RULES.containsKey(key)))
+        .containsExactlyInAnyOrder(
+            Keys.HEADER, Keys.LANES, Keys.AERON_DIRECTORY, Keys.OUTPUT_DIRECTORY);
+  }
+
+  @Test
+  void shouldFitTheWeightDecayToTheRowsAndNotToTheSizeOfTheFile() throws IOException {
+    write("short.csv", "a,y\n", i -> i + "," + i % 2);
+    write("padded.csv", "a,y\n", i -> i + "," + i % 2 + "\n".repeat(30_000));
+
+    assertThat(Files.size(folder.resolve("padded.csv"))).isGreaterThan(2_000_000);
+    assertThat(values(load("data.source=@/padded.csv")).get("steps.weight-decay"))
+        .isEqualTo(values(load("data.source=@/short.csv")).get("steps.weight-decay"))
+        .isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=1, ''",
+    "steps.size=0.1, ''",
+    "gossip.weight=0.5 gossip.mixing=uniform gossip.protocol=push, ''",
+    "data.source=@/classes.csv steps.size=0.01 steps.optimizer=adam, ''",
+    "data.source=@/classes.csv steps.size=0.01, steps.optimizer = sgd: selected by steps.size",
+    "steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum",
+    "gossip.mixing=age, algorithm.name = gossip: selected by gossip.mixing",
+    "run.learners=1, algorithm.name = gossip: selected by run.learners",
+    "clock.kind=paced, gossip.control = off: the controller between machines requires clock.kind",
+    "gossip.control=off, gossip.control = off: no controller"
+  })
+  void shouldAnnounceASelectedValueAndAControllerThatIsOff(String given, String line) {
+    List<DerivedValue> announced = load(given).announced();
+
+    assertThat(announced)
+        .hasSize(line.isEmpty() ? 0 : 1)
+        .allMatch(value -> value.toString().startsWith(line));
+  }
+
+  @Test
+  void shouldKeepEachReasonAsAComment() {
+    assertThat(load("data.source=@/classes.csv").render())
+        .contains("  # auto: a table with IID partitions\n  optimizer = \"adam\"\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run.model=logistic",
+        "run.model=mlp:8",
+        "run.model=logistic algorithm.name=anchored-gossip",
+        "run.model=logistic privacy.epsilon=1"
+      })
+  void shouldChangeNothingAmongSitesWhenADerivedValueIsStated(String given) {
+    Map<String, String> keys =
+        split(given).stream()
+            .map(each -> each.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+    RunConfig config = SiteConfig.load(keys, 3, 30_000);
+
+    for (DerivedValue value : config.derived()) {
+      if (!(keys.containsKey("privacy.epsilon") && OF_DP_SGD.contains(Keys.named(value.key())))) {
+        Map<String, String> more = new TreeMap<>(keys);
+        more.put(value.key(), value.value());
+        assertThat(values(SiteConfig.load(more, 3, 30_000)))
+            .as("%s", value)
+            .isEqualTo(values(config));
+      }
+    }
+  }
+
+  @Test
+  void shouldSendTheSameKeysToTheSitesFromAFileAsFromOverrides() throws IOException {
+    Path file = Files.writeString(folder.resolve("sites.conf"), "run.updates = 2000");
+    Path template = Files.writeString(folder.resolve("template.conf"), ConfigReference.hocon());
+
+    assertThat(new SiteConfig(Optional.of(file), List.of()).forSites())
+        .isEqualTo(new SiteConfig(Optional.empty(), List.of("run.updates=2000")).forSites())
+        .isEqualTo(Map.of("run.updates", "2000"));
+    assertThat(new SiteConfig(Optional.of(template), List.of()).forSites())
+        .doesNotContainKeys("run.updates", "run.model", "privacy.epsilon");
+  }
+
+  private static void addWithInputs(Key<?> key, Set<Key<?>> found) {
+    if (found.add(key) && Resolver.RULES.containsKey(key)) {
+      Resolver.RULES.get(key).inputs().forEach(input -> addWithInputs(input, found));
+    }
+  }
+
+  /** Returns every value of config.conf in HOCON syntax, with the algorithm's own settings. */
+  private static Map<String, String> values(RunConfig config) {
+    Config stored = ConfigFactory.parseString(config.render());
+    Map<String, String> values = new TreeMap<>();
+    stored
+        .entrySet()
+        .forEach(
+            entry ->
+                values.put(entry.getKey(), entry.getValue().render(ConfigRenderOptions.concise())));
+    return values;
+  }
+
+  private static RunConfig load(String given) {
+    return RunConfig.load(Optional.empty(), split(given));
+  }
+
+  private static List<String> split(String settings) {
+    return Stream.of(settings.split(" ", -1))
+        .map(each -> each.replace("@", folder.toString()))
+        .toList();
+  }
+
+  private static void write(String name, String header, IntFunction<String> row)
+      throws IOException {
+    Files.writeString(
+        folder.resolve(name),
+        IntStream.range(0, 100).mapToObj(row).collect(Collectors.joining("\n", header, "\n")));
+  }
+}
