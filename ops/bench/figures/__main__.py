@@ -1,7 +1,7 @@
 """Measures the figures of docs/performance.md and README.md, and rewrites their tables.
 
 Build with `mvn -P bench package` first. STARLING_PYTHON selects the Python that has PyTorch. The measurements
-`lan-*` need root. Exits with 1 if a measurement failed or was left out for lack of time.
+`links` and `lan-*` need root. Exits with 1 if a measurement failed or was left out for lack of time.
 """
 from __future__ import annotations
 

@@ -5,6 +5,7 @@ import contextlib
 import csv
 import json
 import os
+import re
 import shlex
 import signal
 import socket
@@ -24,6 +25,8 @@ SUMMARY_KEYS = (
     "memory.heapBytesPerLearner", "memory.offHeapBytesPerLearner", "memory.logBytesPerLearner",
     "checkpoints.bytes", "checkpoints.laneMicros", "departures.0.detectionSeconds", "departures.0.decisionSeconds",
     "departures.0.recoverySeconds")
+NOTE_FIGURES = {"cpuSecondsPerGb": r"([\d.]+) CPU seconds per GB", "medianAgeMs": r"median ([\d.]+) ms",
+                "p99AgeMs": r"99th percentile ([\d.]+) ms"}
 
 
 class Measurement(Protocol):
@@ -66,7 +69,18 @@ def read_bench(folder: Path) -> list[Record]:
     for line, note in zip(lines, lines[1:]):
         if note.lstrip().startswith("seed ") and "more than " in note:
             records[0][line.strip().split("  ")[0] + ".timedOut"] = True
+    read_notes(lines, records)
     return records
+
+
+def read_notes(lines: list[str], records: list[Record]) -> None:
+    """Adds the figures that `bench transfer-lan` prints below a contender to the record of its case."""
+    record: Record = {}
+    for line, note in zip(lines, lines[1:]):
+        record = next((each for each in records if line.startswith(each["case"] + " (")), record)
+        for key, pattern in NOTE_FIGURES.items():
+            if found := re.search(pattern, note):
+                record[line.strip().split("  ")[0] + "." + key] = float(found[1])
 
 
 @dataclass(frozen=True)
@@ -168,7 +182,7 @@ def free_port(host: str, kind: socket.SocketKind) -> int:
 
 @contextlib.contextmanager
 def cluster(session: Session, size: int) -> Iterator[tuple[list[Program], str]]:
-    """Yields ready nodes and the options that reach them. A loopback address each makes them talk over UDP."""
+    """Yields ready nodes and the options that reach them. A loopback address each gives each its own media driver."""
     hosts = [f"127.0.0.{number}" for number in range(1, size + 1)]
     ports = [free_port(host, socket.SOCK_STREAM) for host in hosts]
     first = f"{hosts[0]}:{ports[0]} --cluster-name figures-{os.getpid()}"
@@ -254,6 +268,7 @@ MEASUREMENTS: dict[str, tuple[Measurement, float]] = {
     "mlp-128": (Bench("sgd", "hidden, batch 128"), 90),
     "lenet": (Bench("lenet"), 90),
     "gossip": (Bench("gossip"), 180),
+    "links": (Bench("transfer-lan"), 600),
     "udp": (Bench("transfer-udp", "MTU 1472", SHORT), 150),
     "ipc": (Bench("transfer", "79,510", SHORT), 150),
     "killed": (ClusterRun(Run("train --no-bounds", *FORTY_EIGHT), signal.SIGKILL), 120),

@@ -16,6 +16,10 @@ BARE = "bare loop"
 TORCH = "PyTorch"
 GLOO = "PyTorch + gloo"
 TCP = "NIO sockets"
+LINK_TCP = "plain TCP"
+# The cases of `bench transfer-lan`, in its order.
+LINKS = ("no rate limit", "the same with certificates", "no rate limit, 1 % loss", "1 Gbit/s, 20 ms round trip",
+         "1 Gbit/s, 80 ms round trip", "100 Mbit/s", "1 Gbit/s, 20 ms round trip, 1 % loss, without BBR")
 LAN_METHODS = {"DDP": "DDP", "DDP fp16": "DDP with the fp16 hook", "DDP PowerSGD": "DDP with the PowerSGD hook",
                "post-local SGD": "post-local SGD"}
 RECOVERY = tuple(f"departures.0.{phase}Seconds" for phase in ("detection", "decision", "recovery"))
@@ -68,6 +72,28 @@ def speed(results: Results) -> Table:
         row("staleness-only simulator, 1,000 learners", "version-engine", "events/s", rate=20e6),
         row("the same, a million learners", "version-engine", "events/s", rate=3.5e6, case=1),
     ]
+
+
+def links(results: Results) -> Table:
+    def row(case: int, title: str) -> list[str]:
+        it = Measured.of(results, "links", case)
+        median, p99 = (it.mean(f"{OWN}.{key}AgeMs") for key in ("median", "p99"))
+        return [title, it.mean(OWN).text(bandwidth), it.mean(LINK_TCP).text(bandwidth), it.ratio_with_range(LINK_TCP),
+                " / ".join(it.mean(f"{each}.cpuSecondsPerGb").text() for each in (OWN, LINK_TCP)),
+                "–" if median.value is None else f"{median.text()} / {p99.text(unit='ms')}"]
+
+    return [
+        ["Link (`links`)", "Starling", "Plain TCP", "Ratio (range)", "CPU seconds per GB: Starling / plain TCP",
+         "Age of a frame: median / 99th percentile"],
+        *(row(case, title) for case, title in enumerate(LINKS)),
+    ]
+
+
+def fallback(results: Results) -> Table:
+    it = Measured.of(results, "links", len(LINKS) - 1)
+    return [["Default", "`--transport udp`", "Ratio (range)", "Measurement"],
+            [it.mean(OWN).text(bandwidth), it.mean("starling, UDP").text(bandwidth),
+             it.ratio_with_range("starling, UDP"), it.label]]
 
 
 def transfer(results: Results) -> Table:
@@ -214,10 +240,14 @@ def headline(results: Results) -> Table:
     def of(name: str) -> Measured:
         return Measured.of(results, name)
 
+    def link(case: int) -> Measured:
+        return Measured.of(results, "links", case)
+
     return [
         ["Measurement", "Result"],
-        ["model transfer over loopback UDP, the transport between machines", of("udp").mean(OWN).text(bandwidth)],
-        ["the same over plain TCP, without Starling", of("udp").mean(TCP).text(bandwidth)],
+        ["model transfer between two network namespaces, MTU 1,500", link(0).mean(OWN).text(bandwidth)],
+        ["the same over plain TCP, without Starling", link(0).mean(LINK_TCP).text(bandwidth)],
+        ["model transfer relative to plain TCP at 1 Gbit/s and a round trip of 20 ms", link(3).ratio(LINK_TCP).text()],
         ["model transfer over shared memory", of("ipc").mean(OWN).text(bandwidth)],
         [f"throughput relative to PyTorch ({circumstance(results, 'torch')}): a small MLP, batch size 32",
          of("mlp-32").ratio(TORCH).text()],
@@ -230,7 +260,8 @@ def headline(results: Results) -> Table:
 
 
 TABLES: dict[str, Callable[[Results], Table]] = {table.__name__: table for table in (
-    machine, speed, transfer, comparisons, lan, straggler, learning, lead, footprint, recovery, commands, headline)}
+    machine, speed, links, fallback, transfer, comparisons, lan, straggler, learning, lead, footprint, recovery,
+    commands, headline)}
 
 
 def markdown(table: Table) -> str:

@@ -95,6 +95,23 @@ def test_a_run_that_timed_out_misses_its_target(tmp_path):
     assert "method's | timed out: **missed** |" in table
 
 
+def test_each_link_gets_the_figures_from_its_own_notes(tmp_path):
+    (tmp_path / "bench.csv").write_text(
+        "case,contender,median,ratioMin,ratioMedian,ratioMax\n"
+        "plaintext,starling,6e8,1,1,1\nplaintext,plain TCP,1e9,0.5,0.6,0.7\n"
+        "encrypted,starling,4e8,1,1,1\nencrypted,plain TCP,1e9,0.3,0.4,0.5\n")
+    (tmp_path / "bench.txt").write_text(
+        "blas      OpenBLAS\nplaintext (bytes of model/s)\n  starling    600 M\n"
+        "    2.5 CPU seconds per GB; age of a frame: median 3.1 ms, 99th percentile 12 ms\n"
+        "  plain TCP    1 G\n    1.5 CPU seconds per GB\n"
+        "encrypted (bytes of model/s)\n  starling    400 M\n    4 CPU seconds per GB\n"
+        "  plain TCP    1 G\n    1.6 CPU seconds per GB\n")
+    table = text("links", {"links": result(*measurements.read_bench(tmp_path))})
+    assert "| 600 MB/s | 1.00 GB/s | 0.600 (0.500 to 0.700) | 2.50 / 1.50 | 3.10 / 12.0 ms |" in table
+    assert "certificates | 400 MB/s | 1.00 GB/s | 0.400 (0.300 to 0.500) | 4.00 / 1.60 | – |" in table
+    assert "| 100 Mbit/s | not measured |" in table
+
+
 @pytest.mark.parametrize("form, value, expected", [
     (cells.count, 202_345, "202,000"), (cells.count, 999_600, "1.00 million"), (cells.digits, 0, "0"),
     (cells.size, 999_600, "1.00 MB"), (cells.size, 160.4, "160 bytes"), (cells.bandwidth, 3.274e9, "3.27 GB/s")])
