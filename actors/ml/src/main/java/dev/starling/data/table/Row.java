@@ -15,10 +15,16 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
   private static final char FIRST_ACCENT = '\u0300';
   private static final char LAST_ACCENT = '\u036F';
 
+  /** Nine digits fit an int. */
+  private static final int MAX_DIGITS = 9;
+
+  static final double[] POWERS_OF_TEN = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8};
+
   private char[] text = new char[1 << 10];
   private int[] ends = new int[1 << 5];
   private boolean[] quoted = new boolean[ends.length];
   private double[] numbers = new double[ends.length];
+  private byte[] decimals = new byte[0];
   private int size;
   private long line;
 
@@ -67,7 +73,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
 
   /** Appends a cell, and returns the index at which its characters belong. */
   final int append(int length, boolean isQuoted, double number) {
-    int from = end(size - 1);
+    int from = size == 0 ? 0 : ends[size - 1];
     if (from + length > text.length) {
       text = Arrays.copyOf(text, Math.max(2 * text.length, from + length));
     }
@@ -84,10 +90,42 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
 
   /** Parses every cell for {@link #number}, and returns this row. */
   Row parseNumbers(NumberText parser) {
-    for (int column = 0; column < size; column++) {
-      numbers[column] = parser.of(text, start(column), end(column));
+    decimals = decimals.length < size ? new byte[ends.length] : decimals;
+    for (int column = 0, from = 0; column < size; from = ends[column++]) {
+      if (!parseShortDecimal(column, from, ends[column], parser.hasDecimalComma())) {
+        decimals[column] = -1;
+        numbers[column] = parser.of(text, from, ends[column]);
+      }
     }
     return this;
+  }
+
+  /** Parses a cell such as -1.50, if its value and its length give back its text. */
+  private boolean parseShortDecimal(int column, int from, int to, boolean hasDecimalComma) {
+    int minus = from < to && text[from] == '-' ? 1 : 0;
+    if (from == to || to - from - minus > MAX_DIGITS) {
+      return false;
+    }
+    int digits = 0;
+    int scale = 0;
+    for (int i = from + minus; i < to; i++) {
+      if (text[i] >= '0' && text[i] <= '9') {
+        digits = 10 * digits + (text[i] - '0');
+      } else if (text[i] == '.' && scale == 0 && i < to - 1 && !hasDecimalComma) {
+        scale = to - 1 - i;
+      } else {
+        return false;
+      }
+    }
+    // Both operands are exact, so the quotient is the correctly rounded value (Clinger, 1990).
+    numbers[column] = digits * (1 - 2 * minus) / POWERS_OF_TEN[scale];
+    decimals[column] = (byte) scale;
+    return digits >= minus;
+  }
+
+  /** Returns the digits after the point of a short decimal, and −1 for any other parsed cell. */
+  int decimals(int column) {
+    return decimals[column];
   }
 
   /** Returns the cell's value; NaN if it is not a number, or before {@link #parseNumbers}. */
@@ -155,7 +193,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
   }
 
   int start(int column) {
-    return has(column) ? end(column - 1) : 0;
+    return column > 0 && column < size ? ends[column - 1] : 0;
   }
 
   int end(int column) {

@@ -27,8 +27,6 @@ final class RowBuffer implements AutoCloseable {
   private static final byte TEXT = -1;
   private static final byte WIDE_TEXT = -2;
   private static final int TEXT_HEADER_BYTES = 1 + Integer.BYTES + Double.BYTES;
-  private static final int MAX_DIGITS = 9;
-  private static final double[] POWERS_OF_TEN = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8};
 
   private final List<ByteBuffer> blocksOnHeap = new ArrayList<>();
   private final List<Integer> bytesOfBlocksInFile = new ArrayList<>();
@@ -61,8 +59,11 @@ final class RowBuffer implements AutoCloseable {
     if (isOpen()) {
       block.putLong(row.line()).putInt(row.size());
       for (int column = 0; column < row.size(); column++) {
-        if (!putDecimal(
-            row.chars(column), row.start(column), row.end(column), row.number(column))) {
+        int decimals = row.decimals(column);
+        if (decimals >= 0) {
+          block.put((byte) (10 * (row.end(column) - row.start(column)) + decimals));
+          block.putInt((int) Math.rint(row.number(column) * Row.POWERS_OF_TEN[decimals]));
+        } else {
           putText(row.chars(column), row.start(column), row.end(column), row.number(column));
         }
       }
@@ -85,31 +86,6 @@ final class RowBuffer implements AutoCloseable {
     } catch (IOException fullOrReadOnly) {
       close();
     }
-  }
-
-  /** Writes a cell if its digits give back both its text and its value, and returns whether so. */
-  private boolean putDecimal(char[] text, int from, int to, double value) {
-    int first = value < 0 ? from + 1 : from;
-    if (Double.isNaN(value) || to - first > MAX_DIGITS || (value < 0 && text[from] != '-')) {
-      return false;
-    }
-    int digits = 0;
-    int decimals = 0;
-    for (int i = first; i < to; i++) {
-      if (text[i] >= '0' && text[i] <= '9') {
-        digits = 10 * digits + (text[i] - '0');
-      } else if (text[i] == '.' && decimals == 0 && i < to - 1) {
-        decimals = to - 1 - i;
-      } else {
-        return false;
-      }
-    }
-    // Both operands are exact, so the quotient is the correctly rounded value (Clinger, 1990).
-    if (digits / POWERS_OF_TEN[decimals] != Math.abs(value)) {
-      return false;
-    }
-    block.put((byte) (10 * (to - from) + decimals)).putInt(value < 0 ? -digits : digits);
-    return true;
   }
 
   private void putText(char[] text, int from, int to, double value) {

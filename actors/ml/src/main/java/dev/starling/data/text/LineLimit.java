@@ -38,13 +38,21 @@ final class LineLimit extends InputStream {
   @Override
   public int read(byte[] buffer, int offset, int wanted) throws IOException {
     int count = in.read(buffer, offset, wanted);
+    int lineStart = offset;
     for (int i = offset; i < offset + count; i++) {
-      if (isLineEnd(buffer[i])) {
+      // Most bytes fail the first comparison, which keeps this loop short.
+      if ((buffer[i] & 0xFF) <= '\r' && isLineEnd(buffer[i])) {
+        if (length + i - lineStart > limitBytes) {
+          throw tooLong(length + i - lineStart);
+        }
         line += buffer[i] == '\n' ? 1 : 0;
         length = 0;
-      } else if (++length > limitBytes) {
-        throw tooLong(length + restOfLine(buffer, i + 1, offset + count));
+        lineStart = i + 1;
       }
+    }
+    length += Math.max(0, offset + count - lineStart);
+    if (length > limitBytes) {
+      throw tooLong(length + restOfLine());
     }
     return count;
   }
@@ -59,25 +67,20 @@ final class LineLimit extends InputStream {
   }
 
   /** Counts the remaining bytes of the line without storing them, up to {@link #MAX_BYTES}. */
-  private long restOfLine(byte[] buffer, int from, int to) throws IOException {
-    long rest = untilLineEnd(buffer, from, to);
-    boolean goesOn = rest == to - from;
+  private long restOfLine() throws IOException {
+    long rest = 0;
+    boolean goesOn = true;
     byte[] chunk = new byte[1 << 16];
     while (goesOn && length + rest <= MAX_BYTES) {
       int count = in.read(chunk);
-      int part = untilLineEnd(chunk, 0, count);
+      int part = 0;
+      while (part < count && !isLineEnd(chunk[part])) {
+        part++;
+      }
       rest += part;
       goesOn = part == count;
     }
     return rest;
-  }
-
-  private static int untilLineEnd(byte[] bytes, int from, int to) {
-    int at = from;
-    while (at < to && !isLineEnd(bytes[at])) {
-      at++;
-    }
-    return at - from;
   }
 
   private DataException tooLong(long bytes) {

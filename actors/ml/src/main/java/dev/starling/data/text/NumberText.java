@@ -58,6 +58,10 @@ public final class NumberText {
     return new NumberText(decimalComma, true);
   }
 
+  public boolean hasDecimalComma() {
+    return decimalComma;
+  }
+
   /** Returns the markers that {@link #isMissing} accepts in any case, in lower case and sorted. */
   public static List<String> missingMarkers() {
     return MISSING_MARKERS.stream().sorted().toList();

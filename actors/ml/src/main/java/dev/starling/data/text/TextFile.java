@@ -148,7 +148,10 @@ public final class TextFile {
   public BufferedReader open() throws IOException {
     Reader plain =
         new InputStreamReader(
-            limited(name, opener),
+            // Detecting the encoding has checked the length of the lines that it counted.
+            lines > 1 && charset.equals(StandardCharsets.UTF_8)
+                ? opener.open()
+                : limited(name, opener),
             charset
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

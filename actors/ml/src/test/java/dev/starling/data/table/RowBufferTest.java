@@ -20,6 +20,7 @@ class RowBufferTest {
   void shouldGiveBackTheTextAndValueOfEveryCell(long heapBytes, boolean decimalComma)
       throws IOException {
     Random random = new Random(SEED);
+    NumberText numbers = NumberText.withAnyMinus(decimalComma);
     List<String> written = new ArrayList<>();
     try (RowBuffer buffer = new RowBuffer(heapBytes)) {
       for (int line = 1; line <= 5_000; line++) {
@@ -28,8 +29,8 @@ class RowBufferTest {
             IntStream.range(0, line == 99 ? 30_000 : 1 + random.nextInt(20))
                 .mapToObj(column -> cell(random))
                 .toList();
-        Row row = new Row().set(line, cells).parseNumbers(NumberText.withAnyMinus(decimalComma));
-        written.add(describe(row));
+        Row row = new Row().set(line, cells).parseNumbers(numbers);
+        written.add(line + " " + row.cells() + row.cells().stream().map(numbers::of).toList());
         buffer.add(row);
       }
       for (int pass = 0; pass < 2; pass++) {
