@@ -217,15 +217,8 @@ public final class DataSet {
     }
     if (values != (long) targets.length * features) {
       throw new DataException(
-          name
-              + " has "
-              + values
-              + " values, but "
-              + targets.length
-              + " samples × "
-              + features
-              + " features need "
-              + (long) targets.length * features);
+          "%s has %s values, but %s samples × %s features need %s"
+              .formatted(name, values, targets.length, features, (long) targets.length * features));
     }
   }
 
@@ -249,14 +242,8 @@ public final class DataSet {
 
   private static DataException notFinite(String name, float value, int row, int column) {
     return new DataException(
-        name
-            + " holds "
-            + value
-            + " in row "
-            + (row + 1)
-            + ", column "
-            + (column + 1)
-            + "; all values must be finite");
+        "%s holds %s in row %s, column %s; all values must be finite"
+            .formatted(name, value, row + 1, column + 1));
   }
 
   private static void requireTargets(String name, int classes, float[] targets) {
@@ -264,22 +251,13 @@ public final class DataSet {
       float target = targets[i];
       if (!Float.isFinite(target)) {
         throw new DataException(
-            name
-                + " has the target "
-                + target
-                + " in row "
-                + (i + 1)
-                + "; all values must be finite");
+            "%s has the target %s in row %s; all values must be finite"
+                .formatted(name, target, i + 1));
       }
       if (classes > 0 && (target < 0 || target >= classes || target != (int) target)) {
         throw new DataException(
-            name
-                + " has the label "
-                + target
-                + " in row "
-                + (i + 1)
-                + "; labels must be between 0 and "
-                + (classes - 1));
+            "%s has the label %s in row %s; labels must be between 0 and %s"
+                .formatted(name, target, i + 1, classes - 1));
       }
     }
   }

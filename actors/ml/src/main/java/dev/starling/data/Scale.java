@@ -16,10 +16,8 @@ public record Scale(double mean, double deviation, AsinhTransform asinh) {
   public Scale {
     if (!Double.isFinite(mean) || !(deviation >= 0 && deviation < Double.POSITIVE_INFINITY)) {
       throw new IllegalArgumentException(
-          "a scale needs a finite mean and a finite deviation of at least 0, got "
-              + mean
-              + " and "
-              + deviation);
+          "a scale needs a finite mean and a finite deviation of at least 0, got %s and %s"
+              .formatted(mean, deviation));
     }
   }
 

@@ -19,11 +19,11 @@ public final class ShareableText {
   private ShareableText() {}
 
   /**
-   * Attaches a shareable text to {@code fault}, replacing any earlier one.
+   * Attaches a shareable text to {@code error}, replacing any earlier one.
    *
    * @param format a constant for {@link String#format}; must not be built from a file's content
    * @param numbers positions and counts; must not be values of cells
-   * @return {@code fault}
+   * @return {@code error}
    */
   public static <T extends Throwable> T attach(T error, String format, long... numbers) {
     Object[] arguments = Arrays.stream(numbers).boxed().toArray();
@@ -32,18 +32,18 @@ public final class ShareableText {
   }
 
   /**
-   * Puts the name of the input that was being read in front of the shareable text of {@code fault}.
+   * Puts the name of the input that was being read in front of the shareable text of {@code error}.
    *
    * @param input in words that the submitter of the run already has, such as a key and its value
-   * @param advice a constant, used if {@code fault} has no shareable text yet
-   * @return {@code fault}
+   * @param advice a constant, used if {@code error} has no shareable text yet
+   * @return {@code error}
    */
   public static <T extends Throwable> T attachInput(T error, String input, String advice) {
     error.addSuppressed(new Attachment(input + ": " + of(error).orElse(advice)));
     return error;
   }
 
-  /** Returns the shareable text of {@code fault}, or else that of its nearest cause with one. */
+  /** Returns the shareable text of {@code error}, or else that of its nearest cause with one. */
   public static Optional<String> of(Throwable error) {
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
       Throwable[] suppressed = cause.getSuppressed();

@@ -54,11 +54,8 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
       int equals = options.indexOf('=', start);
       if (equals <= start || equals > end) {
         throw new DataException(
-            "data '"
-                + text
-                + "': '"
-                + options.substring(start, end)
-                + "' is not an option; the syntax is ?name=value&name=value");
+            "data '%s': '%s' is not an option; the syntax is ?name=value&name=value"
+                .formatted(text, options.substring(start, end)));
       }
       parsed.put(options.substring(start, equals), decoded(options.substring(equals + 1, end)));
       start = end + 1;
@@ -103,14 +100,9 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
       }
       if (!known.contains(option)) {
         throw new DataException(
-            "data '"
-                + text
-                + "': unknown option '"
-                + option
-                + "'"
-                + NearestName.question(option, known)
-                + "; known: "
-                + String.join(", ", known));
+            "data '%s': unknown option '%s'%s; known: %s"
+                .formatted(
+                    text, option, NearestName.question(option, known), String.join(", ", known)));
       }
     }
   }
@@ -262,13 +254,7 @@ public record SourceSpec(String text, String kind, String argument, Map<String, 
           "data '" + text + "': " + option + " must be a number, was '" + value + "'", e);
     }
     throw new DataException(
-        "data '"
-            + text
-            + "': "
-            + option
-            + " must be finite and at least "
-            + least
-            + ", was "
-            + value);
+        "data '%s': %s must be finite and at least %s, was %s"
+            .formatted(text, option, least, value));
   }
 }

@@ -67,8 +67,8 @@ public final class Partitioner {
    * redundancy-infused SGD (mmkamani7/RI-SGD). Neighbours then hold more similar data, and losing a
    * learner loses no samples.
    */
-  Partitioner copied(String itsSpec, int times) {
-    return new Partitioner(itsSpec, strategy, copies * times);
+  Partitioner copied(String newSpec, int times) {
+    return new Partitioner(newSpec, strategy, copies * times);
   }
 
   /**
@@ -95,24 +95,16 @@ public final class Partitioner {
     }
     if (learners > train.size()) {
       throw new DataException(
-          learners
-              + " learners exceed the "
-              + train.size()
-              + " samples of "
-              + train.name()
-              + "; each learner needs at least one");
+          "%s learners exceed the %s samples of %s; each learner needs at least one"
+              .formatted(learners, train.size(), train.name()));
     }
     RandomStream random = RandomStream.named(seed, "partition", first);
     int[][] rows = strategy.assign(train, learners, random);
-    giveEachOne(rows);
+    fillEmptyPartitions(rows);
     if (copies > learners) {
       throw new DataException(
-          "split '"
-              + spec
-              + "' replicates each partition on "
-              + copies
-              + " learners, but there are "
-              + learners);
+          "split '%s' replicates each partition on %s learners, but there are %s"
+              .formatted(spec, copies, learners));
     }
     rows = spread(rows, copies);
     for (int[] own : rows) {
@@ -143,7 +135,7 @@ public final class Partitioner {
   }
 
   /** Moves the last row of the largest partition to each empty one. */
-  private static void giveEachOne(int[][] rows) {
+  private static void fillEmptyPartitions(int[][] rows) {
     List<Integer> empty = new ArrayList<>();
     PriorityQueue<Integer> largestFirst =
         new PriorityQueue<>(

@@ -2,6 +2,7 @@ package dev.starling.data.partition;
 
 import dev.starling.data.NearestName;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Creates a partitioner from its name, the value of {@code split}.
@@ -32,8 +33,7 @@ public final class Partitioners {
           "by:COLUMN",
           "sites");
   private static final List<String> KINDS =
-      List.of(
-          "iid", "dirichlet", "shards", "sorted", "ranges", "quantity", "copies", "by", "sites");
+      NAMES.stream().map(name -> name.split(":", 2)[0]).toList();
 
   private Partitioners() {}
 
@@ -69,12 +69,8 @@ public final class Partitioners {
       }
       default ->
           throw new IllegalArgumentException(
-              "unknown split '"
-                  + spec
-                  + "'"
-                  + NearestName.question(kind, KINDS)
-                  + "; known: "
-                  + String.join(", ", NAMES));
+              "unknown split '%s'%s; known: %s"
+                  .formatted(spec, NearestName.question(kind, KINDS), String.join(", ", NAMES)));
     };
   }
 
@@ -89,22 +85,11 @@ public final class Partitioners {
   }
 
   private static Partitioner copies(String spec, String argument) {
-    int colon = argument.indexOf(':');
-    try {
-      int copies = colon < 0 ? 0 : Integer.parseInt(argument.substring(0, colon));
-      if (copies >= 1 && !isBySite(argument.substring(colon + 1))) {
-        return parse(argument.substring(colon + 1)).copied(spec, copies);
-      }
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(copiesNeeded(spec), e);
-    }
-    throw new IllegalArgumentException(copiesNeeded(spec));
-  }
-
-  private static String copiesNeeded(String spec) {
-    return "split '"
-        + spec
-        + "' needs a number of copies and another split, such as copies:2:dirichlet:0.1";
+    String[] countAndSplit = argument.split(":", 2);
+    String needed = "a number of copies and another split, such as copies:2:dirichlet:0.1";
+    boolean hasSplit = countAndSplit.length == 2 && !isBySite(countAndSplit[1]);
+    int copies = (int) positive(spec, hasSplit ? countAndSplit[0] : "", Integer::parseInt, needed);
+    return parse(countAndSplit[1]).copied(spec, copies);
   }
 
   private static String bare(String spec, String argument) {
@@ -115,34 +100,33 @@ public final class Partitioners {
   }
 
   private static double alpha(String spec, String argument) {
-    try {
-      double alpha = Double.parseDouble(argument);
-      if (alpha > 0 && alpha < Double.POSITIVE_INFINITY) {
-        return alpha;
-      }
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(alphaNeeded(spec), e);
-    }
-    throw new IllegalArgumentException(alphaNeeded(spec));
-  }
-
-  private static String alphaNeeded(String spec) {
-    return "split '" + spec + "' needs a finite number above 0 after the colon, such as 0.1";
+    return positive(
+        spec,
+        argument,
+        Double::parseDouble,
+        "a finite number above 0 after the colon, such as 0.1");
   }
 
   private static int shards(String spec, String argument) {
-    try {
-      int shards = Integer.parseInt(argument);
-      if (shards >= 1) {
-        return shards;
-      }
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(shardsNeeded(spec), e);
-    }
-    throw new IllegalArgumentException(shardsNeeded(spec));
+    return (int)
+        positive(
+            spec,
+            argument,
+            Integer::parseInt,
+            "an integer of at least 1 after the colon, such as 2");
   }
 
-  private static String shardsNeeded(String spec) {
-    return "split '" + spec + "' needs an integer of at least 1 after the colon, such as 2";
+  private static double positive(
+      String spec, String text, ToDoubleFunction<String> parser, String needed) {
+    String message = "split '" + spec + "' needs " + needed;
+    try {
+      double value = parser.applyAsDouble(text);
+      if (value > 0 && value < Double.POSITIVE_INFINITY) {
+        return value;
+      }
+    } catch (NumberFormatException error) {
+      throw new IllegalArgumentException(message, error);
+    }
+    throw new IllegalArgumentException(message);
   }
 }

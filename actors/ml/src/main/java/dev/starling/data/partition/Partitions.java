@@ -68,10 +68,8 @@ public final class Partitions {
     int index = learner - first;
     if (index < 0 || index >= rows.length) {
       throw new IllegalArgumentException(
-          "the data of learner "
-              + learner
-              + " are on another node; the learners of this node are: "
-              + localLearners());
+          "the data of learner %s are on another node; the learners of this node are: %s"
+              .formatted(learner, localLearners()));
     }
     return rows[index];
   }

@@ -33,15 +33,8 @@ final class ShardPartitioner implements Partitioner.Strategy {
   public int[][] assign(DataSet train, int learners, RandomStream random) {
     if ((long) learners * shards > train.size()) {
       throw new DataException(
-          learners
-              + " learners with "
-              + shards
-              + " shards each need "
-              + (long) learners * shards
-              + " samples; "
-              + train.name()
-              + " has "
-              + train.size());
+          "%s learners with %s shards each need %s samples; %s has %s"
+              .formatted(learners, shards, (long) learners * shards, train.name(), train.size()));
     }
     int pieces = learners * shards;
     int[] rows = RowOrder.byTarget(train, random);

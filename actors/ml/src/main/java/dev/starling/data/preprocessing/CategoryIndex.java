@@ -45,7 +45,7 @@ public final class CategoryIndex {
       index = categories.size();
       slots[slot] = index;
       categories.add(new String(text, from, to - from));
-      makeRoom(index);
+      grow(index);
       lines[index] = line;
     }
     counts[index]++;
@@ -95,7 +95,7 @@ public final class CategoryIndex {
     return lines[index];
   }
 
-  private void makeRoom(int index) {
+  private void grow(int index) {
     if (index == counts.length) {
       counts = Arrays.copyOf(counts, 2 * index);
       lines = Arrays.copyOf(lines, 2 * index);

@@ -267,7 +267,7 @@ public final class SampleReader {
       return;
     }
     int width = schema.features();
-    makeRoom(width);
+    allocate(width);
     Scale[] scales = schema.scales().toArray(Scale[]::new);
     Scale ofTarget = schema.target().scale();
     int[] next = new int[sizes.length];
@@ -284,7 +284,7 @@ public final class SampleReader {
         });
   }
 
-  private void makeRoom(int width) {
+  private void allocate(int width) {
     try {
       for (int part = 0; part < sizes.length; part++) {
         features[part] = floats(sizes[part], width);

@@ -37,7 +37,13 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
 
   /** Returns the training table's column names after the mapping. They must stay at the site. */
   public List<String> columns() {
-    return reading(TRAIN, () -> MappedTable.open(trainFile, mapping.columns()).names());
+    return reading(
+        TRAIN,
+        () -> {
+          try (MappedTable table = MappedTable.open(trainFile, mapping.columns())) {
+            return table.names();
+          }
+        });
   }
 
   /**
@@ -54,13 +60,15 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
 
   /** Returns the values of the features and, last, of the target, with inferred types. */
   List<ColumnValues> values(String target, Predicate<String> isFeature, Set<String> categorical) {
-    MappedTable table = MappedTable.open(trainFile, mapping.columns());
-    FeatureColumn targetColumn = table.inferTarget(target);
-    List<FeatureColumn> columns =
-        new ArrayList<>(
-            table.inferFeatures(name -> !name.equals(target) && isFeature.test(name), categorical));
-    columns.add(targetColumn);
-    return ColumnValues.readAllRows(table, columns);
+    try (MappedTable table = MappedTable.open(trainFile, mapping.columns())) {
+      FeatureColumn targetColumn = table.inferTarget(target);
+      List<FeatureColumn> columns =
+          new ArrayList<>(
+              table.inferFeatures(
+                  name -> !name.equals(target) && isFeature.test(name), categorical));
+      columns.add(targetColumn);
+      return ColumnValues.readAllRows(table, columns);
+    }
   }
 
   /**
@@ -77,30 +85,33 @@ public record SiteTables(Path trainFile, Optional<Path> testFile, SiteMapping ma
    * @param minRows least rows behind a warning about the spelling of categories
    */
   public SiteData read(AgreedSchema schema, int minRows) {
-    MappedTable table = reading(TRAIN, () -> open(trainFile, schema));
-    List<String> warnings = new ArrayList<>();
-    DataSet train =
-        reading(
-            TRAIN,
-            () -> {
-              List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
-              warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
-              return samples(table, schema, values.get(values.size() - 1), minRows);
-            });
-    Optional<DataSet> test =
-        testFile.map(file -> reading(TEST, () -> readTest(file, schema, table.names(), warnings)));
-    return new SiteData(train, test, warnings, table.notes());
+    try (MappedTable table = reading(TRAIN, () -> open(trainFile, schema))) {
+      List<String> warnings = new ArrayList<>();
+      DataSet train =
+          reading(
+              TRAIN,
+              () -> {
+                List<ColumnValues> values = ColumnValues.read(table, withTarget(schema.data()));
+                warnings.addAll(SchemaCheck.warnings(schema, table.names(), values, minRows));
+                return samples(table, schema, values.get(values.size() - 1), minRows);
+              });
+      Optional<DataSet> test =
+          testFile.map(
+              file -> reading(TEST, () -> readTest(file, schema, table.names(), warnings)));
+      return new SiteData(train, test, warnings, table.notes());
+    }
   }
 
   private DataSet readTest(
       Path file, AgreedSchema schema, List<String> trained, List<String> warnings) {
-    MappedTable table = open(file, schema);
-    schema.columnNames().stream()
-        .filter(name -> trained.contains(name) && !table.names().contains(name))
-        .forEach(
-            name ->
-                warnings.add("column '%s' is absent from test.csv, and imputed".formatted(name)));
-    return SampleReader.all(table.samples(schema.data()), schema.data());
+    try (MappedTable table = open(file, schema)) {
+      schema.columnNames().stream()
+          .filter(name -> trained.contains(name) && !table.names().contains(name))
+          .forEach(
+              name ->
+                  warnings.add("column '%s' is absent from test.csv, and imputed".formatted(name)));
+      return SampleReader.all(table.samples(schema.data()), schema.data());
+    }
   }
 
   private MappedTable open(Path file, AgreedSchema schema) {

@@ -60,9 +60,11 @@ import java.util.stream.Stream;
  * synthetic data.
  */
 public final class DataSources {
+  private static final String FASHION_MINI = "fashion-mini";
+
   private static final List<String> NAMES =
       List.of(
-          FashionMini.NAME,
+          FASHION_MINI,
           "digits",
           "fashion-mnist",
           "FILE",
@@ -77,7 +79,7 @@ public final class DataSources {
   /** Source kinds whose argument is a path. */
   private static final Set<String> FILES = Set.of("idx", "csv", "libsvm");
 
-  private static final Set<String> BUILT_IN = Set.of(FashionMini.NAME, "digits", "fashion-mnist");
+  private static final Set<String> BUILT_IN = Set.of(FASHION_MINI, "digits", "fashion-mnist");
   private static final String SYNTHETIC = "synthetic";
 
   private static final PreviewCache PREVIEWS = new PreviewCache();
@@ -301,10 +303,10 @@ public final class DataSources {
 
   static DataSplit open(SourceSpec source, long seed) {
     return switch (source.kind()) {
-      case FashionMini.NAME -> {
+      case FASHION_MINI -> {
         requireBare(source);
         yield FashionMnist.named(
-            IdxFolder.read(FashionMini.NAME, DataSources::fashionMini, FashionMnist.CLASSES, seed));
+            IdxFolder.read(FASHION_MINI, DataSources::fashionMini, FashionMnist.CLASSES, seed));
       }
       case "digits" -> {
         requireBare(source);
@@ -331,7 +333,7 @@ public final class DataSources {
   }
 
   private static InputStream fashionMini(String fileName) throws IOException {
-    return resource(FashionMini.NAME + "/" + fileName + ".gz");
+    return resource(FASHION_MINI + "/" + fileName + ".gz");
   }
 
   static InputStream resource(String name) throws IOException {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Locates an installed copy of Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017): 60,000 + 10,000
- * images of 28×28 in 10 classes. It is too large to ship; {@link FashionMini} is a downsampled
+ * images of 28×28 in 10 classes. It is too large to ship; {@code fashion-mini} is a downsampled
  * subset.
  */
 final class FashionMnist {
@@ -49,10 +49,8 @@ final class FashionMnist {
     }
     throw ShareableText.attach(
         new DataException(
-            "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name the"
-                + " folder of its four files with idx:DIR (looked in "
-                + places.stream().map(Path::toString).collect(Collectors.joining(", "))
-                + ")"),
+            "Fashion-MNIST is not installed: run 'apt-get install dataset-fashion-mnist', or name the folder of its four files with idx:DIR (looked in %s)"
+                .formatted(places.stream().map(Path::toString).collect(Collectors.joining(", ")))),
         "Fashion-MNIST is not installed on this node: run 'apt-get install dataset-fashion-mnist' there");
   }
 

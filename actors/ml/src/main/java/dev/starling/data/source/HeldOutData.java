@@ -52,10 +52,8 @@ public final class HeldOutData {
           new HeldOutData(source, FileSamples.evaluationSets(source, seed, null));
       case "synthetic" ->
           throw new DataException(
-              "data '"
-                  + spec
-                  + "': synthetic data cannot be the held-out set for node-local data; "
-                  + "specify a file or folder");
+              "data '%s': synthetic data cannot be the held-out set for node-local data; specify a file or folder"
+                  .formatted(spec));
       default -> new HeldOutData(source, ofImages(source, seed));
     };
   }
@@ -82,7 +80,7 @@ public final class HeldOutData {
   }
 
   private static DataSplit ofImages(SourceSpec source, long seed) {
-    if (!source.kind().equals("idx") || !IdxFolder.isTestAlone(source.path())) {
+    if (!source.kind().equals("idx") || !IdxFolder.hasOnlyTestSet(source.path())) {
       return DataSources.open(source, seed);
     }
     source.requireOptionsAmong(Set.of("classes"));

@@ -53,12 +53,8 @@ final class IdxArray {
     }
     if (values.length < bytes) {
       throw new DataException(
-          name
-              + " is truncated: its header declares "
-              + bytes
-              + " bytes, and "
-              + values.length
-              + " follow");
+          "%s is truncated: its header declares %s bytes, and %s follow"
+              .formatted(name, bytes, values.length));
     }
     if (in.read() >= 0) {
       throw new DataException(

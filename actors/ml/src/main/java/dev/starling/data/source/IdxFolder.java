@@ -50,7 +50,7 @@ final class IdxFolder {
   }
 
   /** Returns whether {@code folder} has test images but no training images. */
-  static boolean isTestAlone(Path folder) {
+  static boolean hasOnlyTestSet(Path folder) {
     return locate(folder, TEST_IMAGES) != null && !isPresent(folder);
   }
 
@@ -63,10 +63,8 @@ final class IdxFolder {
   static DataSplit read(String name, Path folder, int classes, long seed) {
     if (!Files.isDirectory(folder)) {
       throw new DataException(
-          folder
-              + " is not a folder; expected a folder with the four IDX files ("
-              + TRAIN_IMAGES
-              + "[.gz] and so on)");
+          "%s is not a folder; expected a folder with the four IDX files (%s[.gz] and so on)"
+              .formatted(folder, TRAIN_IMAGES));
     }
     return read(name, fileName -> DataFile.open(require(folder, fileName)), classes, seed);
   }
@@ -166,13 +164,8 @@ final class IdxFolder {
     for (int i = 0; i < labels.count(); i++) {
       if (labels.value(i, 0) >= classes) {
         throw new DataException(
-            name
-                + " has the label "
-                + labels.value(i, 0)
-                + " in row "
-                + (i + 1)
-                + "; labels must be between 0 and "
-                + (classes - 1));
+            "%s has the label %s in row %s; labels must be between 0 and %s"
+                .formatted(name, labels.value(i, 0), i + 1, classes - 1));
       }
     }
   }
@@ -190,15 +183,8 @@ final class IdxFolder {
     for (int label = 0; label < largest; label++) {
       if (!seen[label]) {
         throw new DataException(
-            name
-                + " has the label "
-                + largest
-                + " in row "
-                + (rowOfLargest + 1)
-                + " but no label "
-                + label
-                + "; if this is intended, add ?classes="
-                + (largest + 1));
+            "%s has the label %s in row %s but no label %s; if this is intended, add ?classes=%s"
+                .formatted(name, largest, rowOfLargest + 1, label, largest + 1));
       }
     }
     return Math.max(2, largest + 1);

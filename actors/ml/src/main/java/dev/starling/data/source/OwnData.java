@@ -80,11 +80,13 @@ public final class OwnData {
     if (sets.size() > 1) {
       throw ShareableText.attach(
           new DataException(
-              folder
-                  + " contains more than one data set ("
-                  + sets.stream().map(set -> nameOf(set, folder)).collect(Collectors.joining(", "))
-                  + "); it must contain "
-                  + WANTED),
+              "%s contains more than one data set (%s); it must contain %s"
+                  .formatted(
+                      folder,
+                      sets.stream()
+                          .map(set -> nameOf(set, folder))
+                          .collect(Collectors.joining(", ")),
+                      WANTED)),
           "the folder contains %d data sets; it must contain " + WANTED,
           sets.size());
     }
@@ -138,10 +140,8 @@ public final class OwnData {
     if (run.classes() == 0) {
       throw ShareableText.attach(
           new DataException(
-              set
-                  + " contains images with class labels, but the run's data ("
-                  + run.name()
-                  + ") have a regression target"),
+              "%s contains images with class labels, but the run's data (%s) have a regression target"
+                  .formatted(set, run.name())),
           "the data are images with class labels, but the run is a regression");
     }
   }
@@ -159,13 +159,8 @@ public final class OwnData {
     if (own.features() != run.features()) {
       throw ShareableText.attach(
           new DataException(
-              own.name()
-                  + " has "
-                  + own.features()
-                  + " features, but the run's data ("
-                  + run.name()
-                  + ") have "
-                  + run.features()),
+              "%s has %s features, but the run's data (%s) have %s"
+                  .formatted(own.name(), own.features(), run.name(), run.features())),
           "the data have %d features, but the run needs %d",
           own.features(),
           run.features());

@@ -48,7 +48,7 @@ final class SiteFiles {
   /** Returns whether {@code path} is a folder of tables, a glob with a match, or LEAF's JSON. */
   static boolean isOfSites(Path path) {
     if (Files.isDirectory(path)) {
-      return !IdxFolder.isPresent(path) && !IdxFolder.isTestAlone(path) && !find(path).isEmpty();
+      return !IdxFolder.isPresent(path) && !IdxFolder.hasOnlyTestSet(path) && !find(path).isEmpty();
     }
     return Files.exists(path) ? LeafJson.isLeaf(path) : isGlob(path) && !find(path).isEmpty();
   }

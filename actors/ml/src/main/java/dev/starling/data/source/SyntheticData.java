@@ -50,12 +50,8 @@ final class SyntheticData {
     String name = spec.argument();
     if (!NAMES.contains(name)) {
       throw new UnknownDataException(
-          "unknown synthetic data '"
-              + name
-              + "'"
-              + NearestName.question(name, NAMES)
-              + "; known: "
-              + String.join(", ", NAMES));
+          "unknown synthetic data '%s'%s; known: %s"
+              .formatted(name, NearestName.question(name, NAMES), String.join(", ", NAMES)));
     }
     spec.requireOptionsAmong(options(name));
     SyntheticData data = new SyntheticData(spec, seed);

@@ -2,8 +2,8 @@
  * Data sources. {@link dev.starling.data.source.DataSources} loads a data set from a name such as
  * {@code fashion-mini} or {@code prices.csv}.
  *
- * <p>Two data sets are embedded, each with its licence: {@code fashion-mini}, which {@link
- * dev.starling.data.source.FashionMini} generates from Fashion-MNIST, and {@code digits}. Images,
- * {@code synthetic:sine} and {@code synthetic:two-means} are never standardized.
+ * <p>Two data sets are embedded, each with its licence: {@code fashion-mini}, which the test class
+ * {@code FashionMini} generates from Fashion-MNIST, and {@code digits}. Images, {@code
+ * synthetic:sine} and {@code synthetic:two-means} are never standardized.
  */
 package dev.starling.data.source;

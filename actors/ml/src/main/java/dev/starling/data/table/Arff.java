@@ -78,10 +78,10 @@ final class Arff implements RowSyntax {
     LineNumberReader lines = new LineNumberReader(text);
     List<Attribute> attributes = header(name, lines);
     Row row = new Row();
-    boolean goesOn = wanted.test(row.set(0, attributes.stream().map(Attribute::name).toList()));
-    while (goesOn) {
+    boolean continues = wanted.test(row.set(0, attributes.stream().map(Attribute::name).toList()));
+    while (continues) {
       ArffTokens tokens = next(name, lines);
-      goesOn = tokens != null && wanted.test(row.set(tokens.line(), cells(tokens, attributes)));
+      continues = tokens != null && wanted.test(row.set(tokens.line(), cells(tokens, attributes)));
     }
   }
 

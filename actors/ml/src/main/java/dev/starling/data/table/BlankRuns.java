@@ -34,8 +34,8 @@ final class BlankRuns extends Reader {
       c = next();
     }
     ahead = c;
-    boolean parts = !atLineStart && c != '\n' && c != '\r' && c >= 0;
-    return parts ? '\t' : read();
+    boolean separates = !atLineStart && c != '\n' && c != '\r' && c >= 0;
+    return separates ? '\t' : read();
   }
 
   private int next() throws IOException {

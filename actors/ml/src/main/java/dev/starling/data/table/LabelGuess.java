@@ -37,7 +37,7 @@ final class LabelGuess {
   /** Maximum number of distinct labels in a file. */
   static final int CLASSES_MAX = 10_000;
 
-  private static final int GUESSED_CLASSES_MAX = 100;
+  static final int GUESSED_CLASSES_MAX = 100;
   private static final int STRAY_PERCENT = 1;
 
   /** From this magnitude on, different integers may parse to the same double. */

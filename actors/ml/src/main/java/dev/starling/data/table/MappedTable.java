@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * A table with a header, seen through {@link ColumnMapping}s. Columns are matched by name only, and
  * a column that the table lacks has only missing values. Used by one thread.
  */
-public final class MappedTable {
+public final class MappedTable implements AutoCloseable {
   /** Matches a position that no column has. */
   private static final int ABSENT = -1;
 
@@ -289,6 +289,11 @@ public final class MappedTable {
                 ColumnEncoder.of(
                     format.names().indexOf(column.name()), column, numbers, ReadingVersion.LATEST))
         .toList();
+  }
+
+  @Override
+  public void close() {
+    table.close();
   }
 
   /** Returns the samples under {@code schema}. */

@@ -36,7 +36,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
 
   @Override
   protected void handleField(int column, char[] buffer, int first, int count, boolean isQuoted) {
-    if (hasAccentApart(buffer, first, count)) {
+    if (hasCombiningAccent(buffer, first, count)) {
       String composed = Normalizer.normalize(new String(buffer, first, count), Normalizer.Form.NFC);
       take(composed.toCharArray(), 0, composed.length(), isQuoted);
     } else {
@@ -48,7 +48,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
    * Detects combining accents. Some programs write é as two characters, and both forms must be the
    * same category.
    */
-  private static boolean hasAccentApart(char[] buffer, int first, int count) {
+  private static boolean hasCombiningAccent(char[] buffer, int first, int count) {
     for (int i = first; i < first + count; i++) {
       if (buffer[i] >= FIRST_ACCENT && buffer[i] <= LAST_ACCENT) {
         return true;

@@ -2,6 +2,7 @@ package dev.starling.data.table;
 
 import dev.starling.data.DataException;
 import dev.starling.data.DataSchema;
+import dev.starling.data.ReadingVersion.Rule;
 import dev.starling.data.ShareableText;
 import dev.starling.data.SourceSpec;
 import dev.starling.data.Target;
@@ -54,7 +55,7 @@ public final class TableFile implements AutoCloseable {
         table == null ? declarations.apply(TableFormatGuess.of(file, options)) : table.format();
     requireColumns(format);
     int target = TableColumns.target(format, options, file.name());
-    TableSurvey survey = survey(format, options, target);
+    TableSurvey survey = survey(format, spec, target);
     notes.addAll(table.notes());
     if (options.target().isEmpty()) {
       notes.add(
@@ -86,10 +87,21 @@ public final class TableFile implements AutoCloseable {
   }
 
   /** Surveys the table while its text is parsed, and again if that survey has included totals. */
-  private TableSurvey survey(TableFormat format, TableOptions options, int target) {
+  private TableSurvey survey(TableFormat format, SourceSpec spec, int target) {
     if (table == null) {
+      TableOptions options = TableOptions.of(spec);
+      boolean stratifiesClasses =
+          options.reading().has(Rule.STRATIFIED_SPLIT)
+              && spec.option("holdout-by").isEmpty()
+              && !spec.option("task").equals("regression");
       TableSurvey survey = new TableSurvey(file.name(), format, options, target);
-      table = Table.parse(file, format, options, survey::add, survey::minValues);
+      table =
+          Table.parse(
+              file,
+              format,
+              options,
+              survey::add,
+              rows -> survey.minValues(rows, stratifiesClasses));
       if (table.totals().isEmpty()) {
         return survey.requireWholeRows();
       }
@@ -109,14 +121,14 @@ public final class TableFile implements AutoCloseable {
       TableSurvey survey,
       List<ColumnEncoder> encoders,
       TableOptions options,
-      long leftOut,
+      long droppedRows,
       List<String> notes) {
-    if (leftOut > 0) {
+    if (droppedRows > 0) {
       notes.add(
           "%,d %s dropped because of a missing target%s"
               .formatted(
-                  leftOut,
-                  leftOut == 1 ? "row was" : "rows were",
+                  droppedRows,
+                  droppedRows == 1 ? "row was" : "rows were",
                   options.missing() == TableOptions.Missing.DROP ? " or feature" : ""));
     }
     List<ColumnEncoder> withMissingValues =

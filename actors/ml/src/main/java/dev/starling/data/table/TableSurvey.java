@@ -7,6 +7,9 @@ import java.util.List;
 
 /** Per-column statistics from a first pass over a table. */
 final class TableSurvey {
+  /** A stratified split needs 40 bytes per sample, before the features are allocated. */
+  private static final int STRATIFYING_VALUES = 10;
+
   private final String file;
   private final TableFormat format;
   private final TableOptions options;
@@ -47,7 +50,7 @@ final class TableSurvey {
   }
 
   void add(Row row) {
-    requireRoom();
+    requireHeap();
     if (row.size() < shortestRow) {
       shortestRow = row.size();
       shortestLine = row.line();
@@ -61,7 +64,7 @@ final class TableSurvey {
   }
 
   /** Checks the memory for distinct values while the first rows add most of them. */
-  private void requireRoom() {
+  private void requireHeap() {
     long rows = columns.get(0).rows();
     if (rows > 0 && rows <= TableColumns.MAX_CATEGORIES) {
       long values = columns.stream().mapToLong(column -> column.texts().size()).sum();
@@ -70,8 +73,12 @@ final class TableSurvey {
     }
   }
 
-  /** Returns a number of features and targets that the rows so far have, whatever rows follow. */
-  long minValues(long rows) {
+  /**
+   * Returns a lower bound on the memory for the rows so far, in float32 values.
+   *
+   * @param stratifiesClasses whether a target with few values means a stratified split
+   */
+  long minValues(long rows, boolean stratifiesClasses) {
     List<Integer> without = format.columnsOf(options.without(), file);
     long samples = rows - column(target).missingUnlessCategorical();
     int features = 0;
@@ -85,7 +92,9 @@ final class TableSurvey {
                 : 0;
       }
     }
-    return Math.max(0, samples) * (features + 1);
+    boolean isStratified =
+        stratifiesClasses && column(target).texts().size() <= LabelGuess.GUESSED_CLASSES_MAX;
+    return Math.max(0, samples) * Math.max(features + 1, isStratified ? STRATIFYING_VALUES : 0);
   }
 
   /**

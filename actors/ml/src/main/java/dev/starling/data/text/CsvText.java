@@ -19,11 +19,11 @@ public final class CsvText {
    * @param separator the column delimiter
    */
   public static String of(String text, char separator) {
-    boolean isRun =
+    boolean isFormula =
         text.length() > 1
             && BEGINS_FORMULA.indexOf(text.charAt(0)) >= 0
             && !NUMBER.matcher(text).matches();
-    return quoted(isRun ? "'" + text : text, separator);
+    return quoted(isFormula ? "'" + text : text, separator);
   }
 
   private static String quoted(String text, char separator) {

@@ -100,18 +100,18 @@ final class Encodings {
     }
     detector.dataEnd();
     Charset likely = known(detector.getDetectedCharset());
-    boolean isMistaken = letters.areLatin() && !isForTwoBytes(likely);
+    boolean isMistaken = letters.areLatin() && !isMultiByte(likely);
     Charset guess = isMistaken ? WESTERN : likely;
     if (!reading.has(Rule.MORE_CODE_PAGES)) {
       return new Found(guess, false);
     }
-    String name = !isForTwoBytes(guess) && korean.isLikely() ? "EUC-KR" : guess.name();
+    String name = !isMultiByte(guess) && korean.isLikely() ? "EUC-KR" : guess.name();
     Charset superset = known(SUPERSETS.getOrDefault(name, name));
     return new Found(latin.codePage().orElse(superset), false);
   }
 
   /** Returns whether the charset is multi-byte, as East Asian ones are. */
-  private static boolean isForTwoBytes(Charset charset) {
+  private static boolean isMultiByte(Charset charset) {
     return charset.newEncoder().maxBytesPerChar() > 1;
   }
 
@@ -140,20 +140,20 @@ final class Encodings {
    * if it sees few such bytes.
    */
   private static final class Letters {
-    private long amongThemselves;
-    private long amongAscii;
+    private long afterNonAscii;
+    private long afterAscii;
 
     void add(byte[] chunk, int count) {
       for (int i = 1; i < count; i++) {
         if (chunk[i] < 0) {
-          amongThemselves += chunk[i - 1] < 0 ? 1 : 0;
-          amongAscii += chunk[i - 1] >= 'A' ? 1 : 0;
+          afterNonAscii += chunk[i - 1] < 0 ? 1 : 0;
+          afterAscii += chunk[i - 1] >= 'A' ? 1 : 0;
         }
       }
     }
 
     boolean areLatin() {
-      return amongAscii > amongThemselves;
+      return afterAscii > afterNonAscii;
     }
   }
 

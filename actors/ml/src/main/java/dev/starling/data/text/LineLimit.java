@@ -69,16 +69,16 @@ final class LineLimit extends InputStream {
   /** Counts the remaining bytes of the line without storing them, up to {@link #MAX_BYTES}. */
   private long restOfLine() throws IOException {
     long rest = 0;
-    boolean goesOn = true;
+    boolean continues = true;
     byte[] chunk = new byte[1 << 16];
-    while (goesOn && length + rest <= MAX_BYTES) {
+    while (continues && length + rest <= MAX_BYTES) {
       int count = in.read(chunk);
       int part = 0;
       while (part < count && !isLineEnd(chunk[part])) {
         part++;
       }
       rest += part;
-      goesOn = part == count;
+      continues = part == count;
     }
     return rest;
   }

@@ -17,7 +17,7 @@ public final class TextCell {
   private static final int NON_JOINER = '\u200C';
 
   /** Left-to-right mark, which stops right-to-left text from reordering what follows it. */
-  private static final String TO_THE_RIGHT = "\u200E";
+  private static final String LEFT_TO_RIGHT_MARK = "\u200E";
 
   /** Inclusive ranges of double-width code points: East Asian Wide and emoji. */
   private static final int[][] WIDE = {
@@ -61,7 +61,7 @@ public final class TextCell {
    */
   public static String cut(String text, int columns) {
     String cut = shortened(plain(text), columns);
-    return cut.codePoints().anyMatch(TextCell::runsToTheLeft) ? cut + TO_THE_RIGHT : cut;
+    return cut.codePoints().anyMatch(TextCell::isRightToLeft) ? cut + LEFT_TO_RIGHT_MARK : cut;
   }
 
   private static String shortened(String plain, int columns) {
@@ -102,7 +102,7 @@ public final class TextCell {
     };
   }
 
-  private static boolean runsToTheLeft(int point) {
+  private static boolean isRightToLeft(int point) {
     byte direction = Character.getDirectionality(point);
     return direction == Character.DIRECTIONALITY_RIGHT_TO_LEFT
         || direction == Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC;

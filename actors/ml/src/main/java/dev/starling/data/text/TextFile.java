@@ -110,10 +110,8 @@ public final class TextFile {
       return Charset.forName(encoding);
     } catch (IllegalArgumentException e) {
       throw new DataException(
-          name
-              + ": unknown encoding '"
-              + encoding
-              + "'; specify one such as UTF-8, UTF-16, windows-1252 or windows-1251",
+          "%s: unknown encoding '%s'; specify one such as UTF-8, UTF-16, windows-1252 or windows-1251"
+              .formatted(name, encoding),
           e);
     }
   }
@@ -173,10 +171,8 @@ public final class TextFile {
   public DataException unreadable(IOException cause) {
     return cause instanceof CharacterCodingException
         ? new DataException(
-            name
-                + " is not "
-                + charset.name()
-                + " throughout: specify its encoding with --encoding",
+            "%s is not %s throughout: specify its encoding with --encoding"
+                .formatted(name, charset.name()),
             cause)
         : DataFile.unreadable(name, cause);
   }

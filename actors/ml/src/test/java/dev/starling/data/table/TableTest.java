@@ -102,7 +102,8 @@ class TableTest {
           new Row().set(1, List.of(row.split(",", -1))).parseNumbers(parsed.numbers(format)));
     }
 
-    assertThat(survey.minValues(4)).isEqualTo(values);
+    assertThat(survey.minValues(4, false)).isEqualTo(values);
+    assertThat(survey.minValues(4, true)).isEqualTo(options.contains("drop") ? 20 : 30);
   }
 
   private static Table parse(TextFile text, long valuesPerRow) {
