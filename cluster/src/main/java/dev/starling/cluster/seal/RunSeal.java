@@ -20,6 +20,9 @@ public final class RunSeal {
   public RunSeal(RunSecret secret, long run) {
     this.secret = secret;
     this.run = run;
+    if (isOn()) {
+      CipherWarmUp.start();
+    }
   }
 
   /** Returns whether frames between machines are encrypted. */
