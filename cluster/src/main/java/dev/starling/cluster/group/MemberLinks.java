@@ -21,7 +21,7 @@ import dev.starling.version.Origins;
  */
 final class MemberLinks implements FrameRun, FrameRun.Taker, FrameWatch {
   /** Bounds the time for which one poll keeps the inbox locked. */
-  static final int MAX_BYTES_PER_POLL = 1 << 20;
+  static final int MAX_BYTES_PER_POLL = 1_000_000;
 
   private final ExternalLearner learner;
   private final long key;
