@@ -16,7 +16,9 @@ import java.util.function.IntToDoubleFunction;
  * ({@link BandwidthEstimator}) over the bytes per update. Latency allows the rate at which δ takes
  * half of the target. The CPU allows gossip twice the time of training. When the learners could go
  * faster, the controller first quantizes pushes to 16 or 8 bits, then lengthens updates up to
- * {@link ControlSettings#maxUpdateLength()}, and last slows the learners down.
+ * {@link ControlSettings#maxUpdateLength()}, and last slows the learners down. It skips
+ * quantization on a link so fast that encoding takes longer than it saves ({@link
+ * QuantizationCost}).
  *
  * <p><b>Agreement.</b> A machine that pushed less often than the others would lose weight in the
  * objective. Nodes therefore exchange a {@link NodeDemand}, and all use the largest k, the lowest
@@ -94,7 +96,7 @@ public final class NodeController {
 
   private static final int MIN_BITS = 8;
 
-  /** Pushes of up to about three packets are never quantized, which would save little. */
+  /** Pushes up to this size are never quantized, which would save little. */
   private static final int SMALL_PUSH_BYTES = 4096;
 
   /** Need below which pushes of twice the size are tried. */
@@ -108,6 +110,7 @@ public final class NodeController {
   private final double target;
   private final IntToDoubleFunction pushBytes;
   private final BandwidthEstimator link = new BandwidthEstimator();
+  private final QuantizationCost quantization = new QuantizationCost();
 
   private Layout layout;
   private NodeChoice choice = NodeChoice.NONE;
@@ -122,6 +125,7 @@ public final class NodeController {
   private double rate = Double.NaN;
   private double freeRate = Double.NaN;
   private double gossipTimeRatio = Double.NaN;
+  private double linkNsPerByte = Double.NaN;
   private double ownExcess;
   private double excess;
   private double delay;
@@ -216,6 +220,7 @@ public final class NodeController {
     double sent = measured.linkBytes / seconds;
     double blockedShare = (double) measured.blockedNs / measured.threadNs;
     boolean isCalm = link.onPeriod(sent, blockedShare, pushBytes.applyAsDouble(bits));
+    observeQuantization(measured);
     double own = linkRate();
     // A queue before a full link shows as latency first, and then keeps the budget from being used.
     if (isCalm && own < latencyRate()) {
@@ -223,6 +228,20 @@ public final class NodeController {
           choice.plan().updateLength() * own < SLOWED * freeRate
               && own < HEARD_RATE_MARGIN * earlierLinkRate;
       link.grow(seconds, sent, isLimiting);
+    }
+  }
+
+  /**
+   * A link is as slow as its budget says, or as pushes wait for it. Both include the time in which
+   * they are being encoded.
+   */
+  private void observeQuantization(NodeMeasurements measured) {
+    quantization.onEncoded(measured.encodedValues, measured.encodingNs);
+    if (measured.linkBytes > 0) {
+      double sendingNs =
+          Math.max(measured.blockedNs, NS_PER_SECOND * measured.linkBytes / link.budget());
+      linkNsPerByte =
+          smooth(linkNsPerByte, Math.max(0, sendingNs - measured.encodingNs) / measured.linkBytes);
     }
   }
 
@@ -266,18 +285,20 @@ public final class NodeController {
 
   private void adaptBits(double linkNeed, double otherNeed) {
     double need = Math.max(linkNeed, otherNeed);
-    amplePeriods = need < AMPLE ? amplePeriods + 1 : 0;
-    if (need > 1 && bits > MIN_BITS) {
+    boolean savesTime = quantization.savesTime(linkNsPerByte);
+    amplePeriods = need < AMPLE || !savesTime ? amplePeriods + 1 : 0;
+    if (need > 1 && savesTime && bits > MIN_BITS) {
       bits = need > 2 ? MIN_BITS : bits / 2;
       probePeriods = Math.min(MAX_PROBE_PERIODS, 2 * probePeriods);
     } else if (amplePeriods >= probePeriods && bits < Float.SIZE) {
-      bits *= 2;
+      bits = savesTime ? 2 * bits : Float.SIZE;
       amplePeriods = 0;
     }
   }
 
   private void adaptLength(double need) {
-    boolean mayGrow = !choosesBits || choice.bits() == MIN_BITS;
+    boolean mayGrow =
+        !choosesBits || choice.bits() == MIN_BITS || !quantization.savesTime(linkNsPerByte);
     if (mayGrow && need > ownLength * (1 + HYSTERESIS)) {
       double wanted = Math.ceil(need / (1 + HYSTERESIS));
       // With IID data an overshoot is harmless, and doubling would take too many periods.

@@ -17,6 +17,8 @@ public final class NodeMeasurements {
   long blockedNs;
   long threadNs;
   long linkBytes;
+  long encodedValues;
+  long encodingNs;
   long demands;
   double excessSum;
   int updateLength;
@@ -40,6 +42,12 @@ public final class NodeMeasurements {
   /** Records bytes handed to the link. */
   public void addLinkBytes(long bytes) {
     linkBytes += bytes;
+  }
+
+  /** Records that quantizing {@code values} parameters for the link took {@code ns}. */
+  public void addEncoded(long values, long ns) {
+    encodedValues += values;
+    encodingNs += ns;
   }
 
   /** Records time in which a thread had a push waiting for the link. */
@@ -75,6 +83,7 @@ public final class NodeMeasurements {
     total.addWork(updates, stepNs, gossipNs, threadNs);
     total.blockedNs += blockedNs;
     total.linkBytes += linkBytes;
+    total.addEncoded(encodedValues, encodingNs);
     total.demands += demands;
     total.excessSum += excessSum;
     total.updateLength = Math.max(total.updateLength, updateLength);
@@ -91,6 +100,8 @@ public final class NodeMeasurements {
     blockedNs = 0;
     threadNs = 0;
     linkBytes = 0;
+    encodedValues = 0;
+    encodingNs = 0;
     demands = 0;
     excessSum = 0;
     updateLength = 0;

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.starling.random.RandomStream;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller on made-up measurements; the simulator's tests close the loop. */
@@ -18,6 +21,9 @@ class NodeControllerTest {
   private static final double LARGE_BYTES_PER_BIT = 11_000;
 
   private static final double FREE_RATE = 1000;
+
+  /** As {@code SliceQuantizer} takes on a server core. */
+  private static final double ENCODING_NS_PER_VALUE = 1.2;
 
   @Test
   void shouldLeaveTheLearnersAloneOnOneMachineOrWhenSwitchedOff() {
@@ -113,6 +119,27 @@ class NodeControllerTest {
     assertThat(budgets / 200 / bandwidth).isBetween(0.75, 1.0);
   }
 
+  @ParameterizedTest(name = "{0} MB/s")
+  @CsvSource({"12, 8", "125, 8", "600, 8", "3000, 32"})
+  void shouldQuantizeForBusyCoresOnlyIfThePushArrivesSooner(int megabytesPerSecond, int bits) {
+    NodeController controller = ofLargeModel();
+
+    gossipMostOfTheTime(controller, megabytesPerSecond, 20);
+
+    assertThat(gossipMostOfTheTime(controller, megabytesPerSecond, 100)).containsExactly(bits);
+    assertThat(controller.choice().plan().updateLength()).as("relieves the CPU").isGreaterThan(1);
+  }
+
+  @Test
+  void shouldQuantizeAgainWhenAFastLinkSlowsDown() {
+    NodeController controller = ofLargeModel();
+    assertThat(gossipMostOfTheTime(controller, 3000, 20)).contains(32);
+
+    gossipMostOfTheTime(controller, 12, 1);
+
+    assertThat(gossipMostOfTheTime(controller, 12, 20)).containsExactly(8);
+  }
+
   @Test
   void shouldSendADemandAsOneNumberThatIsNeverNegative() {
     long encoded = new NodeDemand(8, 12.5, -0.75).encode();
@@ -180,10 +207,34 @@ class NodeControllerTest {
     controller.decide(measured, PERIOD_NS);
   }
 
+  /**
+   * Ends periods of four pushes, in which gossip takes nine times as long as training.
+   *
+   * @return the bits that were chosen
+   */
+  private static Set<Integer> gossipMostOfTheTime(
+      NodeController controller, int megabytesPerSecond, int periods) {
+    Set<Integer> chosen = new HashSet<>();
+    for (int period = 0; period < periods; period++) {
+      int bits = controller.choice().bits();
+      long bytes = (long) (4 * LARGE_BYTES_PER_BIT * bits);
+      long values = bits < Float.SIZE ? bytes * Byte.SIZE / bits : 0;
+      long encodingNs = (long) (values * ENCODING_NS_PER_VALUE);
+      NodeMeasurements measured = new NodeMeasurements();
+      measured.addWork(4, PERIOD_NS / 10, 9 * PERIOD_NS / 10, PERIOD_NS);
+      measured.addLinkBytes(bytes);
+      measured.addEncoded(values, encodingNs);
+      measured.addBlocked(encodingNs + 1000 * bytes / megabytesPerSecond);
+      chosen.add(controller.decide(measured, PERIOD_NS).bits());
+    }
+    return chosen;
+  }
+
   private static NodeMeasurements arbitrary(RandomStream random) {
     NodeMeasurements measured = new NodeMeasurements();
     measured.addWork(upTo(random, 1000), upTo(random, 1 << 28), upTo(random, 1 << 28), PERIOD_NS);
     measured.addLinkBytes(upTo(random, 1 << 24));
+    measured.addEncoded(upTo(random, 1 << 24), upTo(random, 1 << 26));
     measured.addBlocked(upTo(random, (int) PERIOD_NS));
     for (int i = upTo(random, 3); i > 0; i--) {
       measured.addDemand(random.nextLong());

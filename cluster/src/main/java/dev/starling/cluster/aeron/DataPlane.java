@@ -249,9 +249,11 @@ public final class DataPlane implements AutoCloseable {
     return streams.pollIpc(lane, handler, maxFragments);
   }
 
-  /** Polls the UDP subscription of {@code lane}. Must be called on that lane. */
-  public int pollUdp(int lane, FragmentHandler handler, int maxFragments) {
-    return streams.pollUdp(lane, handler, maxFragments);
+  /**
+   * Polls the frames that other machines have sent to {@code lane}. Must be called on that lane.
+   */
+  public int pollRemote(int lane, FragmentHandler handler, int maxFragments) {
+    return streams.pollRemote(lane, handler, maxFragments);
   }
 
   /**
@@ -276,11 +278,6 @@ public final class DataPlane implements AutoCloseable {
       first++;
     }
     return first;
-  }
-
-  /** Returns the size of the largest frame to or from another machine. */
-  public int maxUdpPayloadBytes() {
-    return UdpMtu.payloadBytes(udpMtuBytes);
   }
 
   /**

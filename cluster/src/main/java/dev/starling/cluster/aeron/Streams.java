@@ -87,11 +87,11 @@ final class Streams implements AutoCloseable {
   }
 
   /**
-   * Polls the UDP subscription of {@code lane}, if there is one.
+   * Polls the subscription of {@code lane} for other machines, if there is one.
    *
    * @return the number of fragments received
    */
-  int pollUdp(int lane, FragmentHandler handler, int maxFragments) {
+  int pollRemote(int lane, FragmentHandler handler, int maxFragments) {
     return udp.length == 0 ? 0 : udp[lane].poll(handler, maxFragments);
   }
 

@@ -87,7 +87,7 @@ public final class FrameReceiver implements FragmentHandler {
     do {
       batch =
           isRemote
-              ? plane.pollUdp(lane, onRemote, FRAMES_PER_BATCH)
+              ? plane.pollRemote(lane, onRemote, FRAMES_PER_BATCH)
               : plane.pollIpc(lane, onLocal, FRAMES_PER_BATCH);
       frames += batch;
     } while (batch == FRAMES_PER_BATCH && receivedBytes < untilBytes);

@@ -51,6 +51,10 @@ final class FrameRoom {
 
   /** Turns the claimed space into padding, which the receiver skips. */
   void abort() {
+    if (sealer != null) {
+      // No plaintext stays in a log that the media driver sends from.
+      claim.buffer().setMemory(claim.offset(), claim.length(), (byte) 0);
+    }
     claim.abort();
   }
 
@@ -60,7 +64,7 @@ final class FrameRoom {
       try {
         sealer.seal(claim.buffer(), claim.offset(), claim.length());
       } catch (RuntimeException fault) {
-        claim.abort();
+        abort();
         throw fault;
       }
     }

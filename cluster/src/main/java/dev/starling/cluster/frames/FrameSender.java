@@ -78,6 +78,7 @@ public final class FrameSender {
   /** Bits per parameter of such a push. */
   private int bits;
 
+  private long encodingNs;
   private boolean begun;
   private long aimedNs;
   private boolean active;
@@ -129,6 +130,7 @@ public final class FrameSender {
   private void beginPush(int target) {
     isPush = true;
     isChecked = false;
+    encodingNs = 0;
     if (aim(target)) {
       learner.versions().copyTo(captured);
       writer.push(
@@ -200,6 +202,11 @@ public final class FrameSender {
   /** Returns the remaining network delay of the last frame sent; see {@link SendStream}. */
   public long transitNs() {
     return stream.transitNs();
+  }
+
+  /** Returns the time that quantizing the latest push of the whole model has taken. */
+  public long encodingNs() {
+    return encodingNs;
   }
 
   public Offer takeOutcome() {
@@ -322,20 +329,22 @@ public final class FrameSender {
     int count =
         Math.min(
             parametersEnd - parametersSent, isRemote ? SliceQuantizer.capacity(most, bits) : most);
-    if (!isVouchedFor()
-        && !Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count))) {
-      return isIntact.getAsBoolean() ? DIVERGED : OVERWRITTEN;
-    }
     long result = isRemote ? writeQuantized(count) : writeExact(count);
-    if (result > 0) {
-      VarHandle.acquireFence();
-      if (!isIntact.getAsBoolean()) {
-        room.abort();
-        return OVERWRITTEN;
-      }
-      room.commit();
-      parametersSent += count;
+    if (result < 0) {
+      return result;
     }
+    // After the copy the slice is in the CPU cache, and a refused claim has cost no scan.
+    boolean isSane =
+        isVouchedFor()
+            || Kernels.isSane(slice.wrap(parameters, parametersSent, count), bound(count));
+    VarHandle.acquireFence();
+    boolean isOverwritten = !isIntact.getAsBoolean();
+    if (isOverwritten || !isSane) {
+      room.abort();
+      return isOverwritten ? OVERWRITTEN : DIVERGED;
+    }
+    room.commit();
+    parametersSent += count;
     return result;
   }
 
@@ -358,7 +367,13 @@ public final class FrameSender {
     long result = claim(FrameWriter.parameterFrameBytes(words));
     if (result > 0) {
       writer.encodeQuantizedHeader(room.buffer(), room.offset(), parametersSent, words, slice);
+      long startNs = clock.nanoTime();
       run.link().quantizer().encode(parameters, parametersSent, count, bits, slice);
+      if (bits < Float.SIZE) {
+        long ns = clock.nanoTime() - startNs;
+        encodingNs += ns;
+        run.link().measured().addEncoded(count, ns);
+      }
     }
     return result;
   }

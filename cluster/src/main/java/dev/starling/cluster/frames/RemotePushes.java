@@ -15,9 +15,9 @@ import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
 
 /**
- * Receives the pushes that a controlled node sends from another machine. Each frame is decoded once
- * and then mixed into several learners of the lane, which see an ordinary push. Used by the lane's
- * thread.
+ * Receives the pushes that a controlled node sends from another machine. Each frame is decoded
+ * once, unless it has 32 bits per parameter, and then mixed into several learners of the lane,
+ * which see an ordinary push. Used by the lane's thread.
  */
 final class RemotePushes implements AutoCloseable {
   /** The most values in a frame, at one byte each. */
@@ -27,7 +27,7 @@ final class RemotePushes implements AutoCloseable {
   private final RelayedFrame relayed = new RelayedFrame();
   private final ParameterView slice = new ParameterView();
 
-  /** Allocated with the first such push. */
+  /** Allocated with the first quantized push. */
   private ParameterVector decoded;
 
   RemotePushes(LaneLog log) {
@@ -92,6 +92,9 @@ final class RemotePushes implements AutoCloseable {
     int count = SliceQuantizer.count(frame.parameters());
     if (count < 0 || count > MAX_VALUES || frame.offset() > learner.parameters().length() - count) {
       return null;
+    }
+    if (SliceQuantizer.isExact(frame.parameters())) {
+      return slice.wrap(frame.parameters(), frame.length() - count, count);
     }
     if (decoded == null) {
       decoded = ParameterVector.allocate(MAX_VALUES);

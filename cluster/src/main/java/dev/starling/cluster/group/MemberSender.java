@@ -159,7 +159,7 @@ final class MemberSender {
       learner.counters().count(outcome);
     }
     if (outcome == Offer.SENT && (pushing & peers.remote() & bit) != 0) {
-      controller.onSent();
+      controller.onSent(learner.parameters().length(), senders[slot].encodingNs());
     }
     pushing &= ~bit;
     answering &= ~bit;

@@ -114,7 +114,7 @@ final class PlaneRig implements AutoCloseable {
   int poll(DataPlane at) {
     at.gates().enter(LANE);
     try {
-      return at.pollIpc(LANE, taker, MAX_FRAGMENTS) + at.pollUdp(LANE, taker, MAX_FRAGMENTS);
+      return at.pollIpc(LANE, taker, MAX_FRAGMENTS) + at.pollRemote(LANE, taker, MAX_FRAGMENTS);
     } finally {
       at.gates().leave(LANE);
     }

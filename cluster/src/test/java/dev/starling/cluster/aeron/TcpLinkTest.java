@@ -214,7 +214,7 @@ class TcpLinkTest {
     rig.await(
         () -> {
           send(rig.first.streamTo(node, 0, 0));
-          rig.second.pollUdp(0, checker, 64);
+          rig.second.pollRemote(0, checker, 64);
           return sent >= frames;
         },
         TIMEOUT_SECONDS,
@@ -224,7 +224,7 @@ class TcpLinkTest {
   private void awaitAll() {
     rig.await(
         () -> {
-          rig.second.pollUdp(0, checker, 64);
+          rig.second.pollRemote(0, checker, 64);
           return received == sent;
         },
         TIMEOUT_SECONDS,

@@ -19,6 +19,7 @@ import dev.starling.learning.external.SharedModel;
 import dev.starling.learning.external.TensorLayout;
 import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.LearnerCounter;
+import dev.starling.learning.message.Offer;
 import dev.starling.measure.LaneCounter;
 import dev.starling.params.ParameterView;
 import dev.starling.random.RandomStream;
@@ -123,18 +124,42 @@ class FrameSizesTest {
 
   @Test
   void shouldBeginNoFrameAfterTheSendersBudget() {
-    Directory directory = new Directory();
-    directory.publish(new int[2]);
-    MemberLinks links = new MemberLinks(from, KEY, RunSecret.NONE);
-    FrameSender sender = new FrameSender(from, plane, directory, 0, links, log, CLOCK);
-    from.beginPush();
-    sender.push(1, Float.SIZE);
+    FrameSender sender = beginPush(Float.SIZE);
 
     await(() -> sender.advance(100_000, () -> true) > 0);
 
     assertThat(log.get(LaneCounter.BYTES_SENT))
         .isBetween(100_000L, 100_000L + NodeDriver.MAX_PAYLOAD_BYTES);
     assertThat(sender.isActive()).isTrue();
+  }
+
+  @ParameterizedTest(name = "{0} bits")
+  @ValueSource(ints = {8, 32})
+  void shouldAbandonAPushAtTheFrameThatHasDiverged(int bits) {
+    FrameSender sender = beginPush(bits);
+    from.parameters().set(LENGTH / 2, Float.NaN);
+
+    await(() -> receive() && sender.advance() >= 0 && sender.hasOutcome());
+    await(
+        () ->
+            receive() && log.get(LaneCounter.FRAMES_RECEIVED) >= log.get(LaneCounter.FRAMES_SENT));
+
+    assertThat(sender.takeOutcome()).isEqualTo(Offer.ABANDONED);
+    assertThat(to.counters().get(LearnerCounter.FRAMES_MIXED))
+        .as("all frames but that of the versions")
+        .isPositive()
+        .isEqualTo(log.get(LaneCounter.FRAMES_RECEIVED) - 1);
+    assertThat(to.counters().get(LearnerCounter.FRAMES_INSANE)).isZero();
+  }
+
+  private FrameSender beginPush(int bits) {
+    Directory directory = new Directory();
+    directory.publish(new int[2]);
+    MemberLinks links = new MemberLinks(from, KEY, RunSecret.NONE);
+    FrameSender sender = new FrameSender(from, plane, directory, 0, links, log, CLOCK);
+    from.beginPush();
+    sender.push(1, bits);
+    return sender;
   }
 
   private void pushInRandomFrames(int bits, RandomStream random) {

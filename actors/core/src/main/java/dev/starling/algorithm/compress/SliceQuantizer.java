@@ -66,7 +66,18 @@ public final class SliceQuantizer {
   }
 
   /**
-   * Encodes {@code count} finite values of {@code model}, starting at {@code offset}.
+   * Returns whether {@code encoded} holds float32 values, which need no decoding: they are its last
+   * {@link #count} words.
+   *
+   * @param encoded must have a {@link #count} of 1 or more
+   */
+  public static boolean isExact(ParameterView encoded) {
+    return (UnsafeApi.getInt(encoded.address()) & 0xff) == Float.SIZE;
+  }
+
+  /**
+   * Encodes {@code count} values of {@code model}, starting at {@code offset}. A frame of values
+   * that are not all finite must be discarded.
    *
    * @param bits 8, 16 or 32
    * @param target exactly {@link #words} long

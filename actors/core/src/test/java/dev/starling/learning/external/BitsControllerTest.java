@@ -11,6 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One peer, 7 million parameters, and steps of 250 ms. */
 class BitsControllerTest {
   private static final long STEP_NS = 250_000_000;
+  private static final int PARAMETERS = 7_000_000;
+
+  /** 1.2 ns per value, as {@code SliceQuantizer} takes on a server core. */
+  private static final long ENCODING_NS = 8_400_000;
 
   private final BitsController controller = new BitsController();
 
@@ -38,15 +42,28 @@ class BitsControllerTest {
     assertThat(push(10, 100)).containsExactly(8);
   }
 
-  /** Returns the bits that were used. */
+  @ParameterizedTest(name = "{0} Mbit/s")
+  @CsvSource({"1000, 8", "5000, 8", "25000, 32"})
+  void shouldQuantizeForAFullLinkOnlyIfThePushArrivesSooner(int megabits, int bits) {
+    push(1000, megabits, 0);
+
+    assertThat(push(1000, megabits, 0)).containsExactly(bits);
+  }
+
   private Set<Integer> push(int pushes, int megabits) {
+    return push(pushes, megabits, STEP_NS);
+  }
+
+  /** Returns the bits that were used. */
+  private Set<Integer> push(int pushes, int megabits, long stepNs) {
     Set<Integer> used = new HashSet<>();
     for (int i = 0; i < pushes; i++) {
       used.add(controller.bits());
-      long sendingNs = 7_000_000_000L * controller.bits() / megabits;
-      controller.onElapsed(Math.max(0, STEP_NS - sendingNs), false);
+      long encodingNs = controller.bits() < Float.SIZE ? ENCODING_NS : 0;
+      long sendingNs = encodingNs + 1000L * PARAMETERS * controller.bits() / megabits;
+      controller.onElapsed(Math.max(0, stepNs - sendingNs), false);
       controller.onElapsed(sendingNs, true);
-      controller.onSent();
+      controller.onSent(PARAMETERS, encodingNs);
     }
     return used;
   }
