@@ -24,7 +24,7 @@ class DerivedValuesEndToEndTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"train", "simulate", "train --cluster 127.0.0.1"})
+  @ValueSource(strings = {"train", "simulate", "local", "train --cluster 127.0.0.1"})
   void shouldPrintTheReasonsAndTrainNothingInADryRun(String command) {
     Capture run = succeed(command + " --dry-run " + SMALL, "run");
 

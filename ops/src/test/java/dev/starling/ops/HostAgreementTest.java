@@ -129,7 +129,7 @@ class HostAgreementTest {
   @Test
   void shouldAgreeOnAnchoredGossip() throws IOException {
     assertAgreement(
-        "--algorithm anchored-gossip --gossip-rate 10 --no-bounds" + PACED,
+        "--algorithm anchored-gossip --gossip-rate 10 --lr 0.3 --no-bounds" + PACED,
         OF_ONE_HOST,
         "anchor.lagUpdates",
         "anchor.pendingSteps",

@@ -104,8 +104,8 @@ final class ControlRules {
     if (missing.isEmpty() && in.is(CLOCK, "natural")) {
       return Choice.of(ON, "a controller holds the staleness target between machines").keptAuto();
     }
-    String needed = missing.isEmpty() ? "clock.kind = natural, or gossip.control = on" : missing;
-    return Choice.of(OFF, "the controller between machines requires " + needed).announced();
+    String needed = missing.isEmpty() ? "clock.kind = natural" : missing;
+    return Choice.of(OFF, "the controller between machines is on only with " + needed).announced();
   }
 
   /** Returns the setting that a controller would need; empty if it lacks none. */

@@ -207,7 +207,7 @@ class ResolverTest {
     "steps.momentum=0.9, steps.optimizer = momentum: selected by steps.momentum",
     "gossip.mixing=age, algorithm.name = gossip: selected by gossip.mixing",
     "run.learners=1, algorithm.name = gossip: selected by run.learners",
-    "clock.kind=paced, gossip.control = off: the controller between machines requires clock.kind",
+    "clock.kind=paced, gossip.control = off: the controller between machines is on only with clock.kind",
     "gossip.control=off, gossip.control = off: no controller"
   })
   void shouldAnnounceASelectedValueAndAControllerThatIsOff(String given, String line) {

@@ -105,6 +105,7 @@ public final class Training {
         run,
         directory,
         false,
+        false,
         true,
         false,
         false,

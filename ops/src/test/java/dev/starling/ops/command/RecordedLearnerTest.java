@@ -25,9 +25,9 @@ class RecordedLearnerTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "clock.kind=natural gossip.protocol=push",
+        "clock.kind=natural algorithm.name=gossip",
         "clock.kind=natural gossip.protocol=exchange",
-        "clock.kind=paced gossip.protocol=push",
+        "clock.kind=paced algorithm.name=gossip",
         "clock.kind=paced gossip.protocol=exchange"
       })
   void shouldDoInVirtualTimeWhatItDidInRealTime(String keys) {

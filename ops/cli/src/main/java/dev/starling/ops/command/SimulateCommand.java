@@ -79,13 +79,13 @@ public final class SimulateCommand implements Callable<Integer> {
                   + " from its configuration");
     }
     Trainer trainer = new VirtualTrainer(request, virtual, console, interruption);
-    TrainingRun run =
-        new TrainingRun(
+    return new TrainingRun(
             request,
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
-            interruption);
-    return (options.isDryRun() ? run.dryRun() : run.execute()).number();
+            interruption)
+        .execute()
+        .number();
   }
 }

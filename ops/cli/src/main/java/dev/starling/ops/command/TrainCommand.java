@@ -264,14 +264,14 @@ public final class TrainCommand implements Callable<Integer> {
         .config()
         .warningsInRealTime()
         .forEach(line -> console.people().println("starling: " + line));
-    TrainingRun run =
-        new TrainingRun(
+    return new TrainingRun(
             request,
             trainer,
             () -> RunPage.open(request, console, interruption),
             console,
-            interruption);
-    return (options.isDryRun() ? run.dryRun() : run.execute()).number();
+            interruption)
+        .execute()
+        .number();
   }
 
   private static void requireFitForNodes(TrainRequest request) {

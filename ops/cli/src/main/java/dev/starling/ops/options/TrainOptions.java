@@ -196,6 +196,7 @@ public final class TrainOptions {
         config,
         run,
         directory,
+        dryRun,
         format == OutputFormat.JSON,
         quiet,
         isVerbose(),

@@ -14,6 +14,7 @@ import java.util.Optional;
  * The user's request for a training run and its output.
  *
  * @param directory the run directory; must be new or empty for a new run
+ * @param dryRun whether the derived values are printed in place of training
  * @param json whether standard output carries only the summary, as JSON
  * @param quiet whether only the summary is printed
  * @param verbose whether gossip metrics are shown during training
@@ -29,6 +30,7 @@ public record TrainRequest(
     RunConfig config,
     RunDescription run,
     Path directory,
+    boolean dryRun,
     boolean json,
     boolean quiet,
     boolean verbose,

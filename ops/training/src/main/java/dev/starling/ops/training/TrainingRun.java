@@ -75,27 +75,14 @@ public final class TrainingRun {
   }
 
   /**
-   * Trains, then writes and prints the results.
+   * Trains, then writes and prints the results. A dry run ends after the checks of the data, and
+   * writes no file.
    *
    * @throws InterruptedException if this thread is interrupted, which callers should not do
    */
   public ExitCode execute() throws InterruptedException {
     try {
       return openAndExecute();
-    } finally {
-      DataSources.pipes(run.data().source()).forEach(Pipes::release);
-    }
-  }
-
-  /**
-   * Checks the run and its data as {@link #execute} does, and prints the derived values. Writes no
-   * file.
-   */
-  public ExitCode dryRun() {
-    try {
-      open();
-      DryRun.print(request.config().derived(), request.json(), console);
-      return ExitCode.OK;
     } finally {
       DataSources.pipes(run.data().source()).forEach(Pipes::release);
     }
@@ -122,6 +109,10 @@ public final class TrainingRun {
 
   private ExitCode openAndExecute() throws InterruptedException {
     RunAssembly assembly = open();
+    if (request.dryRun()) {
+      DryRun.print(request.config().derived(), request.json(), console);
+      return ExitCode.OK;
+    }
     evaluator = new RunEvaluator(assembly);
     try (RunDisplay page = display.get()) {
       ExitCode code = execute(assembly, page);
