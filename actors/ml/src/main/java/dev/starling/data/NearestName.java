@@ -1,12 +1,14 @@
 package dev.starling.data;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Suggests the known name closest to a mistyped one, by edit distance (Levenshtein, 1966). */
 public final class NearestName {
+  private static final int MAX_LISTED = 5;
+
   private NearestName() {}
 
   /** Returns " (did you mean X?)", or "" if no known name is close. */
@@ -30,16 +32,16 @@ public final class NearestName {
     return nearest;
   }
 
-  /** Returns the {@code count} closest known names, however far they are, ignoring case. */
-  public static List<String> ranked(String typed, Collection<String> known, int count) {
+  /** Lists the closest known names in quotes, however far they are, ignoring case. */
+  public static String listed(String typed, Collection<String> known) {
     String lowerCase = typed.toLowerCase(Locale.ROOT);
     return known.stream()
         .filter(name -> !name.isEmpty())
         .map(name -> Map.entry(name, distance(lowerCase, name.toLowerCase(Locale.ROOT))))
         .sorted(Map.Entry.comparingByValue())
-        .limit(count)
-        .map(Map.Entry::getKey)
-        .toList();
+        .limit(MAX_LISTED)
+        .map(entry -> "'" + entry.getKey() + "'")
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the minimum number of insertions, deletions and substitutions between the names. */

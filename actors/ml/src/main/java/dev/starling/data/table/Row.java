@@ -6,6 +6,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The whitespace-trimmed cells of one row. A column that the row lacks is empty. The buffers are
@@ -67,12 +68,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
     while (length > 0 && isBlank(buffer[offset + length - 1])) {
       length--;
     }
-    int from = append(length, isQuoted, Double.NaN);
-    System.arraycopy(buffer, offset, text, from, length);
-  }
 
-  /** Appends a cell, and returns the index at which its characters belong. */
-  final int append(int length, boolean isQuoted, double number) {
     int from = size == 0 ? 0 : ends[size - 1];
     if (from + length > text.length) {
       text = Arrays.copyOf(text, Math.max(2 * text.length, from + length));
@@ -84,8 +80,8 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
     }
     ends[size] = from + length;
     quoted[size] = isQuoted;
-    numbers[size++] = number;
-    return from;
+    numbers[size++] = Double.NaN;
+    System.arraycopy(buffer, offset, text, from, length);
   }
 
   /** Parses every cell for {@link #number}, and returns this row. */
@@ -133,8 +129,8 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return has(column) ? numbers[column] : Double.NaN;
   }
 
-  private boolean has(int column) {
-    return column >= 0 && column < size;
+  final boolean has(int column) {
+    return column >= 0 && column < size();
   }
 
   /**
@@ -187,7 +183,7 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
     return size;
   }
 
-  /** Returns a buffer that holds the cell from {@link #start} to before {@link #end}. */
+  /** Returns a buffer with the cell from {@link #start} to {@link #end}, until the next call. */
   char[] chars(int column) {
     return text;
   }
@@ -213,8 +209,8 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
   }
 
   List<String> cells() {
-    List<String> cells = new ArrayList<>(size);
-    for (int column = 0; column < size; column++) {
+    List<String> cells = new ArrayList<>(size());
+    for (int column = 0; column < size(); column++) {
       cells.add(cell(column));
     }
     return cells;
@@ -222,13 +218,13 @@ public class Row extends AbstractBaseCsvCallbackHandler<Row> {
 
   /** Returns whether a cell at or after {@code column} is not empty. */
   boolean hasCellsFrom(int column) {
-    return column < size && end(size - 1) > start(column);
+    return column < size() && IntStream.range(column, size()).anyMatch(each -> !isEmpty(each));
   }
 
   /** Returns the number of non-empty cells. */
   int filled() {
     int filled = 0;
-    for (int column = 0; column < size; column++) {
+    for (int column = 0; column < size(); column++) {
       filled += isEmpty(column) ? 0 : 1;
     }
     return filled;

@@ -134,59 +134,92 @@ final class RowBuffer implements AutoCloseable {
     }
   }
 
-  /** Restores the characters of a cell only on request, since most passes need only numbers. */
+  /** A view of a row in a block, which decodes a cell only on request. */
   private static final class StoredRow extends Row {
     private ByteBuffer block;
     private int[] positions = new int[0];
+    private int cells;
+    private char[] text = new char[0];
 
     void forEachIn(ByteBuffer rows, int end, Consumer<Row> action) {
       block = rows;
       int at = 0;
       while (at < end) {
         handleBegin(block.getLong(at));
-        int cells = block.getInt(at + Long.BYTES);
+        cells = block.getInt(at + Long.BYTES);
         at += Long.BYTES + Integer.BYTES;
         positions = cells > positions.length ? Arrays.copyOf(positions, cells) : positions;
         for (int column = 0; column < cells; column++) {
           positions[column] = at;
           byte tag = block.get(at);
-          int digitsOrLength = block.getInt(at + 1);
-          if (tag >= 0) {
-            append(tag / 10, false, digitsOrLength / POWERS_OF_TEN[tag % 10]);
-            at += 1 + Integer.BYTES;
-          } else {
-            append(digitsOrLength, false, block.getDouble(at + 1 + Integer.BYTES));
-            at += TEXT_HEADER_BYTES + (tag == TEXT ? 1 : 2) * digitsOrLength;
-          }
+          at +=
+              tag >= 0
+                  ? 1 + Integer.BYTES
+                  : TEXT_HEADER_BYTES + (tag == TEXT ? 1 : 2) * block.getInt(at + 1);
         }
         action.accept(this);
       }
     }
 
     @Override
+    public int size() {
+      return cells;
+    }
+
+    @Override
+    public boolean isQuoted(int column) {
+      return false;
+    }
+
+    @Override
+    double number(int column) {
+      if (!has(column)) {
+        return Double.NaN;
+      }
+      int at = positions[column];
+      byte tag = block.get(at);
+      return tag >= 0
+          ? block.getInt(at + 1) / POWERS_OF_TEN[tag % 10]
+          : block.getDouble(at + 1 + Integer.BYTES);
+    }
+
+    @Override
+    int start(int column) {
+      return 0;
+    }
+
+    @Override
+    int end(int column) {
+      if (!has(column)) {
+        return 0;
+      }
+      byte tag = block.get(positions[column]);
+      return tag >= 0 ? tag / 10 : block.getInt(positions[column] + 1);
+    }
+
+    @Override
     char[] chars(int column) {
-      char[] text = super.chars(column);
-      if (isEmpty(column)) {
+      int to = end(column);
+      text = to > text.length ? new char[2 * to] : text;
+      if (to == 0) {
         return text;
       }
-      int from = start(column);
-      int to = end(column);
       byte tag = block.get(positions[column]);
       if (tag < 0) {
         int first = positions[column] + TEXT_HEADER_BYTES;
-        for (int i = 0; i < to - from; i++) {
-          text[from + i] =
+        for (int i = 0; i < to; i++) {
+          text[i] =
               tag == TEXT ? (char) (block.get(first + i) & 0xFF) : block.getChar(first + 2 * i);
         }
         return text;
       }
       int digits = Math.abs(block.getInt(positions[column] + 1));
       int point = tag % 10 == 0 ? to : to - 1 - tag % 10;
-      for (int i = to - 1; i >= from; i--) {
+      for (int i = to - 1; i >= 0; i--) {
         text[i] = i == point ? '.' : (char) ('0' + digits % 10);
         digits /= i == point ? 1 : 10;
       }
-      text[from] = number(column) < 0 ? '-' : text[from];
+      text[0] = number(column) < 0 ? '-' : text[0];
       return text;
     }
   }

@@ -38,8 +38,7 @@ record TableFormat(
     Set<Integer> categorical,
     boolean hasOwnMissingMark) {
 
-  private static final int LISTED_NAMES = 5;
-  private static final int LISTED_NAME_WIDTH = 40;
+  private static final int NEAREST_NAMES_WIDTH = 200;
 
   TableFormat {
     names = List.copyOf(names);
@@ -162,9 +161,7 @@ record TableFormat(
     }
     return (headerLine == 0 ? "" : "row %d was taken for the header, and ".formatted(headerLine))
         + "the nearest names are "
-        + NearestName.ranked(wanted, names, LISTED_NAMES).stream()
-            .map(name -> "'" + TextCell.cut(name, LISTED_NAME_WIDTH) + "'")
-            .collect(Collectors.joining(", "));
+        + TextCell.cut(NearestName.listed(wanted, names), NEAREST_NAMES_WIDTH);
   }
 
   /** Returns a phrase for messages: {@code column 'age'} or {@code column 3}. */

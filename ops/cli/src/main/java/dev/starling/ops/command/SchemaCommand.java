@@ -151,8 +151,12 @@ public final class SchemaCommand implements Callable<Integer> {
     for (String name : Stream.concat(without.stream(), categorical.stream()).toList()) {
       if (!names.contains(name)) {
         throw new DataException(
-            "%s has no column '%s'%s"
-                .formatted(tables.trainFile(), name, NearestName.question(name, names)));
+            "%s has no column '%s'%s; the nearest names are %s"
+                .formatted(
+                    tables.trainFile(),
+                    name,
+                    NearestName.question(name, names),
+                    NearestName.listed(name, names)));
       }
     }
     SchemaDraft draft =
