@@ -265,9 +265,8 @@ public final class MappedTable implements AutoCloseable {
   }
 
   private boolean isMissing(ColumnEncoder encoder, Row row) {
-    return format.hasOwnMissingMark() && encoder.categories() != null
-        ? row.isEmpty(encoder.column())
-        : encoder.isMissing(row);
+    boolean isLiteral = format.hasOwnMissingMark() && encoder.categories() != null;
+    return isLiteral ? row.isEmpty(encoder.column()) : encoder.isMissing(row);
   }
 
   private void pass(ColumnEncoder encoder, Row row, CellSink sink) {

@@ -50,7 +50,7 @@ record Table(
     RowBuffer buffer = new RowBuffer(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     NumberText numbers = options.numbers(format);
     TotalRows totals = new TotalRows(format, options);
-    long rowsPerCheck = 1 + CELLS_PER_HEAP_CHECK / format.columns();
+    int rowsPerCheck = 1 + CELLS_PER_HEAP_CHECK / format.columns();
     long[] rows = {0};
     try {
       format.forEachRow(
