@@ -35,7 +35,8 @@ def join(model: Any, optimizer: Any = None, *, group: str, nodes: Sequence[str] 
         bind: HOST[:PORT] at which the others reach this member; by default 127.0.0.1.
         buffers: whether the running statistics of BatchNorm layers are mixed too.
         directory: where to create the shared file; by default in anonymous memory.
-        **options: further options of `starling member`, such as `min_members=4`, `max_lead=50` or `web=8080`.
+        **options: further options of `starling member`, such as `min_members=4`, `max_lead=50`,
+            `transport="tcp"` or `web=8080`.
 
     Raises:
         StarlingError: if the node is not installed, cannot start, or refuses the model or an option.

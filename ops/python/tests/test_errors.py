@@ -40,6 +40,15 @@ def test_an_error_of_the_node_names_the_keyword_to_change(group, tmp_path):
         starling.join(np.zeros(3), aeron_directory=tmp_path / "missing", **group)
 
 
+@pytest.mark.parametrize("options, message", [
+    ({"mtu": 1400}, "^mtu must be a multiple of 32"),
+    ({"transport": "quic"}, "transport.*quic"),
+])
+def test_an_invalid_transport_or_mtu_is_named(group, options, message):
+    with pytest.raises(starling.StarlingError, match=message):
+        starling.join(np.zeros(3), **options, **group)
+
+
 @pytest.mark.parametrize("keyword, message", [
     ("directory", "space"),
     ("aeron_directory", "has 0 MiB free.*--shm-size.*set aeron_directory to"),

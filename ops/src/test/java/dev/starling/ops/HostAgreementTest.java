@@ -49,7 +49,7 @@ class HostAgreementTest {
           "updates.lateMs.*|gossip.lateMs.*|lanes.*|checkpoints.*|lateMsP99|gossipLateMsP99",
           "laneBusy.*|(updates.slowest|staleness.stalest).(symptom|share)",
           "memory.*|heapMegabytes|residentMegabytes",
-          "gossip.clamp.*|gossip.dropped.*");
+          "transport.*|gossip.clamp.*|gossip.dropped.*");
 
   /**
    * Names that depend on the duration of a step. Stages need the natural clock, on which a real

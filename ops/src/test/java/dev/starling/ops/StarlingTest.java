@@ -57,6 +57,7 @@ class StarlingTest {
             + " 32",
         "node --bind 127.0.0.1 --name a --port 70000 | USAGE | --port must lie in [1, 65534], was"
             + " 70000",
+        "node --bind 127.0.0.1 --transport quic | USAGE | --transport must be auto, tcp or udp",
         "node --bind 203.0.113.1 | USAGE | --bind 203.0.113.1 is not an address of this machine",
         "node --bind 127.0.0.1 --data-port -1 | USAGE | --data-port must lie in [0, 65535]",
         "simulate --lerners 4 | USAGE | unknown option '--lerners': did you mean --learners?",

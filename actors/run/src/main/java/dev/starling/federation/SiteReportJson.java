@@ -3,6 +3,8 @@ package dev.starling.federation;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.starling.summary.SummaryJson;
+import dev.starling.summary.TransportSummary;
 import java.util.List;
 
 /** Writes a site's {@code report.json} and the submitter's {@code sites.json}. Stateless. */
@@ -30,7 +32,11 @@ public final class SiteReportJson {
 
   /** Returns {@code sites.json}; {@code mixed} is empty if the model was withheld. */
   public static String ofRun(
-      String runId, List<String> mixed, List<SiteReport> reports, List<String> warnings) {
+      String runId,
+      List<String> mixed,
+      List<SiteReport> reports,
+      List<String> warnings,
+      TransportSummary transport) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("run", runId);
     mixed.forEach(json.putArray("mixed")::add);
     ArrayNode sites = json.putArray("sites");
@@ -40,6 +46,7 @@ public final class SiteReportJson {
     all.put("aucRows", together.histogram().rows());
     put(all, "together", together);
     put(all, "alone", TestScore.pooled(reports.stream().map(SiteReport::alone).toList()));
+    json.set("transport", SummaryJson.tree(transport));
     warnings.forEach(json.putArray("warnings")::add);
     return json.toPrettyString().replace(System.lineSeparator(), "\n") + "\n";
   }

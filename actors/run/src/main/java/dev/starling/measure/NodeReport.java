@@ -15,6 +15,7 @@ import java.util.List;
  * @param tickLateness lateness of gossip ticks
  * @param memory memory taken by the run; measured only at its end
  * @param outages outages of the node's media driver
+ * @param links the links from this node to the others
  * @param burnInOver whether {@code staleness} leaves out the burn-in
  * @param staleness exact staleness of the pairs whose holders are on this node
  * @param stalest the node's stalest learner in the steady state, for status answers
@@ -35,6 +36,7 @@ public record NodeReport(
     Lateness tickLateness,
     NodeMemory memory,
     NodeOutages outages,
+    List<NodeLink> links,
     boolean burnInOver,
     StalenessPart staleness,
     LearnerDiagnosis stalest,
@@ -43,6 +45,7 @@ public record NodeReport(
     double[] laneBusy) {
 
   public NodeReport {
+    links = List.copyOf(links);
     activities = List.copyOf(activities);
   }
 
@@ -58,6 +61,7 @@ public record NodeReport(
         .tickLateness(Lateness.NONE)
         .memory(NodeMemory.NONE)
         .outages(new NodeOutages(node, 0, 0))
+        .links(List.of())
         .staleness(StalenessPart.NONE)
         .stalest(LearnerDiagnosis.NONE)
         .slowest(LearnerDiagnosis.NONE)

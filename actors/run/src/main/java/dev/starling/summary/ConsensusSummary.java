@@ -7,7 +7,19 @@ package dev.starling.summary;
  *     null if it is not finite
  */
 public record ConsensusSummary(Double rms) {
+  /** Models count as different beyond this consensus distance, relative to their parameters. */
+  private static final double MAX_RELATIVE_RMS = 0.01;
+
   public ConsensusSummary {
     rms = Finite.orNull(rms);
+  }
+
+  /** Returns whether the models differ, given their mean or a typical one of them. */
+  public boolean showsDisagreement(float[] theta) {
+    double squares = 0;
+    for (float parameter : theta) {
+      squares += (double) parameter * parameter;
+    }
+    return rms != null && rms > MAX_RELATIVE_RMS * Math.sqrt(squares / theta.length);
   }
 }

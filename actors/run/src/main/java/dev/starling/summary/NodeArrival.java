@@ -1,5 +1,6 @@
 package dev.starling.summary;
 
+import dev.starling.measure.OptionalNumber;
 import java.util.Locale;
 
 /**

@@ -1,6 +1,7 @@
 package dev.starling.summary;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.starling.measure.OptionalNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

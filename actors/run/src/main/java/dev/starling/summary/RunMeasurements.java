@@ -97,12 +97,13 @@ public record RunMeasurements(
       List<NodeArrival> arrivals,
       ReturnsSummary returns,
       List<NodeOutages> outages,
+      TransportSummary transport,
       UnlistedEvents unlisted) {
 
     /** Returns the simulator's part, which has no nodes to report. */
     public static Host virtual(ChurnSummary churn) {
       ChurnSummary section = churn.departures() == 0 ? null : churn;
-      return new Host("virtual", Map.of(), section, null, null, null, null, null);
+      return new Host("virtual", Map.of(), section, null, null, null, null, null, null);
     }
 
     /** Returns whether the run took place in real time. */

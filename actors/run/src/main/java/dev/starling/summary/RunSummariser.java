@@ -59,6 +59,7 @@ public final class RunSummariser {
         .arrivals(host.arrivals())
         .returns(host.returns())
         .outages(host.outages())
+        .transport(host.transport())
         .unlisted(host.unlisted())
         .build();
   }

@@ -43,6 +43,7 @@ import java.util.Objects;
  * @param arrivals nodes that joined during the run
  * @param returns recoveries of lost or migrated learners
  * @param outages outages of media drivers
+ * @param transport the links between nodes; null for a single node
  * @param unlisted departures, arrivals and outages beyond the listed ones
  * @param stages pipeline parallelism
  */
@@ -78,6 +79,7 @@ public record RunSummary(
     List<NodeArrival> arrivals,
     ReturnsSummary returns,
     List<NodeOutages> outages,
+    TransportSummary transport,
     UnlistedEvents unlisted,
     StagesSummary stages) {
 

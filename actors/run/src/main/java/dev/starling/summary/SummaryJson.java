@@ -41,6 +41,10 @@ public final class SummaryJson {
     return MAPPER.valueToTree(summary);
   }
 
+  public static JsonNode tree(TransportSummary transport) {
+    return MAPPER.valueToTree(transport);
+  }
+
   /** Returns JSON on one line, without a newline. */
   public static String write(ModelScore score) {
     return write(MAPPER.writer(), score);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.starling.measure.NodeLink;
 import dev.starling.measure.NodeOutages;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,20 @@ class RunSummaryTest {
             "arrivals",
             "returns",
             "outages",
+            "transport",
             "unlisted");
+    assertThat(names(json.get("transport")))
+        .containsExactly("tcpLinks", "udpLinks", "sharedMemoryLinks", "links");
+    assertThat(names(json.get("transport").get("links").get(0)))
+        .containsExactly(
+            "from",
+            "to",
+            "transport",
+            "roundTripMs",
+            "state",
+            "silences",
+            "silentSeconds",
+            "silentUntilSeconds");
     assertThat(names(json.get("unlisted"))).containsExactly("departures", "arrivals", "outages");
     assertThat(names(json.get("outages").get(0))).containsExactly("node", "count", "seconds");
     assertThat(names(json.get("returns")))
@@ -274,6 +288,9 @@ class RunSummaryTest {
         .arrivals(List.of(new NodeArrival("d", 20.0, 1.5, 2, 14.5)))
         .returns(ReturnsSummary.of(List.of(SampleSummary.returned(3, 0.81)), 0, 1))
         .outages(List.of(new NodeOutages("c", 2, 3.4)))
+        .transport(
+            TransportSummary.of(
+                List.of(new NodeLink("a", "b", NodeLink.UDP, 0.3, NodeLink.OK, 1, 3.5, 12.0))))
         .unlisted(new UnlistedEvents(2, 1, 0))
         .build();
   }

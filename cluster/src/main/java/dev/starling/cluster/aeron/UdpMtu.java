@@ -65,9 +65,15 @@ public final class UdpMtu {
    * @throws IllegalArgumentException if the MTU is invalid; the message gives the valid values
    */
   public static int require(int bytes) {
+    return require("aeron.mtu", bytes);
+  }
+
+  /** Validates an MTU that the user has set as {@code setting}. */
+  public static int require(String setting, int bytes) {
     if (bytes < MIN_BYTES || bytes > MAX_BYTES || bytes % FrameDescriptor.FRAME_ALIGNMENT != 0) {
       throw new IllegalArgumentException(
-          "aeron.mtu must be a multiple of "
+          setting
+              + " must be a multiple of "
               + FrameDescriptor.FRAME_ALIGNMENT
               + " in ["
               + MIN_BYTES

@@ -5,6 +5,7 @@ import dev.starling.measure.NodeOutages;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.ReturnsSummary;
+import dev.starling.summary.TransportSummary;
 import java.util.List;
 
 /**
@@ -17,6 +18,7 @@ import java.util.List;
  * @param missing lost or migrated learners that have not recovered
  * @param unlisted further unrecovered learners
  * @param outages nodes whose media driver had outages
+ * @param transport the links between the nodes
  * @param departuresNotKept departures beyond the listed ones
  * @param arrivalsNotKept arrivals beyond the listed ones
  * @param outagesNotKept nodes with outages beyond the listed ones
@@ -29,6 +31,7 @@ public record MembershipEvents(
     List<LearnerLoss> missing,
     UnlistedLosses unlisted,
     List<NodeOutages> outages,
+    TransportSummary transport,
     int departuresNotKept,
     int arrivalsNotKept,
     int outagesNotKept,
@@ -36,7 +39,17 @@ public record MembershipEvents(
     implements ControlMessage {
   public static final MembershipEvents NONE =
       new MembershipEvents(
-          List.of(), List.of(), List.of(), List.of(), UnlistedLosses.NONE, List.of(), 0, 0, 0, 0);
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          UnlistedLosses.NONE,
+          List.of(),
+          TransportSummary.NONE,
+          0,
+          0,
+          0,
+          0);
 
   public MembershipEvents {
     departures = List.copyOf(departures);

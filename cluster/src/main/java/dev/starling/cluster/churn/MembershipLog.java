@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * Logs the membership events of a run: departures, arrivals, recoveries and outages. Used by one
- * thread.
+ * Logs the membership events of a run: departures, arrivals, recoveries, outages and links. Used by
+ * one thread.
  */
 public final class MembershipLog {
   private final DepartureLog departures;
   private final ArrivalLog arrivals;
   private final ReturnLog returns;
   private final OutageLog outages;
+  private final NodeLinkLog links;
 
   /** Continues the log of the previous coordinator. */
   public MembershipLog(MembershipEvents before) {
@@ -25,6 +26,7 @@ public final class MembershipLog {
     arrivals = new ArrivalLog(before);
     returns = new ReturnLog(before);
     outages = new OutageLog(before);
+    links = new NodeLinkLog(before);
   }
 
   /** Returns the departures for reading; add to them through {@link #addDeparture}. */
@@ -45,6 +47,7 @@ public final class MembershipLog {
       BitSet displaced) {
     arrivals.onDeparture();
     outages.onDeparture(node);
+    links.onDeparture(node);
     return departures.add(node, absence, runSeconds, decidedSeconds, displaced);
   }
 
@@ -54,6 +57,10 @@ public final class MembershipLog {
 
   public OutageLog outages() {
     return outages;
+  }
+
+  public NodeLinkLog links() {
+    return links;
   }
 
   /**
@@ -89,6 +96,7 @@ public final class MembershipLog {
         returns.missing(),
         returns.unlisted(),
         outages.list(),
+        links.summary(),
         departures.notKept(),
         arrivals.notKept(),
         outages.notKept(),

@@ -450,6 +450,9 @@ final class RunState {
     statistics.hearFrom(NodeAddress.text(node.address()));
     statistics.add(report);
     membershipLog.outages().hear(report.outages());
+    for (String change : membershipLog.links().hear(report.node(), report.links())) {
+      tell(new RunEvent.LinkChanged(change, report.elapsedSeconds()));
+    }
     unheard.hear(slots.on(node), report.learners());
   }
 

@@ -13,7 +13,6 @@ import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
-import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.client.NodeGate;
 import dev.starling.cluster.joining.AkkaSettings;
@@ -120,7 +119,7 @@ public final class GroupNode implements AutoCloseable {
     SharedDriver driver;
     try (MemberPort port = MemberPort.reserve(settings)) {
       address = port.address();
-      mtuBytes = UdpMtu.ofInterface(address.host());
+      mtuBytes = settings.mtuBytes().orElse(UdpMtu.ofInterface(address.host()));
       driver =
           new SharedDriver(
                   settings.aeronDirectory(),
@@ -160,7 +159,9 @@ public final class GroupNode implements AutoCloseable {
         settings.tls().isPresent()
             ? new Secret(SystemEpochClock.INSTANCE.time(), RunSecret.draw())
             : Secret.NONE;
-    protocol = new GroupProtocol(self, secret, layout, shared, plane, lane, finder);
+    protocol =
+        new GroupProtocol(
+            self, secret, layout, shared, plane, lane, finder, SystemNanoClock.INSTANCE);
     ActorRef<GroupMessage> group =
         system.systemActorOf(
             GroupActor.create(protocol, this::fail), GroupActor.NAME, Props.empty());
@@ -177,13 +178,12 @@ public final class GroupNode implements AutoCloseable {
   private static Runnable timeoutOf(CompletableFuture<Boolean> joined, GroupSettings settings) {
     String problem =
         ("could not join group %s within %d s: it needs %d member(s) that have a model; check"
-                + " nodes and bind, open TCP and UDP ports %d to %d, or raise join-timeout")
+                + " nodes and bind, open %s, lower mtu if a tunnel drops large packets, or raise join-timeout")
             .formatted(
                 settings.group(),
                 settings.joinTimeout().toSeconds(),
                 settings.minMembers(),
-                settings.bind().port(),
-                settings.bind().port() + GroupSettings.PORTS - 1);
+                settings.portsText());
     return () -> joined.completeExceptionally(new NodeException(problem, null));
   }
 
@@ -201,7 +201,7 @@ public final class GroupNode implements AutoCloseable {
                 host,
                 address.port(),
                 mtuBytes)
-            .withTransport(TransportChoice.AUTO);
+            .withTransport(settings.transport());
     plane = new DataPlane(driver, route, mtuBytes, SystemNanoClock.INSTANCE, this::fail);
     return route;
   }

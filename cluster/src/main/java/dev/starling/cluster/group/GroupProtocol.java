@@ -3,6 +3,7 @@ package dev.starling.cluster.group;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.SilentLinkDetector;
 import dev.starling.cluster.messages.ClusterStatus;
 import dev.starling.cluster.messages.GroupMessage;
 import dev.starling.cluster.messages.GroupMessage.GetLayout;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,8 @@ final class GroupProtocol {
   private final DataPlane plane;
   private final MemberLane lane;
   private final PeerFinder finder;
+  private final NanoClock clock;
+  private final SilentLinkDetector links;
   private final Roster roster;
   private final GroupStatus statuses;
   private final Map<Route, Integer> routes = new HashMap<>();
@@ -64,13 +68,16 @@ final class GroupProtocol {
       SharedModel shared,
       DataPlane plane,
       MemberLane lane,
-      PeerFinder finder) {
+      PeerFinder finder,
+      NanoClock clock) {
     this.self = self;
     this.layout = layout;
     this.shared = shared;
     this.plane = plane;
     this.lane = lane;
     this.finder = finder;
+    this.clock = clock;
+    links = new SilentLinkDetector(self.address(), clock.nanoTime(), LOG::warn);
     roster = new Roster(self, secret);
     statuses = new GroupStatus(self.group());
     status = statuses.update(heartbeat(Secret.NONE), List.of());
@@ -112,6 +119,7 @@ final class GroupProtocol {
 
   private void onTick() {
     roster.onTick();
+    links.update(plane.links(), clock.nanoTime());
     roster.unanswered().forEach(finder::diagnose);
     Set<String> connected = new HashSet<>(roster.peerAddresses());
     connected.add(self.address());
@@ -128,6 +136,10 @@ final class GroupProtocol {
 
   private void onHeartbeat(Heartbeat heartbeat, BiConsumer<String, GroupMessage> out) {
     Identity sender = heartbeat.identity();
+    // During an outage of the own media driver, no link is to blame.
+    if (!plane.isDown()) {
+      links.hear(sender.address(), clock.nanoTime());
+    }
     int slot = heartbeat.state().slot();
     if (!sender.group().equals(self.group()) || slot < -1 || slot >= ExternalLearner.SLOTS) {
       roster.onLeft(sender.address());
@@ -213,6 +225,7 @@ final class GroupProtocol {
             shared.getDouble(HeaderWord.LOSS),
             shared.getDouble(HeaderWord.STALENESS_STEPS),
             totals);
-    return new Heartbeat(self, lane.state(), statistics, roster.peerAddresses(), secret);
+    return new Heartbeat(
+        self, lane.state(), statistics, roster.peerAddresses(), links.links(), secret);
   }
 }

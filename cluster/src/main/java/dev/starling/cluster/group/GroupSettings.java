@@ -1,6 +1,9 @@
 package dev.starling.cluster.group;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.TcpPort;
+import dev.starling.cluster.aeron.TransportChoice;
+import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.tls.TlsSettings;
 import dev.starling.learning.external.ExternalLearner;
 import java.nio.file.Path;
@@ -19,6 +22,8 @@ import java.util.Optional;
  * @param pushesPerStep the highest push rate
  * @param bits bits per parameter of a push to another machine: 8, 16, 32 or {@link #AUTO_BITS}
  * @param maxLead steps by which this member may lead the slowest; 0 for no bound
+ * @param transport the protocols that may carry frames to and from other machines
+ * @param mtuBytes largest payload of a packet to another machine; empty for what fits the interface
  * @param tls credentials for the control plane, with which frames are also encrypted
  */
 public record GroupSettings(
@@ -30,6 +35,8 @@ public record GroupSettings(
     double pushesPerStep,
     int bits,
     long maxLead,
+    TransportChoice transport,
+    Optional<Integer> mtuBytes,
     Optional<TlsSettings> tls,
     Path aeronDirectory) {
   public static final int DEFAULT_PORT = 25_600;
@@ -72,6 +79,24 @@ public record GroupSettings(
         maxLead >= 0 && maxLead <= MAX_LEAD,
         "max-lead must lie in [1, " + MAX_LEAD + "], or be 0 for no bound",
         maxLead);
+    mtuBytes.ifPresent(bytes -> UdpMtu.require("mtu", bytes));
+  }
+
+  /** Returns the port ranges that must be open between the members' machines, as a phrase. */
+  String portsText() {
+    String control = range(bind.port());
+    String tcpData = range(bind.port() + TcpPort.OFFSET);
+    return switch (transport) {
+      case AUTO ->
+          "TCP ports %s, and for models TCP ports %s or UDP ports %s"
+              .formatted(control, tcpData, control);
+      case TCP -> "TCP ports %s and %s".formatted(control, tcpData);
+      case UDP -> "TCP and UDP ports " + control;
+    };
+  }
+
+  private static String range(int first) {
+    return first + " to " + (first + PORTS - 1);
   }
 
   private static void requireFirstPort(String name, HostPort address) {

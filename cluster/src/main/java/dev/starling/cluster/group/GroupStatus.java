@@ -124,6 +124,7 @@ final class GroupStatus {
         CounterSnapshot.ofLanes(statistics.seconds(), statistics.totals(), false);
     NodeReport report =
         NodeReport.builder(group, address, counts, gauges(peer))
+            .links(peer.heartbeat().links())
             .laneBusy(new double[] {Double.NaN})
             .build();
     String state =

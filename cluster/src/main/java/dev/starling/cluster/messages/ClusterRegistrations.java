@@ -51,6 +51,7 @@ import dev.starling.measure.LinkPart;
 import dev.starling.measure.LinkTotals;
 import dev.starling.measure.MeasuredWindow;
 import dev.starling.measure.ModelMoments;
+import dev.starling.measure.NodeLink;
 import dev.starling.measure.NodeMemory;
 import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
@@ -69,6 +70,7 @@ import dev.starling.run.PrivacySettings;
 import dev.starling.run.RunDescription;
 import dev.starling.summary.NodeArrival;
 import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.TransportSummary;
 
 /**
  * The Kryo ids of all control messages. An id must never be reused for another type, so that nodes
@@ -216,6 +218,8 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(208, NodeArrival.class)
         .record(209, UnlistedLosses.class)
         .record(210, NodeOutages.class)
+        .record(212, NodeLink.class)
+        .record(213, TransportSummary.class)
         .record(149, NodeReport.class)
         .record(272, CounterSnapshot.class)
         .record(273, LearnerGauges.class)
@@ -270,6 +274,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(188, RunEvent.Departed.class)
         .record(189, RunEvent.Recovered.class)
         .record(211, RunEvent.Arrived.class)
+        .record(214, RunEvent.LinkChanged.class)
         .record(235, RunEvent.Following.class)
         .record(236, RunEvent.Unknown.class)
         .record(237, RunEvent.Superseded.class)

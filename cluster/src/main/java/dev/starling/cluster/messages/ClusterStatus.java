@@ -5,6 +5,7 @@ import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.TransportSummary;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,6 +81,15 @@ public record ClusterStatus(
     public int learners() {
       return report.stream().mapToInt(NodeReport::learners).sum();
     }
+  }
+
+  /** Returns the links in the nodes' latest reports. */
+  public TransportSummary transport() {
+    return TransportSummary.of(
+        nodes.stream()
+            .flatMap(node -> node.report().stream())
+            .flatMap(report -> report.links().stream())
+            .toList());
   }
 
   /** Returns whether the coordinator answered. */

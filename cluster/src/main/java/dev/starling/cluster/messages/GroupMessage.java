@@ -4,6 +4,7 @@ import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.seal.RunSecret;
 import dev.starling.measure.CounterTotals;
+import dev.starling.measure.NodeLink;
 import java.util.List;
 
 /**
@@ -14,12 +15,19 @@ public interface GroupMessage extends ControlMessage {
    * Carries the whole state of a member, so that a lost message needs no repair.
    *
    * @param peers the addresses of the members that the sender hears
+   * @param links the sender's links to them
    */
   record Heartbeat(
-      Identity identity, State state, Statistics statistics, List<String> peers, Secret secret)
+      Identity identity,
+      State state,
+      Statistics statistics,
+      List<String> peers,
+      List<NodeLink> links,
+      Secret secret)
       implements GroupMessage {
     public Heartbeat {
       peers = List.copyOf(peers);
+      links = List.copyOf(links);
     }
   }
 

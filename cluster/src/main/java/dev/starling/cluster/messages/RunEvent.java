@@ -54,7 +54,7 @@ public sealed interface RunEvent extends ControlMessage {
    */
   record Scoring(double share) implements RunEvent {}
 
-  /** A change of membership or placement. */
+  /** A change of membership, of placement, or of the links between nodes. */
   sealed interface MembershipChange extends RunEvent {
     /** Describes the change in one line. */
     String text();
@@ -65,6 +65,9 @@ public sealed interface RunEvent extends ControlMessage {
 
   /** A stage has been assigned to a node, or a slow node has been excluded. */
   record Placed(String text, double atSeconds) implements MembershipChange {}
+
+  /** Links of a node have fallen silent, or work again. */
+  record LinkChanged(String text, double atSeconds) implements MembershipChange {}
 
   /** A node has left or was downed. */
   record Departed(NodeDeparture node) implements MembershipChange {

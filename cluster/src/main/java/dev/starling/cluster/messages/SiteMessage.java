@@ -115,9 +115,15 @@ public interface SiteMessage extends ControlMessage {
    * @param theta the mean of the final models; empty if withheld
    * @param mixed the sites behind that mean
    * @param withheld why the model is withheld; empty if it is not
+   * @param modelsDiffer whether the models behind that mean differ; false if it is withheld
    * @param warnings as in {@link Consent}, which a site that joined later never sent
    */
   record Outcome(
-      SiteReport report, float[] theta, List<String> mixed, String withheld, List<String> warnings)
+      SiteReport report,
+      float[] theta,
+      List<String> mixed,
+      String withheld,
+      boolean modelsDiffer,
+      List<String> warnings)
       implements SiteMessage {}
 }

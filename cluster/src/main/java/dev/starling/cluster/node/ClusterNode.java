@@ -12,6 +12,7 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Directory;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.client.EventForwarder;
 import dev.starling.cluster.frames.FrameWatch;
 import dev.starling.cluster.joining.AkkaSettings;
@@ -240,10 +241,17 @@ public final class ClusterNode implements AutoCloseable {
     return NodeAddress.text(Cluster.get(system).selfMember().address());
   }
 
-  /** Returns this node's UDP data-plane address as {@code HOST:PORT}. */
-  public String dataAddress() {
+  /**
+   * Returns the addresses at which this node receives frames, each as {@code HOST:PORT/PROTOCOL}.
+   */
+  public List<String> dataAddresses() {
     Route route = transport.route();
-    return new HostPort(route.advertisedHost(), route.advertisedPort()).toString();
+    String udp = new HostPort(route.advertisedHost(), route.advertisedPort()) + "/udp";
+    if (route.transport() == TransportChoice.UDP) {
+      return List.of(udp);
+    }
+    String tcp = new HostPort(route.advertisedHost(), route.advertisedTcpPort()) + "/tcp";
+    return route.transport() == TransportChoice.TCP ? List.of(tcp) : List.of(udp, tcp);
   }
 
   /**

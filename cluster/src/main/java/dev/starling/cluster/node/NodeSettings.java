@@ -7,6 +7,7 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeName;
 import dev.starling.cluster.aeron.DataPlane;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.site.Site;
@@ -24,13 +25,15 @@ import java.util.Optional;
  * @param name name of the node, unique in the cluster
  * @param host address to bind; other nodes reach this one there, unless it advertises another
  * @param port TCP port of the control plane; 0 picks a free port
- * @param dataPort UDP port for frames from other machines; 0 picks a free port
+ * @param dataPort UDP port for frames from other machines, from which the TCP data port follows; 0
+ *     picks a free port
  * @param lanes number of worker threads that run learners; by default the cores minus one, or fewer
  *     if the transport budget is tight
  * @param data folder with the node's local data, and with shared data files that are not at the
  *     path given by a run; empty for none
  * @param aeronDirectory directory for the media driver's files, preferably in memory
  * @param mtu size in bytes of the largest packet to another machine, including Aeron's header
+ * @param transport the protocols that may carry frames to and from other machines
  * @param standing whether this is a long-running node of a multi-node cluster, which outlives its
  *     runs; such a node shares a media driver with the other nodes of its machine, and has one core
  *     less for its lanes
@@ -55,6 +58,7 @@ public record NodeSettings(
     Optional<Path> data,
     Path aeronDirectory,
     int mtu,
+    TransportChoice transport,
     boolean standing,
     List<HostPort> joins,
     OnSplit onSplit,
@@ -99,6 +103,7 @@ public record NodeSettings(
         .data(Optional.empty())
         .aeronDirectory(EmbeddedDriver.defaultParent())
         .mtu(DataPlane.DEFAULT_UDP_MTU_BYTES)
+        .transport(TransportChoice.AUTO)
         .standing(true)
         .joins(List.of())
         .onSplit(OnSplit.STOP)

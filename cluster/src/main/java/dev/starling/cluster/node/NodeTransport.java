@@ -7,7 +7,6 @@ import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.NodeDriver;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.SharedDriver;
-import dev.starling.cluster.aeron.TransportChoice;
 import java.security.SecureRandom;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -73,7 +72,7 @@ final class NodeTransport implements AutoCloseable {
               outside.host(),
               outside.port(),
               settings.mtu())
-          .withTransport(TransportChoice.AUTO);
+          .withTransport(settings.transport());
     }
     return Route.local(settings.name(), settings.host(), streamBase, settings.lanes());
   }

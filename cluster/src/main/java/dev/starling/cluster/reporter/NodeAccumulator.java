@@ -1,5 +1,6 @@
 package dev.starling.cluster.reporter;
 
+import dev.starling.cluster.churn.SilentLinkDetector;
 import dev.starling.cluster.lane.LaneSnapshot;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.learning.message.LearnerCounter;
@@ -29,6 +30,7 @@ final class NodeAccumulator {
   private final MeasuringStart<?> start;
   private long startNs;
   private RunOutages outages;
+  private SilentLinkDetector links;
   private boolean burnInOver;
   private LearnerDiagnosis stalest = LearnerDiagnosis.NONE;
   private LearnerDiagnosis slowest = LearnerDiagnosis.NONE;
@@ -44,9 +46,10 @@ final class NodeAccumulator {
    *
    * @param from counts the outages since then
    */
-  void begin(long atNs, RunOutages from) {
+  void begin(long atNs, RunOutages from, SilentLinkDetector detector) {
     startNs = atNs;
     outages = from;
+    links = detector;
   }
 
   /**
@@ -95,6 +98,7 @@ final class NodeAccumulator {
         tickLateness == null ? Lateness.NONE : Lateness.of(tickLateness),
         memory,
         outages.soFar(),
+        links.links(),
         burnInOver,
         staleness,
         stalest,

@@ -12,8 +12,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.typed.Cluster;
+import dev.starling.cluster.NodeAddress;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.SilentLinkDetector;
 import dev.starling.cluster.lane.Lane;
 import dev.starling.cluster.lane.PreparedRun;
 import dev.starling.cluster.lane.ResumedLearner;
@@ -48,6 +50,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
 
   private static final Duration CONNECT_CHECK = Duration.ofMillis(10);
   private static final Duration TELL_LINKS = Duration.ofSeconds(1);
+  private static final Duration CHECK_LINKS = Duration.ofMillis(250);
   private static final Duration TELL_PROGRESS = Duration.ofMillis(250);
   private static final double NANOS = 1e9;
   private static final long NOT_RUNNING = -1;
@@ -68,6 +71,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
   private Readiness readiness;
 
   private NodeAccumulator accumulator;
+  private SilentLinkDetector links;
   private ReturnNotices resumed;
   private long startNs;
   private LiveLearners learners = new LiveLearners(new BitSet());
@@ -122,7 +126,7 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
         .onMessage(ReporterMessage.ReadModel.class, this::onReadModel)
         .onMessage(ReporterMessage.Leave.class, this::onLeave)
         .onMessage(ReporterMessage.Recorded.class, this::onRecorded)
-        .onMessage(ReporterMessage.LinkTraffic.class, m -> of(m.runId(), () -> exchange.hear(m)))
+        .onMessage(ReporterMessage.LinkTraffic.class, this::onLinkTraffic)
         .onMessage(
             ReporterMessage.Advanced.class,
             m -> of(m.runId(), () -> exchange.hear(m, node.clock().nanoTime())))
@@ -326,7 +330,11 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     }
     startNs = node.clock().nanoTime() - elapsedNs;
     running = true;
-    accumulator.begin(startNs, new RunOutages(node.name(), node.plane()));
+    String runId = tasks.runId();
+    links =
+        new SilentLinkDetector(node.name(), startNs, line -> log.warn("run {}: {}", runId, line));
+    checkLinks();
+    accumulator.begin(startNs, new RunOutages(node.name(), node.plane()), links);
     // A resumed run is measured from the point of resumption.
     run.beginMeasuring(startNs + (long) (run.description().checkpoints().fromSeconds() * NANOS));
     expect(learners.live());
@@ -337,8 +345,22 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     tasks.every(interval, reports::next);
     tasks.every(exchange.interval(), () -> exchange.tellVersions(node.clock().nanoTime()));
     tasks.every(TELL_LINKS, () -> exchange.tellLinks(node.hosted(learners.live())));
+    tasks.every(CHECK_LINKS, this::checkLinks);
     if (run.isSealed()) {
       tasks.every(TELL_PROGRESS, this::tellProgress);
+    }
+  }
+
+  private void checkLinks() {
+    links.update(node.plane().links(), node.clock().nanoTime());
+  }
+
+  /** Records that another node answers on the control plane. */
+  private void hearFrom(ActorRef<ReporterMessage> reporter) {
+    // During an outage of the own media driver, no link is to blame.
+    if (running && !node.plane().isDown()) {
+      String name = node.membership().nameOf(NodeAddress.text(reporter.path().address()));
+      links.hear(name, node.clock().nanoTime());
     }
   }
 
@@ -427,7 +449,13 @@ public final class NodeReporter extends AbstractBehavior<ReporterMessage> {
     }
   }
 
+  private Behavior<ReporterMessage> onLinkTraffic(ReporterMessage.LinkTraffic traffic) {
+    hearFrom(traffic.from());
+    return of(traffic.runId(), () -> exchange.hear(traffic));
+  }
+
   private Behavior<ReporterMessage> onRecorded(ReporterMessage.Recorded recorded) {
+    hearFrom(recorded.from());
     node.membership().hear(recorded.from().path().address());
     return of(recorded.runId(), () -> exchange.hear(recorded, node.clock().nanoTime()));
   }

@@ -1,6 +1,7 @@
 package dev.starling.cluster.reporter;
 
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.churn.DataPorts;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,24 +17,18 @@ final class UnansweredRoutes {
   private UnansweredRoutes() {}
 
   /**
-   * Returns one line that names each node and its port.
+   * Returns one line that names each node and its data ports.
    *
    * @param silent the nodes that have not answered; not empty
    * @param others number of other nodes in the run
    */
   static String describe(List<Route> silent, int others) {
-    String ports =
-        silent.stream()
-            .map(
-                route ->
-                    "UDP port %d of node %s (%s)"
-                        .formatted(route.advertisedPort(), route.node(), route.advertisedHost()))
-            .collect(Collectors.joining(", "));
+    String ports = silent.stream().map(DataPorts::of).collect(Collectors.joining(", "));
     String remedy =
         others > 1 && silent.size() == others
             ? "no other node answers, so check the firewall of this node first"
-            : "open or forward the port, and let its replies through";
-    return "no answer from %s within %d s, although TCP works: %s; starling doctor --join tests both directions"
+            : "open or forward a data port, and let its replies through";
+    return "no answer from %s within %d s, although the control port answers: %s; starling doctor --join tests both directions"
         .formatted(ports, TIMEOUT.toSeconds(), remedy);
   }
 }

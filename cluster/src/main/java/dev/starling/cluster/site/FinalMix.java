@@ -3,6 +3,7 @@ package dev.starling.cluster.site;
 import dev.starling.cluster.messages.SiteMessage;
 import dev.starling.data.ShareableText;
 import dev.starling.policy.Rule;
+import dev.starling.summary.ConsensusSummary;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,9 +15,10 @@ import java.util.TreeMap;
  *
  * @param sites the sites whose models are in the mean
  * @param withheld why the mean must not go to the submitter; empty if it may
+ * @param modelsDiffer whether the models are too far from their mean to count as one model
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record FinalMix(float[] theta, List<String> sites, String withheld) {
+record FinalMix(float[] theta, List<String> sites, String withheld, boolean modelsDiffer) {
 
   /**
    * @param models by site name
@@ -33,14 +35,25 @@ record FinalMix(float[] theta, List<String> sites, String withheld) {
           "no site has a usable model: training diverged, or ended before its first step");
     }
     float[] mean = new float[parameters];
+    double squares = 0;
     for (int i = 0; i < parameters; i++) {
       double sum = 0;
       for (SiteMessage.FinalModel model : usable.values()) {
         sum += model.theta()[i];
       }
       mean[i] = (float) (sum / usable.size());
+      for (SiteMessage.FinalModel model : usable.values()) {
+        double distance = model.theta()[i] - mean[i];
+        squares += distance * distance;
+      }
     }
-    return new FinalMix(mean, List.copyOf(usable.keySet()), withheld(usable.values(), isComplete));
+    ConsensusSummary consensus =
+        new ConsensusSummary(Math.sqrt(squares / usable.size() / parameters));
+    return new FinalMix(
+        mean,
+        List.copyOf(usable.keySet()),
+        withheld(usable.values(), isComplete),
+        consensus.showsDisagreement(mean));
   }
 
   private static String withheld(Collection<SiteMessage.FinalModel> models, boolean isComplete) {

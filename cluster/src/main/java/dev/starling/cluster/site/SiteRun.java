@@ -289,6 +289,7 @@ final class SiteRun {
             isReleased ? mix.theta() : new float[0],
             isReleased ? mix.sites() : List.of(),
             mix.withheld(),
+            isReleased && mix.modelsDiffer(),
             releasedWarnings()));
   }
 

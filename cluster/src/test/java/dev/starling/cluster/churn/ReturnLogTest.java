@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.lane.ModelOrigin;
 import dev.starling.cluster.lane.ResumedLearner;
+import dev.starling.summary.TransportSummary;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,7 @@ class ReturnLogTest {
         returns.missing(),
         returns.unlisted(),
         List.of(),
+        TransportSummary.NONE,
         0,
         0,
         0,

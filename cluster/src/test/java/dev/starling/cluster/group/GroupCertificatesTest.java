@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.client.ClusterClient;
 import dev.starling.cluster.tls.Role;
 import dev.starling.cluster.tls.SiteCertificates;
@@ -96,6 +97,8 @@ class GroupCertificatesTest {
         1,
         GroupSettings.AUTO_BITS,
         0,
+        TransportChoice.AUTO,
+        Optional.empty(),
         Optional.of(tls),
         EmbeddedDriver.defaultParent());
   }

@@ -102,7 +102,7 @@ final class SimulatedMember {
   Heartbeat heartbeat() {
     Statistics statistics =
         new Statistics(shared.get(HeaderWord.STEPS), false, 1, 0, 0, CounterTotals.none());
-    return new Heartbeat(self, lifecycle.state(), statistics, List.of(), Secret.NONE);
+    return new Heartbeat(self, lifecycle.state(), statistics, List.of(), List.of(), Secret.NONE);
   }
 
   /** Runs the node's duty cycle without the sending. */

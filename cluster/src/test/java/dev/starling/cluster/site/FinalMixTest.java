@@ -31,6 +31,12 @@ class FinalMixTest {
   }
 
   @Test
+  void shouldSayWhetherTheMeanHidesDifferentModels() {
+    assertThat(mix(true, model(2, 99.5f), model(2, 100.5f)).modelsDiffer()).isFalse();
+    assertThat(mix(true, model(2, 98), model(2, 102)).modelsDiffer()).isTrue();
+  }
+
+  @Test
   void shouldWithholdAMeanOfFewerSitesThanTheStrictestPolicyRequires() {
     assertThat(mix(true, model(2, 1), model(3, 4)).withheld()).contains("min-sites");
   }

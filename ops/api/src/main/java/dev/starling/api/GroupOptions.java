@@ -7,6 +7,7 @@ import dev.starling.cluster.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,6 +24,8 @@ public final class GroupOptions {
   private double pushesPerStep = GroupSettings.DEFAULT_PUSHES_PER_STEP;
   private int bits = GroupSettings.AUTO_BITS;
   private long maxLead;
+  private Transport transport = Transport.AUTO;
+  private Optional<Integer> mtuBytes = Optional.empty();
   private Optional<TlsSettings> tls = Optional.empty();
 
   private GroupOptions(String group) {
@@ -40,7 +43,8 @@ public final class GroupOptions {
 
   /**
    * Sets this machine's address as {@code HOST[:PORT]}. The member takes the first free one of 16
-   * ports from PORT on, for TCP and UDP. The default is 127.0.0.1:25600.
+   * ports from PORT on, for TCP and UDP, and the TCP port 50 higher for models. The default is
+   * 127.0.0.1:25600.
    */
   public GroupOptions bind(String address) {
     return with(copy -> copy.bind = address);
@@ -85,6 +89,22 @@ public final class GroupOptions {
     return with(copy -> copy.maxLead = steps);
   }
 
+  /** Sets the protocol for models to and from other machines; {@link Transport#AUTO} by default. */
+  public GroupOptions transport(Transport protocol) {
+    Objects.requireNonNull(protocol, "protocol");
+    return with(copy -> copy.transport = protocol);
+  }
+
+  /**
+   * Limits the payload of a packet to or from another machine, for a path that drops large packets.
+   * By default the payload fits the MTU of the interface of {@link #bind}.
+   *
+   * @param bytes a multiple of 32 from 512 to 65,504
+   */
+  public GroupOptions mtu(int bytes) {
+    return with(copy -> copy.mtuBytes = Optional.of(bytes));
+  }
+
   /**
    * Admits only members with a certificate other than a submitter's, and encrypts the models
    * between machines.
@@ -108,6 +128,8 @@ public final class GroupOptions {
         pushesPerStep,
         bits,
         maxLead,
+        transport.choice(),
+        mtuBytes,
         tls,
         EmbeddedDriver.defaultParent());
   }
@@ -121,6 +143,8 @@ public final class GroupOptions {
     copy.pushesPerStep = pushesPerStep;
     copy.bits = bits;
     copy.maxLead = maxLead;
+    copy.transport = transport;
+    copy.mtuBytes = mtuBytes;
     copy.tls = tls;
     change.accept(copy);
     // The settings validate themselves.

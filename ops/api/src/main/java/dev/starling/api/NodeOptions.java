@@ -12,14 +12,16 @@ import java.util.Objects;
  * @param cluster cluster name, the same on all nodes: letters, digits, - and _, starting with a
  *     letter
  * @param host address of this machine that the other nodes can reach
- * @param port TCP port of the control plane; models arrive over UDP at {@code port + 1}; 0 picks
- *     free ports
+ * @param port TCP port of the control plane; models arrive over TCP at {@code port + 51} or over
+ *     UDP at {@code port + 1}; 0 picks free ports
  * @param lanes number of worker threads that run learners, at least 1; more threads than cores
  *     increase staleness
  * @param joins seed nodes of the cluster as {@code HOST} or {@code HOST:PORT}, including this node
  *     and the same on all nodes; empty for a standalone node that no other node joins
+ * @param transport the protocol for models to and from other machines
  */
-public record NodeOptions(String cluster, String host, int port, int lanes, List<String> joins) {
+public record NodeOptions(
+    String cluster, String host, int port, int lanes, List<String> joins, Transport transport) {
   /** Default control port of {@code starling node}. */
   public static final int DEFAULT_PORT = 25_520;
 
@@ -27,7 +29,18 @@ public record NodeOptions(String cluster, String host, int port, int lanes, List
   public NodeOptions {
     Objects.requireNonNull(cluster, "cluster");
     Objects.requireNonNull(host, "host");
+    Objects.requireNonNull(transport, "transport");
     joins = List.copyOf(joins);
+  }
+
+  /** Creates options with {@link Transport#AUTO}. */
+  public NodeOptions(String cluster, String host, int port, int lanes, List<String> joins) {
+    this(cluster, host, port, lanes, joins, Transport.AUTO);
+  }
+
+  /** Returns a copy with another protocol for models. */
+  public NodeOptions withTransport(Transport protocol) {
+    return new NodeOptions(cluster, host, port, lanes, joins, protocol);
   }
 
   /**

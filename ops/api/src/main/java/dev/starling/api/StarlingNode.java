@@ -141,6 +141,7 @@ public final class StarlingNode implements AutoCloseable {
         .dataPort(port == 0 ? 0 : NodePorts.data(port))
         .lanes(options.lanes())
         .mtu(UdpMtu.ofInterface(options.host()))
+        .transport(options.transport().choice())
         .standing(!joins.isEmpty())
         .joins(joins)
         .redactsErrors(!joins.isEmpty())

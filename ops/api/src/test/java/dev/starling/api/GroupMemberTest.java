@@ -111,6 +111,20 @@ class GroupMemberTest {
   }
 
   @Test
+  void shouldUseTheTransportThatBothMembersAllow() {
+    GroupMember a = join(filled(10_000, 1), here);
+    float[] second = filled(10_000, 7);
+    join(second, there.transport(Transport.UDP).mtu(1024));
+
+    assertThat(second).containsOnly(1);
+    try (ClusterClient client =
+        ClusterClient.connect(
+            "starling", HostPort.parse(a.address(), 0), Optional.empty(), ConfigFactory.empty())) {
+      await(() -> StatusText.of(client.status()).contains("links       2 over UDP"));
+    }
+  }
+
+  @Test
   void shouldMixTheNetworksOfDl4jDuringFit() {
     OutputLayer layer =
         new OutputLayer.Builder(LossFunction.MSE)
@@ -224,6 +238,9 @@ class GroupMemberTest {
     assertThatIllegalArgumentException().isThrownBy(() -> here.bits(4));
     assertThatIllegalArgumentException().isThrownBy(() -> here.pushesPerStep(Double.NaN));
     assertThatIllegalArgumentException().isThrownBy(() -> GroupOptions.of("two words"));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> here.mtu(1400))
+        .withMessageStartingWith("mtu must be a multiple of 32");
   }
 
   private GroupMember join(float[] parameters, GroupOptions options) {

@@ -41,6 +41,7 @@ class PromisedSignaturesTest {
           TrainingPlan.class,
           TrainingProgress.class,
           TrainingResult.class,
+          Transport.class,
           Model.class,
           Batch.class,
           ParameterVector.class,

@@ -140,6 +140,13 @@ final class Lan implements AutoCloseable {
     }
   }
 
+  /** Resets the machine's TCP connections to and from a port. */
+  void resetConnections(int machine, int port) {
+    String filter = "( sport = :%1$d or dport = :%1$d )".formatted(port);
+    List<String> command = List.of("ss", "-K", "-t", "state", "established", filter);
+    need("ss", on(machine, command).toArray(String[]::new));
+  }
+
   /** Gives the machine a private address behind NAT, and forwards two ports to a node's there. */
   void forward(int machine, String privateAddress, int tcpPort, int udpPort) {
     ip("-n", namespace(machine), "addr", "add", privateAddress + "/32", "dev", WIRE);

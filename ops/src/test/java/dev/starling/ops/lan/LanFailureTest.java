@@ -3,6 +3,7 @@ package dev.starling.ops.lan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.cluster.NodePorts;
+import dev.starling.measure.NodeLink;
 import dev.starling.metrics.MetricsRow;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.ReturnedLearner;
@@ -162,6 +163,7 @@ class LanFailureTest {
     assertEveryLearnerCountsOnce(run, summary);
     assertThat(summary.departures()).hasSize(1);
     NodeDeparture gone = summary.departures().get(0);
+    assertThat(summary.transport().links()).noneMatch(NodeLink::hasBeenSilent);
     assertThat(gone.node()).isEqualTo(LanCluster.nodeName(victim));
     assertThat(gone.cause()).isEqualTo("lost");
     assertThat(gone.detectionSeconds()).isPositive();
@@ -246,6 +248,7 @@ class LanFailureTest {
     assertThat(summary.run().nodes()).isEqualTo(3);
     assertEveryLearnerCountsOnce(run, summary);
     assertThat(summary.departures()).extracting(NodeDeparture::node).containsExactly(name);
+    assertThat(summary.transport().links()).noneMatch(NodeLink::hasBeenSilent);
     NodeDeparture gone = summary.departures().get(0);
     assertThat(gone.cause()).isEqualTo("lost");
     assertThat(gone.recoverySeconds()).isBetween(0.0, MAX_RECOVERY_SECONDS);

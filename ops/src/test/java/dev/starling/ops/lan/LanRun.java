@@ -50,6 +50,10 @@ final class LanRun {
   RunSummary awaitEnd(long seconds) {
     int code = submitter.awaitEnd(seconds);
     assertThat(code).as(submitter.log()).isZero();
+    return summary();
+  }
+
+  RunSummary summary() {
     return RunDirectory.open(directory).readSummary();
   }
 

@@ -2,6 +2,7 @@ package dev.starling.ops.command;
 
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.group.GroupNode;
 import dev.starling.cluster.group.GroupSettings;
 import dev.starling.cluster.group.SharedFile;
@@ -14,6 +15,7 @@ import dev.starling.ops.member.LayoutJson;
 import dev.starling.ops.member.MemberEvents;
 import dev.starling.ops.options.OptionNames;
 import dev.starling.ops.options.TlsOptions;
+import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.process.Failure;
@@ -83,7 +85,9 @@ public final class MemberCommand implements Callable<Integer> {
       description =
           "Address of this machine. The node takes the first free one of "
               + GroupSettings.PORTS
-              + " ports, for TCP and UDP. Default: ${DEFAULT-VALUE}.")
+              + " ports, for TCP and UDP, and the TCP port "
+              + TcpPort.OFFSET
+              + " higher for models. Default: ${DEFAULT-VALUE}.")
   private String bind;
 
   @Option(
@@ -139,6 +143,7 @@ public final class MemberCommand implements Callable<Integer> {
   private Path aeronDirectory = EmbeddedDriver.defaultParent();
 
   @Spec private CommandSpec command;
+  @Mixin private TransportOptions transport;
   @Mixin private WebOption web;
   @Mixin private TlsOptions tls;
 
@@ -208,6 +213,8 @@ public final class MemberCommand implements Callable<Integer> {
         pushesPerStep,
         bits.equals(AUTO) ? GroupSettings.AUTO_BITS : Integer.parseInt(bits),
         maxLead,
+        transport.choice(),
+        transport.mtuBytes(),
         tls.settings(),
         aeronDirectory);
   }

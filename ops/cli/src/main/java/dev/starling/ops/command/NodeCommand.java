@@ -5,6 +5,7 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.admission.SiteGate;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.cluster.membership.OnSplit;
 import dev.starling.cluster.node.JvmFlags;
@@ -24,6 +25,7 @@ import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TimelineOption;
 import dev.starling.ops.options.TlsOptions;
+import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.options.WebOption;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.process.Versions;
@@ -95,7 +97,9 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "PORT",
       description =
           "UDP port of the data plane, which receives models from other machines; 0"
-              + " selects a free port. Default: the port after --port.")
+              + " selects a free port. The TCP data port is "
+              + TcpPort.OFFSET
+              + " higher. Default: the port after --port.")
   private Integer dataPort;
 
   @Option(
@@ -169,12 +173,7 @@ public final class NodeCommand implements Callable<Integer> {
               + " rejoin the larger. Default: ${DEFAULT-VALUE}.")
   private OnSplit onSplit;
 
-  @Option(
-      names = "--mtu",
-      paramLabel = "BYTES",
-      description =
-          "Maximum UDP payload to or from another machine, a multiple of 32 from 512 to 65504. Two nodes use the smaller of their values. Default: what fits the MTU of the interface of --bind.")
-  private Integer mtu;
+  @Mixin private TransportOptions transport;
 
   @Option(
       names = "--aeron-directory",
@@ -334,7 +333,8 @@ public final class NodeCommand implements Callable<Integer> {
             .lanes(lanes == null ? defaultLanes(clusterName, host) : lanes)
             .data(Optional.ofNullable(data))
             .aeronDirectory(driverParent())
-            .mtu(mtu == null ? UdpMtu.ofInterface(host) : mtu)
+            .mtu(transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(host)))
+            .transport(transport.choice())
             .joins(ways)
             .onSplit(onSplit)
             .tls(identity)

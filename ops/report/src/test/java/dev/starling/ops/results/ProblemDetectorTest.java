@@ -109,7 +109,9 @@ class ProblemDetectorTest {
     RunSummary bad = ofAccuracy(0.5, 0.6);
     List<MetricsRow> falling = SampleRun.rows(0.1, 7).subList(0, 9);
 
-    assertThat(onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS)).cause())
+    assertThat(
+            onlyOf(ProblemDetector.detect(bad, falling, describe(), PETS, Optional.empty()))
+                .cause())
         .isEqualTo("2,000 updates per learner were too few");
     assertThat(onlyOf(judge(bad.toBuilder().loss(new Spread(2, 3, 4)).build(), PETS)).cause())
         .startsWith("the learning rate ")
@@ -187,7 +189,7 @@ class ProblemDetectorTest {
   }
 
   private static Problem diagnose(RunSummary summary, List<MetricsRow> rows, EvaluationSet set) {
-    return onlyOf(ProblemDetector.detect(summary, rows, describe(), set));
+    return onlyOf(ProblemDetector.detect(summary, rows, describe(), set, Optional.empty()));
   }
 
   /** Returns a row in which all learners score the same; a regression has no accuracy. */
@@ -242,7 +244,7 @@ class ProblemDetectorTest {
   }
 
   private static List<Problem> judge(RunSummary summary, EvaluationSet evaluationSet) {
-    return ProblemDetector.detect(summary, List.of(), describe(), evaluationSet);
+    return ProblemDetector.detect(summary, List.of(), describe(), evaluationSet, Optional.empty());
   }
 
   private static Problem onlyOf(List<Problem> problems) {

@@ -164,12 +164,12 @@ public final class LongRunningNode {
       return;
     }
     say(
-        "node %s of cluster %s: control %s/tcp, data %s/udp, %d %s"
+        "node %s of cluster %s: control %s/tcp, data %s, %d %s"
             .formatted(
                 settings.name(),
                 settings.cluster(),
                 node.address(),
-                node.dataAddress(),
+                String.join(" and ", node.dataAddresses()),
                 settings.lanes(),
                 settings.lanes() == 1 ? "lane" : "lanes"));
     if (settings.site().isPresent()) {

@@ -12,6 +12,8 @@ import dev.starling.measure.RunProgress;
 import dev.starling.ops.text.Symptoms;
 import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.NodeDeparture;
+import dev.starling.summary.SummaryJson;
+import dev.starling.summary.TransportSummary;
 import java.util.Locale;
 
 /** Formats a cluster's status as JSON, omitting unknown values. Stateless. */
@@ -28,6 +30,10 @@ public final class StatusJson {
     }
     ArrayNode departures = root.putArray("departures");
     status.departures().stream().map(NodeDeparture::text).forEach(departures::add);
+    TransportSummary transport = status.transport();
+    if (!transport.links().isEmpty()) {
+      root.set("transport", SummaryJson.tree(transport));
+    }
     if (!status.isOfCoordinator()) {
       root.put("seenBy", status.seenBy());
     }

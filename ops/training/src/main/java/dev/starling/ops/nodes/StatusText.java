@@ -8,6 +8,7 @@ import dev.starling.measure.LearnerDiagnosis;
 import dev.starling.measure.NodeReport;
 import dev.starling.measure.RunProgress;
 import dev.starling.ops.text.Symptoms;
+import dev.starling.ops.text.TransportText;
 import dev.starling.summary.LaggingLearner;
 import dev.starling.summary.NodeDeparture;
 import dev.starling.summary.NumberFormats;
@@ -55,6 +56,7 @@ public final class StatusText {
             progress ->
                 lines(progress, status)
                     .forEach(line -> text.append(line).append(System.lineSeparator())));
+    text.append(TransportText.of(status.transport()));
     status.departures().forEach(gone -> text.append(line(gone)).append(System.lineSeparator()));
     status
         .outages()

@@ -77,6 +77,7 @@ public record Outcome(
         nullIfEmpty(events.arrivals()),
         events.returnsSummary(),
         nullIfEmpty(events.outages()),
+        events.transport().links().isEmpty() ? null : events.transport(),
         UnlistedEvents.of(
             events.departuresNotKept(), events.arrivalsNotKept(), events.outagesNotKept()));
   }

@@ -69,19 +69,29 @@ public final class ProblemDetector {
    *
    * @param summary complete except for its problems
    * @param evaluationSet the test set
+   * @param silentLinks the result of {@link SilentLinkDiagnosis}
    */
   public static List<Problem> detect(
-      RunSummary summary, List<MetricsRow> rows, RunDescription run, EvaluationSet evaluationSet) {
-    List<Problem> problems = new ProblemDetector(summary, rows, run, evaluationSet).problems();
+      RunSummary summary,
+      List<MetricsRow> rows,
+      RunDescription run,
+      EvaluationSet evaluationSet,
+      Optional<Problem> silentLinks) {
+    List<Problem> problems =
+        new ProblemDetector(summary, rows, run, evaluationSet).problems(silentLinks);
     return problems.isEmpty() ? null : problems;
   }
 
-  private List<Problem> problems() {
+  private List<Problem> problems(Optional<Problem> silentLinks) {
     List<Problem> problems = new ArrayList<>();
     if (summary.learnersDiverged() > 0) {
       problems.add(diverged());
     }
-    if (evaluationSet.target().isNumber() && evaluationSet.target().scale().deviation() == 0) {
+    if (silentLinks.isPresent()) {
+      // Any further diagnosis would blame the settings for what the network did.
+      problems.add(silentLinks.get());
+    } else if (evaluationSet.target().isNumber()
+        && evaluationSet.target().scale().deviation() == 0) {
       problems.add(constantTarget());
     } else if (summary.accuracy() != null && summary.classes() != null) {
       Spread accuracy = summary.accuracy().spread();

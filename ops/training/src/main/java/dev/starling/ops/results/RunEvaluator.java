@@ -14,10 +14,13 @@ import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.NpyFile;
 import dev.starling.summary.ClassesSummary;
 import dev.starling.summary.ClassifierMetrics;
+import dev.starling.summary.ConsensusSummary;
 import dev.starling.summary.EvaluationSet;
 import dev.starling.summary.FitSummary;
 import dev.starling.summary.ModelScore;
 import dev.starling.summary.PrivacySummary;
+import dev.starling.summary.Problem;
+import dev.starling.summary.RunMeasurements;
 import dev.starling.summary.RunSummary;
 import dev.starling.summary.RunSummaryBuilder;
 import dev.starling.summary.Spread;
@@ -46,6 +49,7 @@ public final class RunEvaluator {
   private ClassesSummary classes;
   private ClassifierMetrics metrics;
   private FitSummary fit;
+  private Optional<Problem> silentLinks = Optional.empty();
 
   /** Creates the evaluator, which keeps a reference to the data of {@code assembly}. */
   public RunEvaluator(RunAssembly assembly) {
@@ -81,7 +85,19 @@ public final class RunEvaluator {
       metrics = test.metrics();
       sites.evaluate(directory, outcome);
       fit = train.map(part -> FitSummary.of(seen(part).evaluate(kind, theta), test)).orElse(null);
+      silentLinks = diagnoseLinks(outcome.measured(), theta);
     }
+  }
+
+  private static Optional<Problem> diagnoseLinks(RunMeasurements measured, float[] theta) {
+    return Optional.ofNullable(measured.host().transport())
+        .filter(any -> new ConsensusSummary(measured.consensusRms()).showsDisagreement(theta))
+        .flatMap(transport -> SilentLinkDiagnosis.of(transport, measured.last()));
+  }
+
+  /** Returns whether silent links left the learners with different models. */
+  public boolean hasFailedBySilentLinks() {
+    return silentLinks.isPresent();
   }
 
   /** Returns an evenly spaced sample of the training set. */
@@ -118,7 +134,7 @@ public final class RunEvaluator {
     }
     RunSummary summary = builder.build();
     return summary.toBuilder()
-        .problems(ProblemDetector.detect(summary, rows, run, evaluationSet))
+        .problems(ProblemDetector.detect(summary, rows, run, evaluationSet, silentLinks))
         .build();
   }
 

@@ -18,9 +18,12 @@ import dev.starling.ops.process.RunFailedException;
 import dev.starling.ops.process.Versions;
 import dev.starling.ops.results.ModelFiles;
 import dev.starling.ops.results.ResultFiles;
+import dev.starling.ops.results.SilentLinkDiagnosis;
 import dev.starling.ops.runs.RunId;
 import dev.starling.ops.runs.RunStore;
 import dev.starling.ops.terminal.Console;
+import dev.starling.ops.text.ProblemText;
+import dev.starling.ops.text.TransportText;
 import dev.starling.ops.training.DryRun;
 import dev.starling.ops.training.RunFollower;
 import dev.starling.run.RunDescription;
@@ -28,6 +31,7 @@ import dev.starling.rundir.RunDirectory;
 import dev.starling.saved.ModelDescription;
 import dev.starling.saved.ModelJson;
 import dev.starling.summary.RunEnd;
+import dev.starling.summary.TransportSummary;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -76,7 +80,8 @@ public final class SitesRun {
    * Trains, then writes and prints the results.
    *
    * @param isSealed false if the user asked for unencrypted frames, which sites refuse
-   * @throws RunFailedException if a site refuses the run, or the submitter gets no model
+   * @throws RunFailedException if a site refuses the run, the submitter gets no model, or silent
+   *     links left the sites with different models
    */
   public ExitCode execute(boolean isSealed) throws InterruptedException {
     RunConfig config = asked.config().own();
@@ -97,7 +102,7 @@ public final class SitesRun {
     if (result.end() == RunEnd.PATIENCE) {
       say("stopped early: the loss on the sites' validation rows no longer falls");
     }
-    write(agreed, collect(result), directory);
+    write(agreed, result, collect(result), directory);
     return interruption.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
   }
 
@@ -165,8 +170,8 @@ public final class SitesRun {
   }
 
   private void tell(RunEvent.MembershipChange change) {
-    if (change instanceof RunEvent.Placed) {
-      // Among sites, this event says that a site stays out or has failed.
+    if (change instanceof RunEvent.Placed || change instanceof RunEvent.LinkChanged) {
+      // Among sites, a placement says that a site stays out or has failed.
       warn(change.text());
     } else {
       console.people().println("starling: " + SitesText.plain(change.text()));
@@ -219,6 +224,7 @@ public final class SitesRun {
 
   private void write(
       SitesAgreement agreed,
+      RunResult result,
       SortedMap<String, SiteMessage.Outcome> outcomes,
       RunDirectory directory) {
     RunDescription run = agreed.run();
@@ -232,6 +238,12 @@ public final class SitesRun {
                 .map(warning -> SitesText.plain("site " + site + ": " + warning))
                 .filter(line -> !warnings.contains(line))
                 .forEach(this::warn));
+    TransportSummary transport = result.membershipEvents().transport();
+    Optional<String> failure =
+        SilentLinkDiagnosis.of(transport, result.progress())
+            .filter(any -> outcomes.values().stream().anyMatch(SiteMessage.Outcome::modelsDiffer))
+            .map(problem -> SitesText.plain(ProblemText.line(problem)));
+    failure.ifPresent(warnings::add);
     ModelFiles files =
         new ModelFiles(
             directory,
@@ -241,7 +253,7 @@ public final class SitesRun {
             .filter(outcome -> outcome.theta().length == files.model().parameters())
             .findFirst();
     List<String> mixed = released.map(SiteMessage.Outcome::mixed).orElse(List.of());
-    String json = SiteReportJson.ofRun(run.id(), mixed, reports, warnings);
+    String json = SiteReportJson.ofRun(run.id(), mixed, reports, warnings, transport);
     directory.write(directory.root().resolve("sites.json"), json);
     directory.write(directory.root().resolve("schema.json"), agreed.request().schema());
 
@@ -256,6 +268,7 @@ public final class SitesRun {
     }
     text.println();
     text.print(SitesText.table(reports, agreed.schema().data().target()));
+    TransportText.of(transport).lines().map(SitesText::plain).forEach(text::println);
     text.println("results     " + directory.root() + ", and runs/" + run.id() + " at each site");
     if (released.isEmpty()) {
       String reason =
@@ -264,6 +277,9 @@ public final class SitesRun {
               .findFirst()
               .orElse("no site sent results");
       throw new RunFailedException("the sites released no model: " + SitesText.plain(reason), null);
+    }
+    if (failure.isPresent()) {
+      throw new RunFailedException("the run failed: " + failure.get(), null);
     }
   }
 

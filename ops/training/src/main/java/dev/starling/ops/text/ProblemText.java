@@ -21,9 +21,11 @@ public final class ProblemText {
 
   /** Returns one line per problem. */
   public static List<String> lines(RunSummary summary) {
-    return problems(summary).stream()
-        .map(each -> each.what() + "; likely " + each.cause() + ": try " + each.remedy())
-        .toList();
+    return problems(summary).stream().map(ProblemText::line).toList();
+  }
+
+  public static String line(Problem problem) {
+    return problem.what() + "; likely " + problem.cause() + ": try " + problem.remedy();
   }
 
   private static List<Problem> problems(RunSummary summary) {

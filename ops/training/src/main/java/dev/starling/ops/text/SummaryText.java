@@ -109,6 +109,9 @@ public final class SummaryText {
     if (summary.gossip() != null) {
       GossipText.add(summary.gossip(), summary.updates(), table.lines);
     }
+    if (summary.transport() != null) {
+      TransportText.add(summary.transport(), table.lines);
+    }
     if (summary.lanes() != null) {
       table.lanes(summary.lanes());
     }

@@ -180,7 +180,7 @@ public final class TrainingRun {
     page.offer(directory);
     page.enter(isStopped ? "stopped" : "finished");
     // Skipping the baselines on the live page does not count as an interruption.
-    return exitCode(results, isStopped || (interruption.isRequested() && !page.hasStopped()));
+    return exitCode(isStopped || (interruption.isRequested() && !page.hasStopped()));
   }
 
   /**
@@ -231,11 +231,14 @@ public final class TrainingRun {
     }
   }
 
-  private static ExitCode exitCode(ResultFiles results, boolean isInterrupted) {
+  private ExitCode exitCode(boolean isInterrupted) {
     if (isInterrupted) {
       return ExitCode.INTERRUPTED;
     }
-    return results.hasDiverged() ? ExitCode.DIVERGED : ExitCode.OK;
+    if (results.hasDiverged()) {
+      return ExitCode.DIVERGED;
+    }
+    return evaluator.hasFailedBySilentLinks() ? ExitCode.FAILED : ExitCode.OK;
   }
 
   private static String where(RunDirectory directory) {

@@ -9,8 +9,10 @@ import dev.starling.measure.AchievedGossip;
 import dev.starling.measure.CounterSnapshot;
 import dev.starling.measure.CounterTotals;
 import dev.starling.measure.LearnerGauges;
+import dev.starling.measure.NodeLink;
 import dev.starling.measure.NodeOutages;
 import dev.starling.measure.NodeReport;
+import dev.starling.measure.NodeReportBuilder;
 import dev.starling.ops.training.LiveLineTest;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,6 +50,25 @@ class StatusTextTest {
     assertThat(StatusText.of(status(node("n1", true, 0))))
         .endsWith(
             "outages     node n1: 1 of its media driver, 1.2 s in all" + System.lineSeparator());
+  }
+
+  @Test
+  void shouldSayWhatEachLinkUsesAndWhichIsSilent() {
+    List<NodeLink> links =
+        List.of(
+            NodeLink.of("n1", "n2", NodeLink.SHARED_MEMORY),
+            NodeLink.of("n1", "n3", NodeLink.UDP),
+            new NodeLink("n1", "n4", NodeLink.TCP, 0.5, NodeLink.SILENT, 2, 7.5, 12.0));
+    NodeReport report = NodeReportBuilder.builder(report("n1")).links(links).build();
+    ClusterStatus status =
+        status(new NodeStatus("n1", "host:1", true, "RUNNING", 0, List.of(report)));
+
+    assertThat(StatusText.of(status))
+        .contains(
+            "links       1 over TCP, 1 over UDP (n1 to n3), 1 over shared memory",
+            "silent      link from n1 to n4: 7.5 s in 2 periods; has not recovered");
+    assertThat(StatusJson.of(status))
+        .contains("{\"from\":\"n1\",\"to\":\"n3\",\"transport\":\"udp\",\"state\":\"ok\"");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.starling.summary;
+package dev.starling.measure;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -18,7 +18,7 @@ import java.lang.annotation.RetentionPolicy;
 @JacksonAnnotationsInside
 @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OptionalNumber.NotFinite.class)
 @JsonDeserialize(using = OptionalNumber.NanIfAbsent.class)
-@interface OptionalNumber {
+public @interface OptionalNumber {
 
   /** Jackson omits the values that a filter equals. */
   final class NotFinite {
