@@ -239,7 +239,7 @@ public final class NodeController {
     quantization.onEncoded(measured.encodedValues, measured.encodingNs);
     if (measured.linkBytes > 0) {
       double sendingNs =
-          Math.max(measured.blockedNs, NS_PER_SECOND * measured.linkBytes / link.budget());
+          Math.max((double) measured.blockedNs, NS_PER_SECOND * measured.linkBytes / link.budget());
       linkNsPerByte =
           smooth(linkNsPerByte, Math.max(0, sendingNs - measured.encodingNs) / measured.linkBytes);
     }
