@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.child;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.messages.RunEvent;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
@@ -50,7 +51,8 @@ public final class NodeChild {
   /**
    * Runs a node until standard input ends.
    *
-   * @param arguments cluster name, node name, host, MTU, and the node to join or {@code -}
+   * @param arguments cluster name, node name, host, MTU, the node to join or {@code -}, and the
+   *     transport
    */
   public static void main(String[] arguments) {
     try (ClusterNode node =
@@ -68,6 +70,7 @@ public final class NodeChild {
     String join = arguments[4];
     return NodeSettings.builder(arguments[0], arguments[1], arguments[2])
         .mtu(Integer.parseInt(arguments[3]))
+        .transport(TransportChoice.valueOf(arguments[5]))
         .joins(join.equals("-") ? List.of() : List.of(HostPort.parse(join, 0)))
         .build();
   }

@@ -1,5 +1,6 @@
 package dev.starling.ops.bench.nodes;
 
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
@@ -120,7 +121,10 @@ public final class LanTransferBenchmark implements Benchmark {
     ShapedLink link = new ShapedLink(shape);
     List<Contender> all = new ArrayList<>();
     try {
-      all.add(starling(Contender.STARLING, which, link, choosing));
+      all.add(starling(Contender.STARLING, TransportChoice.AUTO, which, link, choosing));
+      if (!shape.allowsBbr() && !pace.small()) {
+        all.add(starling("starling, UDP", TransportChoice.UDP, which, link, compiling));
+      }
       all.add(plainTcp(link, compiling));
       return all;
     } catch (RuntimeException | Error fault) {
@@ -130,8 +134,9 @@ public final class LanTransferBenchmark implements Benchmark {
     }
   }
 
-  private static Contender starling(String name, Case which, ShapedLink link, WarmUp warmUp) {
-    NodeGroup nodes = NodeGroup.start(MODEL.images(), link.hosts(), MTU_BYTES);
+  private static Contender starling(
+      String name, TransportChoice transport, Case which, ShapedLink link, WarmUp warmUp) {
+    NodeGroup nodes = NodeGroup.start(MODEL.images(), link.hosts(), MTU_BYTES, transport);
     nodes.meterFrames(!which.isSealed());
     return new LinkContender(
         name,

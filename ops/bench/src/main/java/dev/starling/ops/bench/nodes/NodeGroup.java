@@ -1,6 +1,7 @@
 package dev.starling.ops.bench.nodes;
 
 import dev.starling.cluster.aeron.DataPlane;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.ops.bench.child.NodeChild;
 import dev.starling.ops.bench.comparison.Stopwatch;
 import dev.starling.ops.bench.process.ChildJvm;
@@ -99,16 +100,19 @@ final class NodeGroup implements AutoCloseable {
     return start(
         data,
         Collections.nCopies(nodes, Host.local(PairAddresses.HOSTS.get(0))),
-        DataPlane.DEFAULT_UDP_MTU_BYTES);
+        DataPlane.DEFAULT_UDP_MTU_BYTES,
+        TransportChoice.AUTO);
   }
 
   /** Starts two nodes with a media driver each, as on two machines. */
-  static NodeGroup overUdp(GeneratedImages.Shape data, int mtuBytes) {
-    return start(data, PairAddresses.HOSTS.stream().map(Host::local).toList(), mtuBytes);
+  static NodeGroup overLoopback(
+      GeneratedImages.Shape data, int mtuBytes, TransportChoice transport) {
+    return start(data, PairAddresses.HOSTS.stream().map(Host::local).toList(), mtuBytes, transport);
   }
 
   /** Starts one node on each host. */
-  static NodeGroup start(GeneratedImages.Shape data, List<Host> hosts, int mtuBytes) {
+  static NodeGroup start(
+      GeneratedImages.Shape data, List<Host> hosts, int mtuBytes, TransportChoice transport) {
     NodeGroup pair = new NodeGroup(GeneratedImages.write(data));
     try {
       String cluster = "bench-" + ProcessHandle.current().pid() + "-" + GROUPS.incrementAndGet();
@@ -123,7 +127,8 @@ final class NodeGroup implements AutoCloseable {
                     "node-" + i,
                     hosts.get(i).address(),
                     Integer.toString(mtuBytes),
-                    first)));
+                    first,
+                    transport.name())));
         String address = pair.nodes.get(i).answer();
         first = i == 0 ? address : first;
       }

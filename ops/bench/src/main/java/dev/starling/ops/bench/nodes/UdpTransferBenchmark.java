@@ -1,5 +1,7 @@
 package dev.starling.ops.bench.nodes;
 
+import dev.starling.cluster.aeron.TransportChoice;
+import dev.starling.cluster.aeron.UdpMtu;
 import dev.starling.ops.bench.comparison.Benchmark;
 import dev.starling.ops.bench.comparison.Comparison;
 import dev.starling.ops.bench.comparison.Contender;
@@ -8,7 +10,10 @@ import dev.starling.ops.bench.comparison.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. */
+/**
+ * The UDP variant of {@link TransferBenchmark}: each JVM has its own address and media driver. The
+ * last case uses TCP instead, for comparison.
+ */
 public final class UdpTransferBenchmark implements Benchmark {
   /**
    * The packet sizes that a node chooses on Ethernet and with jumbo frames, and the largest one.
@@ -24,8 +29,8 @@ public final class UdpTransferBenchmark implements Benchmark {
 
   @Override
   public String title() {
-    return "model throughput between two JVMs over loopback UDP, including mixing, in both"
-        + " directions, beside plain TCP";
+    return "model throughput between two JVMs over loopback UDP and TCP, including mixing, in"
+        + " both directions, beside plain TCP";
   }
 
   @Override
@@ -41,12 +46,29 @@ public final class UdpTransferBenchmark implements Benchmark {
               new Target.ShareOf(RAW, 0.7),
               "the media drivers and the system calls, one for each packet"));
     }
+    if (!pace.small()) {
+      comparisons.add(
+          new Comparison(
+              which.name() + ", TCP",
+              "bytes of model/s",
+              () -> contendersOverTcp(which),
+              new Target.None(),
+              "the copies into and out of the logs and the kernel"));
+    }
     return comparisons;
+  }
+
+  private static List<Contender> contendersOverTcp(TransferCase which) {
+    SaturatedPair pair =
+        new SaturatedPair(
+            NodeGroup.overLoopback(which.images(), UdpMtu.MAX_BYTES, TransportChoice.TCP), which);
+    return List.of(pair, pair.sealed(), PeerPair.overTcp(which.parameters()));
   }
 
   private static List<Contender> contenders(TransferCase which, int mtu) {
     List<Contender> all = new ArrayList<>();
-    SaturatedPair pair = new SaturatedPair(NodeGroup.overUdp(which.images(), mtu), which);
+    SaturatedPair pair =
+        new SaturatedPair(NodeGroup.overLoopback(which.images(), mtu, TransportChoice.UDP), which);
     all.add(pair);
     all.add(pair.sealed());
     BarePair bare = BarePair.overUdp(which.parameters(), mtu);
