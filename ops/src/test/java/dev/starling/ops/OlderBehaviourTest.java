@@ -83,6 +83,21 @@ class OlderBehaviourTest {
   }
 
   @Test
+  void shouldReplayMachinesOverUdpIfTheRunNamesNoTransport() throws IOException {
+    RunDirectory run =
+        simulate(
+            "gossip", "machines.count=2", "machines.bandwidth=[5e4]", "machines.transport=udp");
+    String stored = Files.readString(run.config());
+
+    Files.writeString(run.config(), stored.replaceAll("transport = .*udp.*", "transport = tcp"));
+    assertThat(replay().exit()).isEqualTo(ExitCode.FAILED);
+
+    Files.writeString(run.config(), stored.replaceAll("transport = .*udp.*", ""));
+    Capture replay = replay();
+    assertThat(replay.exit()).as(replay.err()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void shouldWarnEachTimeAnExperimentResumesFromOlderRuns() throws IOException {
     assertThat(experiment(1)).doesNotContain("behaviour version");
     assertThat(experiment(2)).doesNotContain("behaviour version");

@@ -11,12 +11,6 @@ import dev.starling.run.NodeControl;
  * one thread.
  */
 final class Machine {
-  /** Bytes that may wait for the link before senders are blocked, like Aeron's UDP windows. */
-  private static final double WINDOW_BYTES = 256 * 1024;
-
-  /** The Ethernet, IP and UDP headers of a packet, relative to its payload. */
-  private static final double WIRE_OVERHEAD = 1.03;
-
   private static final double NS_PER_SECOND = 1e9;
 
   final int[] learners;
@@ -64,14 +58,17 @@ final class Machine {
 
   /** Queues {@code bytes} for the link, and returns when they have left. */
   long transmit(long bytes, long nowNs) {
-    linkFreeNs = Math.max(linkFreeNs, nowNs) + linkNs(bytes * WIRE_OVERHEAD, nowNs);
+    linkFreeNs =
+        Math.max(linkFreeNs, nowNs) + linkNs(bytes * options.transport().wireOverhead, nowNs);
     measured.addLinkBytes(bytes);
     return linkFreeNs;
   }
 
-  /** Returns when the last transmission fits in the window, so that its sender may go on. */
+  /** Returns when little enough of the last transmission is unsent for its sender to go on. */
   long release(long nowNs) {
-    long releaseNs = Math.max(nowNs, linkFreeNs - linkNs(WINDOW_BYTES, nowNs));
+    MachineTransport transport = options.transport();
+    long unsentNs = Math.max(linkNs(transport.unsentBytes, nowNs), transport.unsentNs);
+    long releaseNs = Math.max(nowNs, linkFreeNs - unsentNs);
     measured.addBlocked(Math.max(0, releaseNs - Math.max(nowNs, blockedUntilNs)));
     blockedUntilNs = Math.max(blockedUntilNs, releaseNs);
     return releaseNs;

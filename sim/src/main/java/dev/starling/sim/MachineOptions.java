@@ -18,7 +18,8 @@ import java.util.List;
  * @param regionLatencySeconds one way, between regions
  * @param parameters the model size by which pushes cost bytes and CPU time; 0 for the true size
  * @param mixSeconds CPU time to copy or mix a million parameters
- * @param packetSeconds CPU time to send or receive one packet, including quantization
+ * @param transport decides the overhead of headers and CPU time, and how much may wait for a link
+ * @param packetSeconds CPU time to send or receive one UDP packet, including quantization
  * @param control what each machine's controller may choose
  * @param stalenessTarget the controllers' target, in updates
  */
@@ -33,6 +34,7 @@ public record MachineOptions(
     double regionLatencySeconds,
     int parameters,
     double mixSeconds,
+    MachineTransport transport,
     double packetSeconds,
     ControlSettings control,
     double stalenessTarget)
@@ -40,7 +42,8 @@ public record MachineOptions(
 
   /** Every learner has a core of its own, and only {@link NetworkOptions} apply. */
   public static final MachineOptions NONE =
-      new MachineOptions(0, 1, List.of(0.0), 1, 0, 1, 0, 0, 0, 0, ControlSettings.OFF, 1);
+      new MachineOptions(
+          0, 1, List.of(0.0), 1, 0, 1, 0, 0, 0, MachineTransport.TCP, 0, ControlSettings.OFF, 1);
 
   public MachineOptions {
     Keys.MACHINES.require(count);

@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
  * are limited. Used by one thread.
  */
 final class Machines implements AutoCloseable {
+  /** The unit of {@link MachineOptions#packetSeconds}. */
   private static final int PACKET_BYTES = 1408;
+
   private static final double MILLION = 1e6;
 
   private final MachineOptions options;
@@ -114,11 +116,17 @@ final class Machines implements AutoCloseable {
     }
     if (machine.choice.plan().isActive() && message.parametersKind == FrameKind.PUSH_PARAMETERS) {
       message.choice = machine.choice;
-      bytes = (long) pushBytes(machine.choice.bits());
+      bytes =
+          (long)
+              NodeControl.pushBytes(
+                  versions, parameters, machine.choice.bits(), options.transport().headerShare);
       counters.add(LaneCounter.PUSHES_REMOTE, 1);
     }
     counters.add(LaneCounter.LINK_BYTES, bytes);
-    double packetSeconds = Math.ceil((double) bytes / PACKET_BYTES) * options.packetSeconds();
+    double packetSeconds =
+        Math.ceil((double) bytes / PACKET_BYTES)
+            * options.packetSeconds()
+            * options.transport().cpuShare;
     machine.gossip(message.source, packetSeconds, nowNs);
     of(message.target).gossip(message.target, packetSeconds, nowNs);
     return bytes;
@@ -216,6 +224,7 @@ final class Machines implements AutoCloseable {
     }
   }
 
+  /** Returns the estimate that the controller of a real node has, too. */
   private double pushBytes(int bits) {
     return NodeControl.pushBytes(versions, parameters, bits);
   }

@@ -7,6 +7,7 @@ import dev.starling.run.Latency;
 import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -90,6 +91,8 @@ public final class VirtualOptionsReader {
               + ", but is "
               + count);
     }
+    MachineTransport transport =
+        MachineTransport.valueOf(config.get(Keys.MACHINE_TRANSPORT).toUpperCase(Locale.ROOT));
     return new MachineOptions(
         count,
         config.get(Keys.MACHINE_CORES),
@@ -100,6 +103,7 @@ public final class VirtualOptionsReader {
         config.get(Keys.MACHINE_REGION_LATENCY),
         config.get(Keys.MACHINE_PARAMETERS),
         config.get(Keys.MACHINE_MIX_TIME),
+        transport,
         config.get(Keys.MACHINE_PACKET_TIME),
         run.gossip().control(),
         run.gossip().stalenessTarget());

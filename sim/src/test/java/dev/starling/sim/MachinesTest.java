@@ -9,9 +9,11 @@ import dev.starling.learning.message.LearnerCounter;
 import dev.starling.measure.LaneCounter;
 import dev.starling.random.RandomStream;
 import dev.starling.summary.ControlSummary;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -172,6 +174,36 @@ class MachinesTest {
 
     assertThat(outcome.counters().get(LearnerCounter.FRAMES_OUT_OF_ORDER)).isZero();
     assertThat(Configured.worstAccuracy(outcome)).isGreaterThan(0.8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The sender goes on 15 ms before the end, or 32 KiB, which are 33 ms at 1 MB/s.
+    "TCP, 1e6, 1050, 1017",
+    "TCP, 1e7, 105, 90",
+    // 256 KiB are 262 ms at 1 MB/s, and 26 ms at 10 MB/s.
+    "UDP, 1e6, 1030, 768",
+    "UDP, 1e7, 103, 77"
+  })
+  void shouldLetATimeWaitForATcpLinkAndASizeForAUdpLink(
+      MachineTransport transport, double bandwidth, double sentMs, double releasedMs) {
+    MachineOptions options =
+        MachineOptions.NONE.withTransport(transport).withBandwidths(List.of(bandwidth));
+    Machine machine = new Machine(options, new int[] {0}, null);
+
+    assertThat(machine.transmit(1_000_000, 0) / 1e6).isCloseTo(sentMs, within(0.5));
+    assertThat(machine.release(0) / 1e6).isCloseTo(releasedMs, within(0.5));
+  }
+
+  @Test
+  void shouldChargeLessCpuTimeForTcpThanForUdp() {
+    String run = THREE + "gossip.control=off run.updates=300 ";
+    double overUdp = Configured.run(run + "machines.transport=udp").seconds();
+
+    assertThat(Configured.run(run).seconds()).isLessThan(0.7 * overUdp);
+    assertThat(
+            Configured.run(run + "machines.transport=udp machines.packet-time=0.003ms").seconds())
+        .isCloseTo(Configured.run(run).seconds(), withinPercentage(1));
   }
 
   @Test

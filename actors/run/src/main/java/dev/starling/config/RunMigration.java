@@ -61,7 +61,7 @@ public final class RunMigration {
 
   /**
    * Adds what the stored configuration took for granted. Behaviour version 1 had fixed timeouts,
-   * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip.
+   * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip. Up to version 3, simulated machines used UDP.
    */
   static Config migrate(Config stored, RunDirectory directory) {
     Config config = stored.withFallback(BEFORE_THE_KEYS);
@@ -92,6 +92,9 @@ public final class RunMigration {
     if (version == 1 && settings.get(Keys.MODEL).equals("lenet")) {
       former.put(Keys.MODEL.name(), "lenet:dl4j");
     }
+    if (settings.get(Keys.MACHINES) > 0 && !stored.hasPath(Keys.MACHINE_TRANSPORT.name())) {
+      former.put(Keys.MACHINE_TRANSPORT.name(), "udp");
+    }
     return ConfigFactory.parseMap(former).withFallback(config);
   }
 
@@ -100,7 +103,7 @@ public final class RunMigration {
    * resolved configuration, so its remaining runs need the defaults of its finished ones.
    */
   public static RunConfig withDefaultsOfVersion3(List<String> overrides) {
-    List<String> all = new ArrayList<>(List.of("data.reading=3"));
+    List<String> all = new ArrayList<>(List.of("data.reading=3", "machines.transport=udp"));
     all.addAll(overrides);
     Settings given = new Settings(SettingLayers.merge(SettingLayers.read(Optional.empty(), all)));
     RunConfig current = RunConfig.load(Optional.empty(), all);

@@ -771,10 +771,16 @@ public final class Keys {
           .simulationOnly()
           .help("CPU time to copy or mix a million parameters.");
 
+  public static final Key<String> MACHINE_TRANSPORT =
+      choice("machines.transport", "tcp", "tcp", "udp")
+          .simulationOnly()
+          .help(
+              "Transport between machines, which decides the overhead of headers and CPU time, and how much may wait for a link.");
+
   public static final Key<Double> MACHINE_PACKET_TIME =
       duration("machines.packet-time", "0.01ms", "[0, 3600]")
           .simulationOnly()
-          .help("CPU time to send or receive a packet of 1,408 bytes, including quantization.");
+          .help("CPU time to send or receive a UDP packet of 1,408 bytes, including quantization.", "The same bytes take 0.3 of that time over TCP.");
 
   public static final Key<String> CHURN_EVENTS =
       text("churn.events", "")

@@ -19,7 +19,7 @@ public final class NodeControl {
   public static final long REPORT_NS = 25_000_000;
 
   /** The headers of a frame and of Aeron add this share to a packet of 1,408 bytes. */
-  private static final double HEADER_SHARE = 0.08;
+  public static final double HEADER_SHARE = 0.08;
 
   /** The headers of the frames with the demand and the versions. */
   private static final int FIXED_BYTES = 192;
@@ -40,12 +40,17 @@ public final class NodeControl {
     controller = new NodeController(settings, target, pushBytes);
   }
 
-  /** Estimates the bytes of one push to another machine, including headers. */
+  /** Estimates the bytes of one push to another machine, with the headers of small frames. */
   public static double pushBytes(int versions, int parameters, int bits) {
+    return pushBytes(versions, parameters, bits, HEADER_SHARE);
+  }
+
+  /** Returns the bytes of one push whose frames' headers add {@code headerShare} to the payload. */
+  public static double pushBytes(int versions, int parameters, int bits, double headerShare) {
     double payload =
         (double) Long.BYTES * versions
             + (double) Float.BYTES * SliceQuantizer.words(parameters, bits);
-    return FIXED_BYTES + payload * (1 + HEADER_SHARE);
+    return FIXED_BYTES + payload * (1 + headerShare);
   }
 
   /** Returns the current choice; a new object after every decision. */
