@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** A media driver's resource requirements, used at startup and by preflight checks. Stateless. */
 public final class DriverNeeds {
   /**
-   * The receiver window for small packets: the unacknowledged bytes in flight that a receiver's
+   * The receiver window for small UDP packets: the unacknowledged bytes in flight that a receiver's
    * socket buffer must hold. Larger packets get a larger window, up to the system's socket limit.
    */
   public static final int RECEIVE_WINDOW_BYTES = Configuration.INITIAL_WINDOW_LENGTH_DEFAULT;
@@ -19,6 +19,11 @@ public final class DriverNeeds {
   public static final int MTU_BYTES = Configuration.MTU_LENGTH_DEFAULT;
 
   private DriverNeeds() {}
+
+  /** Returns the most that a UDP stream carries per round trip, given large socket buffers. */
+  public static int udpWindowBytes(int mtuBytes) {
+    return UdpWindows.of(mtuBytes, Integer.MAX_VALUE, TransportBudget.TERM_BYTES).receiverBytes();
+  }
 
   /**
    * Lists the directories of drivers that no longer run.

@@ -3,18 +3,22 @@ package dev.starling.cluster.messages;
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.aeron.UdpProbe;
+import dev.starling.cluster.aeron.LinkProbe;
 
-/** A request of {@code starling doctor} to a node, to test the UDP path between them. */
+/** A request of {@code starling doctor} to a node, to test the link between them. */
 public sealed interface ProbeMessage extends ControlMessage {
   /** Asks for a {@link Ticket}, which is valid only for the host of {@code replyTo}. */
   record GetTicket(ActorRef<Ticket> replyTo) implements ProbeMessage {}
 
-  /** Makes the node receive a probe on its data port. */
-  record Receive(long ticket, ActorRef<Result> replyTo) implements ProbeMessage {}
+  /** Makes the node receive a probe on its data ports. */
+  record Receive(long ticket, LinkProbe.Plan plan, ActorRef<Result> replyTo) implements ProbeMessage {}
 
-  /** Makes the node send a probe to a UDP port of the host to which it issued the ticket. */
-  record Send(long ticket, int port, int mtuBytes, ActorRef<Result> replyTo)
+  /**
+   * Makes the node send a probe to a port of the host to which it issued the ticket.
+   *
+   * @param availableBytes the space for the files of the requester's media driver
+   */
+  record Send(long ticket, LinkProbe.Plan plan, int port, int mtuBytes, long availableBytes, ActorRef<Result> replyTo)
       implements ProbeMessage {}
 
   /**
@@ -32,9 +36,9 @@ public sealed interface ProbeMessage extends ControlMessage {
    * @param isAnswered after {@link Send}: whether the receiver answered
    * @param reception after {@link Receive}: what arrived
    */
-  record Result(String refusal, boolean isAnswered, UdpProbe.Reception reception)
+  record Result(String refusal, boolean isAnswered, LinkProbe.Reception reception)
       implements ControlMessage {
-    private static final UdpProbe.Reception NOTHING = new UdpProbe.Reception(false, false, 0);
+    private static final LinkProbe.Reception NOTHING = new LinkProbe.Reception(false, false, 0);
 
     public static Result refused(String reason) {
       return new Result(reason, false, NOTHING);
@@ -44,7 +48,7 @@ public sealed interface ProbeMessage extends ControlMessage {
       return new Result("", isAnswered, NOTHING);
     }
 
-    public static Result received(UdpProbe.Reception reception) {
+    public static Result received(LinkProbe.Reception reception) {
       return new Result("", false, reception);
     }
   }

@@ -10,8 +10,12 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.LinkTransport;
 import dev.starling.cluster.aeron.Route;
-import dev.starling.cluster.aeron.UdpProbe;
+import dev.starling.cluster.aeron.TransportBudget;
+import dev.starling.cluster.aeron.TransportChoice;
+import dev.starling.cluster.aeron.tcp.Ping;
+import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -23,24 +27,33 @@ import dev.starling.cluster.messages.ProbeMessage.Ticket;
 import dev.starling.cluster.tls.TlsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Listens on the ports of a planned node, and tests TCP and UDP in both directions to running
+ * Listens on the ports of a planned node, and tests the control plane and the data plane in both directions to running
  * nodes, without joining their cluster. Used by one thread; calls block for seconds.
  */
 public final class PeerProber implements AutoCloseable {
+  /** Stands for the media driver of a prober in a {@link Route}; no node shares it. */
+  static final String DRIVER = "probe";
+
   private static final int CONNECT_MILLIS = 5_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final long TERMINATION_SECONDS = 10;
 
   private final Settings settings;
   private final AdvertisedAddress outside;
-  private final UdpProbe udp;
+  private final Route local;
+  private final NanoClock clock;
+  private final LinkProbe probe;
   private final ActorSystem<Void> system;
 
   /**
@@ -50,6 +63,7 @@ public final class PeerProber implements AutoCloseable {
    * @param dataPort local UDP port
    * @param advertised empty if peers reach the local addresses directly
    * @param mtuBytes largest UDP payload
+   * @param transport the transports to test
    * @param driverParent directory in which a media driver may keep its files
    */
   public record Settings(
@@ -58,16 +72,19 @@ public final class PeerProber implements AutoCloseable {
       int dataPort,
       Optional<AdvertisedAddress> advertised,
       int mtuBytes,
+      TransportChoice transport,
       Path driverParent,
       Optional<TlsSettings> tls) {}
 
   /**
-   * A node with which TCP works in both directions.
+   * A node with which the control plane works in both directions.
    *
    * @param control its canonical TCP address
    * @param route its name and data plane
+   * @param transports those that both nodes allow, in the order in which a run prefers them
+   * @param roundTripNs the round-trip time to a data port; -1 if none answers
    */
-  public record Peer(HostPort control, Route route) {}
+  public record Peer(HostPort control, Route route, List<LinkTransport> transports, long roundTripNs) {}
 
   /** Binds the control port and starts a media driver. */
   public PeerProber(Settings settings, NanoClock clock) {
@@ -77,7 +94,9 @@ public final class PeerProber implements AutoCloseable {
             .advertised()
             .orElseGet(() -> new AdvertisedAddress(settings.control(), settings.dataPort()));
     outside = new AdvertisedAddress(numeric(named.control()), named.dataPort());
-    udp = UdpProbe.withOwnDriver(settings.driverParent(), settings.mtuBytes(), clock);
+    this.clock = clock;
+    local = new Route("doctor", settings.control().host(), DRIVER, settings.dataPort(), 1, 1, TransportBudget.ofEmbeddedDriver(settings.driverParent()).availableBytes(), outside.control().host(), outside.dataPort(), settings.mtuBytes()).withTransport(settings.transport());
+    probe = LinkProbe.withOwnDriver(settings.driverParent(), local, clock);
     try {
       system =
           ActorSystem.create(
@@ -91,7 +110,7 @@ public final class PeerProber implements AutoCloseable {
                       ConfigFactory.empty()),
                   Optional.of(outside.control())));
     } catch (RuntimeException fault) {
-      udp.close();
+      probe.close();
       throw fault;
     }
   }
@@ -111,49 +130,82 @@ public final class PeerProber implements AutoCloseable {
   }
 
   /**
-   * Tests TCP to a node and back.
+   * Tests the control plane to a node and back, and pings its data ports.
    *
    * @throws NodeException with one line that names the address and port that failed
    */
   public Peer connect(HostPort node) {
     HostPort reached = JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
     HostPort canonical = BuildGreeter.find(system, reached, Build.current(), TIMEOUT);
-    return new Peer(canonical, ticket(canonical).route());
+    Route route = ticket(canonical).route();
+    List<LinkTransport> transports = Stream.of(LinkTransport.TCP, LinkTransport.UDP).filter(each -> local.transport().allows(each) && route.transport().allows(each)).toList();
+    return new Peer(canonical, route, transports, roundTripNs(route, transports));
+  }
+
+  private long roundTripNs(Route peer, List<LinkTransport> transports) {
+    String host = peer.advertisedHost();
+    for (LinkTransport transport : transports) {
+      OptionalLong measuredNs = transport == LinkTransport.TCP
+        ? Ping.overTcp(host, peer.advertisedTcpPort(), mtuBytes(peer), clock)
+        : Ping.overUdp(host, peer.advertisedPort(), mtuBytes(peer), clock);
+      if (measuredNs.isPresent()) {
+        return measuredNs.getAsLong();
+      }
+    }
+    return -1;
   }
 
   /**
-   * Tests UDP from this machine to the data port of {@code peer}.
+   * Tests each transport from this machine to {@code peer}, and measures the first open one.
    *
    * @throws NodeException if the peer does not take part
    */
-  public UdpPath sendTo(Peer peer) {
-    long ticket = ticket(peer.control()).number();
-    CompletableFuture<Result> result =
-        ask(peer.control(), replyTo -> new ProbeMessage.Receive(ticket, replyTo));
-    HostPort target = new HostPort(peer.route().advertisedHost(), peer.route().advertisedPort());
-    boolean isAnswered = udp.send(target.host(), target.port(), ticket, mtuBytes(peer));
-    return UdpPath.of(target, mtuBytes(peer), isAnswered, accepted(peer, result).reception());
+  public List<DataPath> sendTo(Peer peer) {
+    return testEachTransport(peer, plan -> sendTo(peer, plan));
   }
 
   /**
-   * Tests UDP from {@code peer} to the data port of this machine.
+   * Tests each transport from {@code peer} to this machine, and measures the first open one.
    *
    * @throws NodeException if the peer does not take part
    */
-  public UdpPath receiveFrom(Peer peer) {
-    long ticket = ticket(peer.control()).number();
-    CompletableFuture<Result> result =
-        ask(
-            peer.control(),
-            replyTo -> new ProbeMessage.Send(ticket, outside.dataPort(), mtuBytes(peer), replyTo));
-    UdpProbe.Reception reception =
-        udp.receive(settings.control().host(), settings.dataPort(), ticket);
-    return UdpPath.of(
-        outside.data(), mtuBytes(peer), accepted(peer, result).isAnswered(), reception);
+  public List<DataPath> receiveFrom(Peer peer) {
+    return testEachTransport(peer, plan -> receiveFrom(peer, plan));
   }
 
-  private int mtuBytes(Peer peer) {
-    return Math.min(settings.mtuBytes(), peer.route().mtuBytes());
+  private static List<DataPath> testEachTransport(Peer peer, Function<LinkProbe.Plan, DataPath> test) {
+    List<DataPath> paths = new ArrayList<>();
+    for (LinkTransport transport : peer.transports()) {
+      boolean isMeasured = paths.stream().noneMatch(DataPath::isOpen);
+      paths.add(test.apply(new LinkProbe.Plan(transport == LinkTransport.TCP, isMeasured, peer.roundTripNs())));
+    }
+    return paths;
+  }
+
+  private DataPath sendTo(Peer peer, LinkProbe.Plan plan) {
+    long ticket = ticket(peer.control()).number();
+    CompletableFuture<Result> result =
+        ask(peer.control(), replyTo -> new ProbeMessage.Receive(ticket, plan, replyTo));
+    boolean isAnswered = probe.send(peer.route(), ticket, plan);
+    return DataPath.of(plan.transport(), dataPort(peer.route(), plan), mtuBytes(peer.route()), isAnswered, accepted(peer, result).reception());
+  }
+
+  private DataPath receiveFrom(Peer peer, LinkProbe.Plan plan) {
+    long ticket = ticket(peer.control()).number();
+    HostPort target = dataPort(local, plan);
+    int mtuBytes = mtuBytes(peer.route());
+    CompletableFuture<Result> result =
+        ask(peer.control(), replyTo -> new ProbeMessage.Send(ticket, plan, target.port(), mtuBytes, local.availableBytes(), replyTo));
+    LinkProbe.Reception reception = probe.receive(ticket, plan);
+    return DataPath.of(plan.transport(), target, mtuBytes, accepted(peer, result).isAnswered(), reception);
+  }
+
+  private static HostPort dataPort(Route route, LinkProbe.Plan plan) {
+    return new HostPort(route.advertisedHost(), plan.isTcp() ? route.advertisedTcpPort() : route.advertisedPort());
+  }
+
+  private int mtuBytes(Route peer) {
+    return Math.min(settings.mtuBytes(), peer.mtuBytes());
   }
 
   private Ticket ticket(HostPort node) {
@@ -164,7 +216,7 @@ public final class PeerProber implements AutoCloseable {
     Result result = await(peer.control(), answer);
     if (!result.refusal().isEmpty()) {
       throw new NodeException(
-          "node " + peer.route().node() + " did not test UDP: " + result.refusal(), null);
+          "node " + peer.route().node() + " did not test the data plane: " + result.refusal(), null);
     }
     return result;
   }
@@ -198,7 +250,7 @@ public final class PeerProber implements AutoCloseable {
     try {
       AkkaSettings.terminate(system, TERMINATION_SECONDS);
     } finally {
-      udp.close();
+      probe.close();
     }
   }
 }

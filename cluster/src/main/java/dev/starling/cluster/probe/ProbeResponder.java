@@ -6,8 +6,9 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
-import dev.starling.cluster.aeron.UdpProbe;
+import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.messages.ProbeMessage;
 import dev.starling.cluster.messages.ProbeMessage.Result;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The actor that takes a node's side in the UDP tests of {@code starling doctor --join}.
+ * The actor that takes a node's side in the tests of the data plane of {@code starling doctor --join}.
  *
  * <p>Requests arrive over the control plane, so they need a certificate if the node has one. No
  * request names a host. The node sends a random ticket to the requester's address, and sends a
@@ -35,7 +36,7 @@ public final class ProbeResponder {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeResponder.class);
   private static final int MAX_TICKETS = 64;
 
-  /** Each probe takes a thread and 1.5 MB of the media driver's directory. */
+  /** Each probe takes a thread and one log buffer in the media driver's directory. */
   private static final int MAX_CONCURRENT_PROBES = 4;
 
   private final Route route;
@@ -55,7 +56,7 @@ public final class ProbeResponder {
     this.blocking = blocking;
   }
 
-  /** Creates the responder of the node that listens on {@code route}, which must have UDP. */
+  /** Creates the responder of the node that listens on {@code route}, which must have data ports. */
   public static Behavior<ProbeMessage> create(
       Route route, String driverDirectory, NanoClock clock) {
     return Behaviors.setup(
@@ -75,7 +76,7 @@ public final class ProbeResponder {
           request.ticket(),
           request.replyTo(),
           (probe, host) ->
-              Result.received(probe.receive(route.host(), route.port(), request.ticket())));
+              Result.received(probe.receive(request.ticket(), request.plan())));
     } else if (message instanceof ProbeMessage.Send request) {
       run(request.ticket(), request.replyTo(), (probe, host) -> send(probe, host, request));
     }
@@ -91,18 +92,19 @@ public final class ProbeResponder {
     requester.tell(new ProbeMessage.Ticket(number, route));
   }
 
-  private Result send(UdpProbe probe, String host, ProbeMessage.Send request) {
+  private Result send(LinkProbe probe, String host, ProbeMessage.Send request) {
     HostPort target = HostPort.parse(host, request.port());
     if (SeedList.isName(target)) {
       // A name could resolve to another machine than the one that received the ticket.
       return Result.refused("it sends probes to IP addresses only");
     }
-    int mtuBytes = Math.min(route.mtuBytes(), UdpMtu.require(request.mtuBytes()));
-    return Result.sent(probe.send(target.host(), target.port(), request.ticket(), mtuBytes));
+    int port = target.port();
+    Route requester = new Route("doctor", target.host(), PeerProber.DRIVER, port, 1, 1, request.availableBytes(), target.host(), port, UdpMtu.require(request.mtuBytes()), port, TransportChoice.AUTO);
+    return Result.sent(probe.send(requester, request.ticket(), request.plan()));
   }
 
   private void run(
-      long ticket, ActorRef<Result> replyTo, BiFunction<UdpProbe, String, Result> test) {
+      long ticket, ActorRef<Result> replyTo, BiFunction<LinkProbe, String, Result> test) {
     String host = hosts.remove(ticket);
     if (host == null) {
       replyTo.tell(Result.refused("the ticket is unknown or used"));
@@ -113,8 +115,8 @@ public final class ProbeResponder {
     }
   }
 
-  private Result runBlocking(String host, BiFunction<UdpProbe, String, Result> test) {
-    try (UdpProbe probe = UdpProbe.onDriver(driverDirectory, clock)) {
+  private Result runBlocking(String host, BiFunction<LinkProbe, String, Result> test) {
+    try (LinkProbe probe = LinkProbe.onDriver(driverDirectory, route, clock)) {
       return test.apply(probe, host);
     } catch (RuntimeException fault) {
       LOG.warn("a probe requested by {} failed: {}", host, fault.toString());

@@ -9,6 +9,9 @@ import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.LinkProbe;
+import dev.starling.cluster.aeron.LinkTransport;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.UdpPort;
 import dev.starling.cluster.joining.AkkaSettings;
@@ -17,7 +20,7 @@ import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.probe.PeerProber;
 import dev.starling.cluster.probe.ProbeResponder;
-import dev.starling.cluster.probe.UdpPath;
+import dev.starling.cluster.probe.DataPath;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -53,12 +56,12 @@ class PeerProbeTest {
       HostPort address = HostPort.parse(node.address(), 0);
       try (PeerProber prober = prober(ours)) {
         PeerProber.Peer peer = prober.connect(address);
-        assertThat(List.of(prober.sendTo(peer), prober.receiveFrom(peer)))
-            .allSatisfy(
-                path -> {
-                  assertThat(path.state()).isEqualTo(UdpPath.State.OPEN);
-                  assertThat(path.mtuBytes()).isEqualTo(1216);
-                });
+        assertThat(peer.roundTripNs()).isPositive();
+        for (List<DataPath> paths : List.of(prober.sendTo(peer), prober.receiveFrom(peer))) {
+          assertThat(paths).extracting(DataPath::transport).containsExactly(LinkTransport.TCP, LinkTransport.UDP);
+          assertThat(paths).allMatch(path -> path.isOpen() && path.mtuBytes() == 1216);
+          assertThat(paths).extracting(path -> path.bytesPerSecond() > 0).containsExactly(true, false);
+        }
       }
       // Last, because a node whose TLS code is cold may stay silent like a plaintext node.
       assertRefused(address, Optional.empty(), "uses TLS");
@@ -89,8 +92,9 @@ class PeerProbeTest {
 
   private static String send(ActorSystem<ProbeMessage> responder, long ticket) {
     int port = UdpPort.choose(HERE, UdpPort.ANY);
+ LinkProbe.Plan plan = new LinkProbe.Plan(false, false, -1);
     return PeerProbeTest.<ProbeMessage.Result>ask(
-            responder, replyTo -> new ProbeMessage.Send(ticket, port, 1408, replyTo))
+            responder, replyTo -> new ProbeMessage.Send(ticket, plan, port, 1408, Long.MAX_VALUE, replyTo))
         .refusal();
   }
 
@@ -127,6 +131,7 @@ class PeerProbeTest {
             UdpPort.choose(HERE, UdpPort.ANY),
             Optional.empty(),
             1472,
+ TransportChoice.AUTO,
             folder,
             tls),
         SystemNanoClock.INSTANCE);

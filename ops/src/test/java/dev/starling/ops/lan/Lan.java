@@ -147,15 +147,16 @@ final class Lan implements AutoCloseable {
     need("ss", on(machine, command).toArray(String[]::new));
   }
 
-  /** Gives the machine a private address behind NAT, and forwards two ports to a node's there. */
-  void forward(int machine, String privateAddress, int tcpPort, int udpPort) {
+  /** Gives the machine a private address behind NAT, and forwards three ports to a node's there. */
+  void forward(int machine, String privateAddress, int controlPort, int udpPort) {
     ip("-n", namespace(machine), "addr", "add", privateAddress + "/32", "dev", WIRE);
     nft(
         machine,
         "add table ip nat; add chain ip nat in { type nat hook prerouting priority -100; }");
     nft(
         machine,
-        "add rule ip nat in tcp dport %d dnat to %s:25520".formatted(tcpPort, privateAddress));
+        "add rule ip nat in tcp dport %d dnat to %s:25520".formatted(controlPort, privateAddress));
+ nft(machine, "add rule ip nat in tcp dport %d dnat to %s:25571".formatted(udpPort + 50, privateAddress));
     nft(
         machine,
         "add rule ip nat in udp dport %d dnat to %s:25521".formatted(udpPort, privateAddress));

@@ -229,9 +229,10 @@ final class LanCluster implements AutoCloseable {
   }
 
   /** Returns the output of {@code starling doctor} on one machine, for the node of another. */
-  String doctor(int machine, int peer) {
+  String doctor(int machine, int peer, String... options) {
     List<String> words = new ArrayList<>(List.of("doctor", "--bind", lan.address(machine)));
     words.addAll(List.of("--join", lan.address(peer), "--cluster-name", name));
+    words.addAll(Arrays.asList(options));
     LanJvm doctor = jvm(machine, "doctor", words);
     doctor.awaitEnd(START_SECONDS);
     return doctor.log();

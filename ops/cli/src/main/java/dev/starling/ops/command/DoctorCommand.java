@@ -7,7 +7,9 @@ import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
+import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
+import dev.starling.ops.options.TransportOptions;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.probe.PeerProber;
@@ -79,7 +81,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--data-port",
       paramLabel = "N",
-      description = "UDP port of the data plane. Default: the port after --port")
+      description = "UDP port of the data plane. The TCP data port is " + TcpPort.OFFSET + " higher. Default: the port after --port")
   private Integer dataPort;
 
   @Option(
@@ -87,7 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
       paramLabel = "HOST[:PORT]",
       split = ",",
       description =
-          "Comma-separated running nodes. Tests TCP and UDP to and from each, on the ports of the planned node, and measures the rate. Skips this machine's own entry")
+          "Comma-separated running nodes. Tests the control port and both data ports to and from each, on the ports of the planned node, and measures the rate and the round trip. Skips this machine's own entry")
   private List<String> joins = List.of();
 
   @Option(
@@ -97,12 +99,7 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "Name that all nodes of the cluster share. Default: ${DEFAULT-VALUE}")
   private String cluster;
 
-  @Option(
-      names = "--mtu",
-      paramLabel = "BYTES",
-      description =
-          "Maximum UDP payload in the test of --join. Default: what fits the MTU of the interface")
-  private Integer mtu;
+  @Mixin private TransportOptions transport;
 
   @Mixin private AdvertiseOptions advertise;
 
@@ -152,9 +149,7 @@ public final class DoctorCommand implements Callable<Integer> {
       Platform.current().requireLinux("starling doctor --join");
     }
     NodeSettings.requireClusterName(cluster);
-    if (mtu != null) {
-      UdpMtu.require(mtu);
-    }
+    transport.mtuBytes().ifPresent(UdpMtu::require);
     Optional<AdvertisedAddress> advertised = advertise.address(port, udpPort);
     List<HostPort> listed =
         joins.stream()
@@ -164,7 +159,7 @@ public final class DoctorCommand implements Callable<Integer> {
     OptionalInt threads = lanes == null ? OptionalInt.empty() : OptionalInt.of(lanes);
     Path parent = driverParent == null ? EmbeddedDriver.defaultParent() : driverParent;
     PlannedNode planned =
-        new PlannedNode(cluster, Optional.ofNullable(bind), port, udpPort, threads, parent);
+        new PlannedNode(cluster, Optional.ofNullable(bind), port, udpPort, transport.choice(), threads, parent);
     List<Finding> findings = new ArrayList<>(MachineReader.examine(planned));
     if (!listed.isEmpty()) {
       findings.addAll(examinePeers(planned, advertised, listed));
@@ -184,7 +179,8 @@ public final class DoctorCommand implements Callable<Integer> {
             control,
             planned.dataPort(),
             advertised,
-            mtu == null ? UdpMtu.ofInterface(control.host()) : mtu,
+            transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(control.host())),
+ planned.transport(),
             planned.driverParent(),
             tls.settings()),
         listed.stream().filter(entry -> !SeedList.DNS.isSelf(entry, self)).toList());

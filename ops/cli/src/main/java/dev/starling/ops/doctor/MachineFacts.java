@@ -81,8 +81,9 @@ record MachineFacts(
    * @param bindAddress the address that {@code bind} resolves to; empty if it does not resolve
    * @param bindIsLoopback whether that is a loopback address
    * @param addresses this machine's addresses, IPv4 first, then in interface order
-   * @param controlPortProblem why the TCP port cannot be bound; empty if it can
+   * @param controlPortProblem why the control port cannot be bound; empty if it can
    * @param dataPortProblem why the UDP port cannot be bound; empty if it can
+   * @param tcp empty if the node uses only UDP
    * @param maxReceive {@code net.core.rmem_max}; empty if unreadable
    * @param maxSend {@code net.core.wmem_max}; empty if unreadable
    */
@@ -95,9 +96,26 @@ record MachineFacts(
       int dataPort,
       String controlPortProblem,
       String dataPortProblem,
+      Optional<TcpData> tcp,
       OptionalLong maxReceive,
       OptionalLong maxSend,
       Optional<Firewall> firewall) {}
+
+  /**
+   * The TCP side of the data plane.
+   *
+   * @param portProblem why the TCP data port cannot be bound; empty if it can
+   * @param hasFallback whether the node may also use UDP
+   */
+  record TcpData(int port, String portProblem, boolean hasFallback, Bbr bbr) {}
+
+  /** Whether data connections get BBR as their congestion control. */
+  enum Bbr {
+    SELECTED,
+    UNAVAILABLE,
+    /** The environment tells Starling to keep the system's algorithm. */
+    NOT_WANTED
+  }
 
   /**
    * An IP address of this machine.

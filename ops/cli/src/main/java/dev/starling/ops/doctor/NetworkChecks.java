@@ -4,12 +4,16 @@ import dev.starling.cluster.aeron.DriverNeeds;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
+import dev.starling.cluster.aeron.tcp.TcpOptions;
+import dev.starling.ops.doctor.MachineFacts.TcpData;
+import java.util.ArrayList;
+import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Checks socket buffers, ports, the bind address and the firewall. Stateless. */
+/** Checks socket buffers, ports, congestion control, the bind address and the firewall. Stateless. */
 final class NetworkChecks {
   /** Buffers the frames that arrive at 1 Gbit/s while a lane pauses for several milliseconds. */
   private static final long GOOD_BUFFER_BYTES = 2L << 20;
@@ -17,13 +21,15 @@ final class NetworkChecks {
   private NetworkChecks() {}
 
   static List<Finding> examine(Network network) {
-    return List.of(
-        buffer("net.core.rmem_max", network.maxReceive(), DriverNeeds.RECEIVE_WINDOW_BYTES),
-        buffer("net.core.wmem_max", network.maxSend(), DriverNeeds.MTU_BYTES),
-        port("control port", "tcp", network.controlPort(), network.controlPortProblem()),
-        port("data port", "udp", network.dataPort(), network.dataPortProblem()),
-        address(network),
-        firewall(network.firewall(), network.controlPort(), network.dataPort()));
+    List<Finding> findings = new ArrayList<>();
+    findings.add(buffer("net.core.rmem_max", network.maxReceive(), DriverNeeds.RECEIVE_WINDOW_BYTES));
+    findings.add(buffer("net.core.wmem_max", network.maxSend(), DriverNeeds.MTU_BYTES));
+    findings.add(port("control port", "tcp", network.controlPort(), network.controlPortProblem()));
+    findings.add(port("data port", "udp", network.dataPort(), network.dataPortProblem()));
+    network.tcp().ifPresent(tcp -> findings.addAll(List.of(tcpDataPort(tcp), bbr(tcp))));
+    findings.add(address(network));
+    findings.add(firewall(network.firewall(), portsToOpen(network)));
+    return findings;
   }
 
   private static Finding buffer(String key, OptionalLong max, long needed) {
@@ -38,7 +44,7 @@ final class NetworkChecks {
       return Finding.fault(key, text + ", less than the " + needed + " that Aeron needs", remedy);
     }
     return max.getAsLong() < GOOD_BUFFER_BYTES
-        ? Finding.warning(key, text + ": enough to start, but bursts of frames are lost", remedy)
+        ? Finding.warning(key, text + ": enough to start, but UDP loses bursts of frames", remedy)
         : Finding.ok(key, text);
   }
 
@@ -52,6 +58,29 @@ final class NetworkChecks {
         "choose another with %s; to find its owner: ss -lnp%s 'sport = :%d'"
             .formatted(
                 protocol.equals("tcp") ? "--port" : "--data-port", protocol.charAt(0), port));
+  }
+
+  /** A node whose TCP data port is taken still starts. */
+  private static Finding tcpDataPort(TcpData tcp) {
+    String subject = "tcp data port";
+    if (tcp.portProblem().isEmpty()) {
+      return Finding.ok(subject, "tcp " + tcp.port() + " is free");
+    }
+    return Finding.warning(subject,
+        "tcp %d is not available: %s, so a node takes a random port, which a firewall may block".formatted(tcp.port(), tcp.portProblem()),
+        "choose another with --data-port; to find its owner: ss -lnpt 'sport = :%d'".formatted(tcp.port()));
+  }
+
+  private static Finding bbr(TcpData tcp) {
+    String subject = "congestion control";
+    return switch (tcp.bbr()) {
+      case SELECTED -> Finding.ok(subject, "data connections use BBR");
+      case NOT_WANTED -> Finding.ok(subject, TcpOptions.CONGESTION_VARIABLE + " leaves the choice to the system");
+      case UNAVAILABLE -> Finding.warning(subject,
+          "BBR is not available: models wait longer before a slow link, and packet loss slows a long link down"
+              + (tcp.hasFallback() ? ", which then tries UDP" : ""),
+          "on the host: modprobe tcp_bbr, add tcp_bbr to /etc/modules-load.d, and check that net.ipv4.tcp_allowed_congestion_control lists bbr");
+    };
   }
 
   private static Finding address(Network network) {
@@ -102,29 +131,45 @@ final class NetworkChecks {
         : Finding.fault(subject, name + " is not an address of this machine", others);
   }
 
-  private static Finding firewall(Optional<Firewall> firewall, int controlPort, int dataPort) {
+  private static List<Port> portsToOpen(Network network) {
+    List<Port> ports = new ArrayList<>(List.of(new Port("tcp", network.controlPort())));
+    network.tcp().ifPresent(tcp -> ports.add(new Port("tcp", tcp.port())));
+    if (network.tcp().map(TcpData::hasFallback).orElse(true)) {
+      ports.add(new Port("udp", network.dataPort()));
+    }
+    return ports;
+  }
+
+  private static Finding firewall(Optional<Firewall> firewall, List<Port> ports) {
     if (firewall.isEmpty()) {
       return new Finding(
           Finding.Level.OK,
           "firewall",
           "neither ufw nor firewalld is active",
-          ("if nft filters input: nft add rule inet filter input tcp dport %d accept"
-                  + " && nft add rule inet filter input udp dport %d accept")
-              .formatted(controlPort, dataPort));
+          "if nft filters input: " + join(ports, " && ", port -> "nft add rule inet filter input %s dport %d accept".formatted(port.protocol(), port.number())));
     }
     return switch (firewall.get()) {
       case UFW ->
           Finding.warning(
               "firewall",
               "ufw is active and may block other nodes",
-              "ufw allow %d/tcp && ufw allow %d/udp".formatted(controlPort, dataPort));
+              join(ports, " && ", port -> "ufw allow " + port));
       case FIREWALLD ->
           Finding.warning(
               "firewall",
               "firewalld is active and may block other nodes",
-              ("firewall-cmd --permanent --add-port=%d/tcp --add-port=%d/udp"
-                      + " && firewall-cmd --reload")
-                  .formatted(controlPort, dataPort));
+              "firewall-cmd --permanent " + join(ports, " ", port -> "--add-port=" + port) + " && firewall-cmd --reload");
     };
+  }
+
+  private static String join(List<Port> ports, String separator, Function<Port, String> rule) {
+    return ports.stream().map(rule).collect(Collectors.joining(separator));
+  }
+
+  private record Port(String protocol, int number) {
+    @Override
+    public String toString() {
+      return number + "/" + protocol;
+    }
   }
 }

@@ -1,7 +1,12 @@
 package dev.starling.ops.doctor;
 
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.LinkTransport;
+import dev.starling.cluster.aeron.TcpPort;
+import dev.starling.cluster.aeron.tcp.TcpOptions;
 import dev.starling.ops.doctor.MachineFacts.Address;
+import dev.starling.ops.doctor.MachineFacts.Bbr;
+import dev.starling.ops.doctor.MachineFacts.TcpData;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
 import java.io.IOException;
@@ -37,12 +42,28 @@ final class NetworkReader {
         wanted.dataPort(),
         tcpProblem(bound, control),
         udpProblem(bound, wanted.dataPort()),
+        tcpData(bound, wanted),
         SystemFiles.number(CORE.resolve("rmem_max")),
         SystemFiles.number(CORE.resolve("wmem_max")),
         firewall());
   }
 
-  /** Returns why one of a node's two ports cannot be bound; empty if both can. */
+  private static Optional<TcpData> tcpData(Optional<InetAddress> bound, PlannedNode wanted) {
+    if (!wanted.transport().allows(LinkTransport.TCP)) {
+      return Optional.empty();
+    }
+    int port = TcpPort.beside(wanted.dataPort());
+    return Optional.of(new TcpData(port, tcpProblem(bound, port), wanted.transport().allows(LinkTransport.UDP), bbr()));
+  }
+
+  private static Bbr bbr() {
+    if ("system".equals(System.getenv(TcpOptions.CONGESTION_VARIABLE))) {
+      return Bbr.NOT_WANTED;
+    }
+    return TcpOptions.canUseBbr() ? Bbr.SELECTED : Bbr.UNAVAILABLE;
+  }
+
+  /** Returns why one of the two ports that a node needs cannot be bound; empty if both can. */
   static String portProblem(HostPort control, int dataPort) {
     Optional<InetAddress> bound = resolve(control.host());
     String tcp = tcpProblem(bound, control.port());

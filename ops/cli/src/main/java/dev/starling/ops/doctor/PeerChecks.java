@@ -3,11 +3,14 @@ package dev.starling.ops.doctor;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlaneException;
+import dev.starling.cluster.aeron.DriverNeeds;
+import dev.starling.cluster.aeron.LinkTransport;
 import dev.starling.cluster.probe.PeerProber;
-import dev.starling.cluster.probe.UdpPath;
+import dev.starling.cluster.probe.DataPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Tests the network between this machine and running nodes. Stateless. */
@@ -50,44 +53,75 @@ public final class PeerChecks {
               subject,
               "%s accepts connections at %s, and connects back to %s"
                   .formatted(node, peer.control(), prober.controlAddress())));
-      subject = "peer udp out";
-      findings.add(udp(subject, THIS_MACHINE, node, prober.sendTo(peer)));
-      subject = "peer udp in";
-      findings.add(udp(subject, node, THIS_MACHINE, prober.receiveFrom(peer)));
+      subject = "peer transport";
+      if (peer.transports().isEmpty()) {
+        findings.add(Finding.fault(subject, "%s has --transport %s, which this machine's --transport excludes".formatted(node, lowerCase(peer.route().transport())), "give both the same, or one of them auto"));
+        return;
+      }
+      findings.addAll(diagnose("out", THIS_MACHINE, node, peer.roundTripNs(), prober.sendTo(peer)));
+      findings.addAll(diagnose("in", node, THIS_MACHINE, peer.roundTripNs(), prober.receiveFrom(peer)));
     } catch (NodeException fault) {
       findings.add(Finding.fault(subject, fault.getMessage(), ""));
     }
   }
 
-  private static Finding udp(String subject, String sender, String receiver, UdpPath path) {
-    int port = path.target().port();
-    String way =
-        "from %s to UDP port %d of %s (%s)".formatted(sender, port, receiver, path.target().host());
+  /**
+   * Returns a finding for each transport of one direction. A closed transport is a fault only if no
+   * other is open.
+   *
+   * @param roundTripNs negative if unknown
+   */
+  static List<Finding> diagnose(String direction, String sender, String receiver, long roundTripNs, List<DataPath> paths) {
+    Optional<DataPath> used = paths.stream().filter(DataPath::isOpen).findFirst();
+    List<Finding> findings = new ArrayList<>();
+    for (DataPath path : paths) {
+      String subject = "peer " + lowerCase(path.transport()) + " " + direction;
+      String way = "from %s to %s port %d of %s (%s)".formatted(sender, path.transport(), path.target().port(), receiver, path.target().host());
+      if (path.isOpen()) {
+        boolean isUsed = path.equals(used.orElseThrow());
+        findings.add(Finding.ok(subject, isUsed ? rate(path, way, roundTripNs) : "open as the fallback " + way + packets(path)));
+      } else if (used.isPresent()) {
+        findings.add(Finding.warning(subject, problem(path, way) + ", so " + consequence(used.get()), remedy(path, sender)));
+      } else {
+        findings.add(Finding.fault(subject, problem(path, way), remedy(path, sender)));
+      }
+    }
+    return findings;
+  }
+
+  private static String rate(DataPath path, String way, long roundTripNs) {
+    return String.format(Locale.ROOT, "%,.1f Mbit/s %s%s", path.bytesPerSecond() * Byte.SIZE / 1e6, way, packets(path))
+        + (roundTripNs < 0 ? "" : String.format(Locale.ROOT, ", round trip %.1f ms", roundTripNs / 1e6));
+  }
+
+  private static String packets(DataPath path) {
+    return path.transport() == LinkTransport.UDP ? ", in packets of " + path.mtuBytes() + " bytes" : "";
+  }
+
+  private static String problem(DataPath path, String way) {
     return switch (path.state()) {
-      case OPEN ->
-          Finding.ok(
-              subject,
-              String.format(
-                  Locale.ROOT,
-                  "%,.1f Mbit/s %s, in packets of %d bytes",
-                  path.bytesPerSecond() * Byte.SIZE / 1e6,
-                  way,
-                  path.mtuBytes()));
-      case BLOCKED ->
-          Finding.fault(
-              subject, "no packet arrives " + way, "open or forward UDP port " + port + " there");
-      case ONE_WAY ->
-          Finding.fault(
-              subject,
-              "packets arrive " + way + ", but the replies do not",
-              "allow UDP from source port %d back to %s, and check the return route"
-                  .formatted(port, sender));
-      case LARGE_PACKETS_LOST ->
-          Finding.fault(
-              subject,
-              "small packets arrive %s, but packets of %d bytes do not"
-                  .formatted(way, path.mtuBytes()),
-              "correct the MTU of the interface, or use a smaller --mtu, such as 1216");
+      case ONE_WAY -> "packets arrive " + way + ", but the replies do not";
+      case LARGE_PACKETS_LOST -> "small packets arrive %s, but packets of %d bytes do not".formatted(way, path.mtuBytes());
+      default -> (path.transport() == LinkTransport.TCP ? "no connection opens " : "no packet arrives ") + way;
     };
+  }
+
+  private static String consequence(DataPath used) {
+    return used.transport() == LinkTransport.TCP
+        ? "a run uses TCP without a fallback"
+        : "a run uses UDP, which is much slower: about %d KiB per round trip and stream at most".formatted(DriverNeeds.udpWindowBytes(used.mtuBytes()) >> 10);
+  }
+
+  private static String remedy(DataPath path, String sender) {
+    int port = path.target().port();
+    return switch (path.state()) {
+      case ONE_WAY -> "allow %s from source port %d back to %s, and check the return route".formatted(path.transport(), port, sender);
+      case LARGE_PACKETS_LOST -> "correct the MTU of the interface, or use a smaller --mtu, such as 1216";
+      default -> "open or forward %s port %d there".formatted(path.transport(), port);
+    };
+  }
+
+  private static String lowerCase(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.starling.ops.doctor;
 
+import dev.starling.cluster.aeron.TransportChoice;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,6 +12,7 @@ import java.util.OptionalInt;
  * @param bind the node's address or host name; empty if not chosen yet
  * @param controlPort TCP port of the control plane, at least 1
  * @param dataPort UDP port for frames, at least 1
+ * @param transport the transports that the node allows
  * @param lanes number of worker threads that run learners; empty for the default
  * @param driverParent directory in which the media driver keeps its files
  */
@@ -19,5 +21,6 @@ public record PlannedNode(
     Optional<String> bind,
     int controlPort,
     int dataPort,
+    TransportChoice transport,
     OptionalInt lanes,
     Path driverParent) {}

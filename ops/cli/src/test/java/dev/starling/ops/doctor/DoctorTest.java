@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Driver;
+import dev.starling.ops.doctor.MachineFacts.Bbr;
+import dev.starling.ops.doctor.MachineFacts.TcpData;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Java;
 import dev.starling.ops.doctor.MachineFacts.Memory;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class DoctorTest {
   private static final long MIB = 1L << 20;
   private static final NativeCache CACHE = new NativeCache("/cache", false, 8192 * MIB);
+  private static final TcpData TCP = new TcpData(25_571, "", true, Bbr.SELECTED);
   private static final List<Address> ADDRESSES =
       List.of(
           new Address("lo", "127.0.0.1", true),
@@ -41,7 +44,7 @@ class DoctorTest {
   @Test
   void shouldFindNothingOnASoundMachine() {
     assertThat(examine())
-        .hasSize(16)
+        .hasSize(18)
         .allSatisfy(finding -> assertThat(finding.level()).isEqualTo(Level.OK));
   }
 
@@ -178,12 +181,40 @@ class DoctorTest {
 
   @Test
   void shouldGiveTheLinesForTheFirewallThatIsThere() {
-    assertThat(found("firewall").remedy()).contains("nft", "tcp dport 25520", "udp dport 25521");
+    assertThat(found("firewall").remedy()).contains("nft", "tcp dport 25520", "tcp dport 25571", "udp dport 25521");
     network = firewall(Firewall.UFW);
     assertThat(found("firewall").level()).isEqualTo(Level.WARNING);
-    assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25521/udp");
+    assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25571/tcp && ufw allow 25521/udp");
     network = firewall(Firewall.FIREWALLD);
-    assertThat(found("firewall").remedy()).contains("--add-port=25520/tcp --add-port=25521/udp");
+    assertThat(found("firewall").remedy()).contains("--add-port=25520/tcp --add-port=25571/tcp --add-port=25521/udp");
+  }
+
+  @Test
+  void shouldOpenAndCheckOnlyWhatTheChosenTransportNeeds() {
+    network = tcp("", false, Bbr.SELECTED);
+    assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25571/tcp");
+    network = firewall(Firewall.UFW, Optional.empty());
+    assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25521/udp");
+    assertThat(examine()).extracting(Finding::subject).doesNotContain("tcp data port", "congestion control");
+  }
+
+  @Test
+  void shouldOnlyWarnOfATakenTcpDataPort() {
+    network = tcp("Address already in use", true, Bbr.SELECTED);
+    assertThat(found("tcp data port").level()).isEqualTo(Level.WARNING);
+    assertThat(found("tcp data port").remedy()).contains("--data-port", "ss -lnpt 'sport = :25571'");
+  }
+
+  @Test
+  void shouldSayWhatToExpectWithoutBbr() {
+    network = tcp("", true, Bbr.UNAVAILABLE);
+    assertThat(found("congestion control").level()).isEqualTo(Level.WARNING);
+    assertThat(found("congestion control").text()).contains("packet loss", "tries UDP");
+    assertThat(found("congestion control").remedy()).contains("modprobe tcp_bbr");
+    network = tcp("", false, Bbr.UNAVAILABLE);
+    assertThat(found("congestion control").text()).doesNotContain("UDP");
+    network = tcp("", true, Bbr.NOT_WANTED);
+    assertThat(found("congestion control").level()).isEqualTo(Level.OK);
   }
 
   @Test
@@ -242,6 +273,7 @@ class DoctorTest {
         25_521,
         controlProblem,
         dataProblem,
+ Optional.of(TCP),
         OptionalLong.of(4 * MIB),
         OptionalLong.of(4 * MIB),
         Optional.empty());
@@ -250,10 +282,18 @@ class DoctorTest {
   private static Network buffers(OptionalLong receive, OptionalLong send) {
     Optional<String> bind = Optional.empty();
     return new Network(
-        bind, bind, false, ADDRESSES, 25_520, 25_521, "", "", receive, send, Optional.empty());
+        bind, bind, false, ADDRESSES, 25_520, 25_521, "", "", Optional.of(TCP), receive, send, Optional.empty());
   }
 
   private static Network firewall(Firewall firewall) {
+    return firewall(firewall, Optional.of(TCP));
+  }
+
+  private static Network tcp(String portProblem, boolean hasFallback, Bbr bbr) {
+    return firewall(Firewall.UFW, Optional.of(new TcpData(25_571, portProblem, hasFallback, bbr)));
+  }
+
+  private static Network firewall(Firewall firewall, Optional<TcpData> tcp) {
     Optional<String> bind = Optional.empty();
     OptionalLong enough = OptionalLong.of(4 * MIB);
     return new Network(
@@ -265,6 +305,7 @@ class DoctorTest {
         25_521,
         "",
         "",
+ tcp,
         enough,
         enough,
         Optional.of(firewall));

@@ -1,16 +1,17 @@
 package dev.starling.cluster.probe;
 
 import dev.starling.cluster.HostPort;
-import dev.starling.cluster.aeron.UdpProbe;
+import dev.starling.cluster.aeron.LinkProbe;
+import dev.starling.cluster.aeron.LinkTransport;
 
 /**
- * The result of a UDP test in one direction.
+ * The result of a test of one transport in one direction.
  *
  * @param target the address to which the packets were sent
  * @param mtuBytes UDP payload of a full packet
- * @param bytesPerSecond the measured payload rate; 0 unless the path is open
+ * @param bytesPerSecond the measured payload rate; 0 unless the path is open, and a run would use it
  */
-public record UdpPath(HostPort target, State state, int mtuBytes, double bytesPerSecond) {
+public record DataPath(LinkTransport transport, HostPort target, State state, int mtuBytes, double bytesPerSecond) {
   /** How far the test got. */
   public enum State {
     OPEN,
@@ -22,9 +23,13 @@ public record UdpPath(HostPort target, State state, int mtuBytes, double bytesPe
     LARGE_PACKETS_LOST
   }
 
+  public boolean isOpen() {
+ return state == State.OPEN;
+ }
+
   /** Combines the observations of the sender and the receiver. */
-  static UdpPath of(
-      HostPort target, int mtuBytes, boolean isAnswered, UdpProbe.Reception reception) {
+  static DataPath of(
+      LinkTransport transport, HostPort target, int mtuBytes, boolean isAnswered, LinkProbe.Reception reception) {
     State state;
     if (reception.hasData()) {
       state = State.OPEN;
@@ -33,6 +38,6 @@ public record UdpPath(HostPort target, State state, int mtuBytes, double bytesPe
     } else {
       state = reception.hasSetup() ? State.ONE_WAY : State.BLOCKED;
     }
-    return new UdpPath(target, state, mtuBytes, reception.bytesPerSecond());
+    return new DataPath(transport, target, state, mtuBytes, reception.bytesPerSecond());
   }
 }
