@@ -21,6 +21,7 @@ RUN ln -s /opt/starling-* /opt/starling \
 # Numeric, because Kubernetes cannot verify runAsNonRoot for a user name.
 USER 10001:10001
 WORKDIR /var/lib/starling
-EXPOSE 25520/tcp 25521/udp 8080/tcp
+# The control plane, models over TCP, models over UDP as the fallback, and the live page.
+EXPOSE 25520/tcp 25571/tcp 25521/udp 8080/tcp
 ENTRYPOINT ["starling"]
 CMD ["node"]

@@ -13,6 +13,7 @@ spec:
   selector: {app: starling}
   ports:
     - {name: control, port: 25520, protocol: TCP}
+    - {name: data-tcp, port: 25571, protocol: TCP}
     - {name: data, port: 25521, protocol: UDP}
     - {name: web, port: 8080, protocol: TCP}
 ---
@@ -70,6 +71,7 @@ spec:
               value: -Xmx2g
           ports:
             - {name: control, containerPort: 25520, protocol: TCP}
+            - {name: data-tcp, containerPort: 25571, protocol: TCP}
             - {name: data, containerPort: 25521, protocol: UDP}
             - {name: web, containerPort: 8080, protocol: TCP}
           # /metrics responds even while a node waits for the others.

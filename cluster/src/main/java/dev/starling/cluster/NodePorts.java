@@ -1,6 +1,9 @@
 package dev.starling.cluster;
 
-/** The ports of a node: one for the control plane over TCP, the next one for frames over UDP. {@code TcpPort} derives the TCP data port from that one. */
+/**
+ * The ports of a node: one for the control plane over TCP, the next one for frames over UDP. {@code
+ * TcpPort} derives the TCP data port from that one.
+ */
 public final class NodePorts {
   /** Default TCP port of the control plane. */
   public static final int DEFAULT_CONTROL = 25_520;

@@ -3,6 +3,8 @@ package dev.starling.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.starling.cluster.NodePorts;
+import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.ops.command.NodeCommand;
 import dev.starling.ops.process.Interruption;
 import dev.starling.ops.terminal.Console;
@@ -61,6 +63,16 @@ class ContainersTest {
             "seccompProfile: {type: RuntimeDefault}",
             "allowPrivilegeEscalation: false",
             "capabilities: {drop: [ALL]}");
+  }
+
+  @Test
+  void shouldDeclareBothDefaultDataPorts() throws IOException {
+    int udp = NodePorts.data(NodePorts.DEFAULT_CONTROL);
+    int tcp = TcpPort.beside(udp);
+    assertThat(Files.readString(FOLDER.resolve("Dockerfile"))).contains(tcp + "/tcp", udp + "/udp");
+    assertThat(Files.readString(FOLDER.resolve("kubernetes.yaml")))
+        .contains(" port: " + tcp + ", protocol: TCP", "containerPort: " + tcp + ", protocol: TCP")
+        .contains(" port: " + udp + ", protocol: UDP", "containerPort: " + udp + ", protocol: UDP");
   }
 
   @Test

@@ -71,9 +71,9 @@
  * <p>If the frame is 8-byte aligned, every field is naturally aligned and the payload is 8-byte
  * aligned. Aeron starts every fragment at such an address.
  *
- * <p>There is no checksum: shared memory needs none, and UDP has its own. The effect of a flipped
- * bit is limited by {@link dev.starling.wire.FrameFlyweight#wrap}, which validates each field
- * before use, and by the learner, which validates the values before mixing them.
+ * <p>There is no checksum: shared memory needs none, and TCP and UDP have their own. The effect of
+ * a flipped bit is limited by {@link dev.starling.wire.FrameFlyweight#wrap}, which validates each
+ * field before use, and by the learner, which validates the values before mixing them.
  *
  * <p>{@link dev.starling.wire.FrameWriter} writes frames directly from θ into a claimed region of
  * the transport's memory, and {@link dev.starling.wire.FrameFlyweight} reads them in place. Neither

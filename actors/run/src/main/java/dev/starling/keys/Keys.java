@@ -780,7 +780,9 @@ public final class Keys {
   public static final Key<Double> MACHINE_PACKET_TIME =
       duration("machines.packet-time", "0.01ms", "[0, 3600]")
           .simulationOnly()
-          .help("CPU time to send or receive a UDP packet of 1,408 bytes, including quantization.", "The same bytes take 0.3 of that time over TCP.");
+          .help(
+              "CPU time to send or receive a UDP packet of 1,408 bytes, including quantization.",
+              "The same bytes take 0.3 of that time over TCP.");
 
   public static final Key<String> CHURN_EVENTS =
       text("churn.events", "")

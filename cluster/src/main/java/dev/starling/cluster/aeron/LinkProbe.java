@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One end of a test of a link: sends or receives a short Aeron stream of zeros over TCP or UDP. The
  * stream uses the same ports, packet size, term length and flow control as models do, so it meets
- * the same firewall rules and limits. Aeron sends only setup frames until the receiver has answered.
- * Used by one thread; calls block for seconds.
+ * the same firewall rules and limits. Aeron sends only setup frames until the receiver has
+ * answered. Used by one thread; calls block for seconds.
  */
 public final class LinkProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LinkProbe.class);
@@ -71,7 +71,9 @@ public final class LinkProbe implements AutoCloseable {
     }
 
     private long warmUpNs() {
-      long slowStartNs = WARM_UP_ROUND_TRIPS * Math.min(Math.max(0, roundTripNs), MAX_WARM_UP_NS / WARM_UP_ROUND_TRIPS);
+      long slowStartNs =
+          WARM_UP_ROUND_TRIPS
+              * Math.min(Math.max(0, roundTripNs), MAX_WARM_UP_NS / WARM_UP_ROUND_TRIPS);
       return Math.max(MIN_WARM_UP_NS, slowStartNs);
     }
   }
@@ -87,7 +89,7 @@ public final class LinkProbe implements AutoCloseable {
 
   private LinkProbe(MediaDriver driver, String directory, Route local, NanoClock clock) {
     this.driver = driver;
- this.local = local;
+    this.local = local;
     this.clock = clock;
     aeron =
         Aeron.connect(
@@ -146,9 +148,12 @@ public final class LinkProbe implements AutoCloseable {
    * @throws DataPlaneException if either end has no space for the stream
    */
   public boolean send(Route receiver, long ticket, Plan plan) {
-    int termBytes = TransportBudget.termBytes(local, receiver, plan.isTcp() ? plan.roundTripNs() : -1, List.of(local, receiver));
+    int termBytes =
+        TransportBudget.termBytes(
+            local, receiver, plan.isTcp() ? plan.roundTripNs() : -1, List.of(local, receiver));
     String channel = receiver.channelOver(plan.transport(), local.mtuBytes(), termBytes);
-    try (ExclusivePublication publication = aeron.addExclusivePublication(channel, streamOf(ticket))) {
+    try (ExclusivePublication publication =
+        aeron.addExclusivePublication(channel, streamOf(ticket))) {
       long startNs = clock.nanoTime();
       while (!publication.isConnected()) {
         if (clock.nanoTime() - startNs > CONNECT_TIMEOUT_NS) {
@@ -156,7 +161,9 @@ public final class LinkProbe implements AutoCloseable {
         }
         idle.idle();
       }
-      fill(new SendStream(publication, plan.transport(), 0, () -> 0, clock), TAIL_NS + (plan.isMeasured() ? plan.warmUpNs() + MEASURING_NS : 0));
+      fill(
+          new SendStream(publication, plan.transport(), 0, () -> 0, clock),
+          TAIL_NS + (plan.isMeasured() ? plan.warmUpNs() + MEASURING_NS : 0));
       return true;
     }
   }
@@ -189,8 +196,8 @@ public final class LinkProbe implements AutoCloseable {
         idle.idle(stream.poll(count, MAX_FRAGMENTS));
       }
       if (!plan.isMeasured()) {
- return new Reception(true, true, 0);
- }
+        return new Reception(true, true, 0);
+      }
       poll(stream, count, plan.warmUpNs());
       bytes[0] = 0;
       long elapsedNs = poll(stream, count, MEASURING_NS);

@@ -4,9 +4,9 @@ import dev.starling.actor.LearnerEvent;
 import dev.starling.actor.LearnerMessage;
 import dev.starling.actor.StateSource;
 import dev.starling.algorithm.AlgorithmSettings;
+import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportChoice;
-import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.churn.LearnerLoss;
 import dev.starling.cluster.churn.LearnerReturn;
 import dev.starling.cluster.churn.MembershipEvents;
@@ -128,7 +128,7 @@ public final class ClusterRegistrations implements KryoRegistrations {
         .record(423, ProbeMessage.Ticket.class)
         .record(424, ProbeMessage.Result.class)
         .record(425, LinkProbe.Reception.class)
-.record(426, LinkProbe.Plan.class);
+        .record(426, LinkProbe.Plan.class);
   }
 
   private static void registerGroups(Registry registry) {

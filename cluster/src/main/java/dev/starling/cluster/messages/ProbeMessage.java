@@ -2,8 +2,8 @@ package dev.starling.cluster.messages;
 
 import akka.actor.typed.ActorRef;
 import dev.starling.actor.ControlMessage;
-import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.LinkProbe;
+import dev.starling.cluster.aeron.Route;
 
 /** A request of {@code starling doctor} to a node, to test the link between them. */
 public sealed interface ProbeMessage extends ControlMessage {
@@ -11,14 +11,21 @@ public sealed interface ProbeMessage extends ControlMessage {
   record GetTicket(ActorRef<Ticket> replyTo) implements ProbeMessage {}
 
   /** Makes the node receive a probe on its data ports. */
-  record Receive(long ticket, LinkProbe.Plan plan, ActorRef<Result> replyTo) implements ProbeMessage {}
+  record Receive(long ticket, LinkProbe.Plan plan, ActorRef<Result> replyTo)
+      implements ProbeMessage {}
 
   /**
    * Makes the node send a probe to a port of the host to which it issued the ticket.
    *
    * @param availableBytes the space for the files of the requester's media driver
    */
-  record Send(long ticket, LinkProbe.Plan plan, int port, int mtuBytes, long availableBytes, ActorRef<Result> replyTo)
+  record Send(
+      long ticket,
+      LinkProbe.Plan plan,
+      int port,
+      int mtuBytes,
+      long availableBytes,
+      ActorRef<Result> replyTo)
       implements ProbeMessage {}
 
   /**

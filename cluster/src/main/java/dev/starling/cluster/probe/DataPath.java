@@ -9,9 +9,11 @@ import dev.starling.cluster.aeron.LinkTransport;
  *
  * @param target the address to which the packets were sent
  * @param mtuBytes UDP payload of a full packet
- * @param bytesPerSecond the measured payload rate; 0 unless the path is open, and a run would use it
+ * @param bytesPerSecond the measured payload rate; 0 unless the path is open, and a run would use
+ *     it
  */
-public record DataPath(LinkTransport transport, HostPort target, State state, int mtuBytes, double bytesPerSecond) {
+public record DataPath(
+    LinkTransport transport, HostPort target, State state, int mtuBytes, double bytesPerSecond) {
   /** How far the test got. */
   public enum State {
     OPEN,
@@ -24,12 +26,16 @@ public record DataPath(LinkTransport transport, HostPort target, State state, in
   }
 
   public boolean isOpen() {
- return state == State.OPEN;
- }
+    return state == State.OPEN;
+  }
 
   /** Combines the observations of the sender and the receiver. */
   static DataPath of(
-      LinkTransport transport, HostPort target, int mtuBytes, boolean isAnswered, LinkProbe.Reception reception) {
+      LinkTransport transport,
+      HostPort target,
+      int mtuBytes,
+      boolean isAnswered,
+      LinkProbe.Reception reception) {
     State state;
     if (reception.hasData()) {
       state = State.OPEN;

@@ -10,12 +10,12 @@ import com.typesafe.config.ConfigFactory;
 import dev.starling.cluster.AdvertisedAddress;
 import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
+import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.LinkTransport;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportBudget;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.tcp.Ping;
-import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.joining.Build;
 import dev.starling.cluster.joining.BuildGreeter;
@@ -31,15 +31,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Listens on the ports of a planned node, and tests the control plane and the data plane in both directions to running
- * nodes, without joining their cluster. Used by one thread; calls block for seconds.
+ * Listens on the ports of a planned node, and tests the control plane and the data plane in both
+ * directions to running nodes, without joining their cluster. Used by one thread; calls block for
+ * seconds.
  */
 public final class PeerProber implements AutoCloseable {
   /** Stands for the media driver of a prober in a {@link Route}; no node shares it. */
@@ -84,7 +85,8 @@ public final class PeerProber implements AutoCloseable {
    * @param transports those that both nodes allow, in the order in which a run prefers them
    * @param roundTripNs the round-trip time to a data port; -1 if none answers
    */
-  public record Peer(HostPort control, Route route, List<LinkTransport> transports, long roundTripNs) {}
+  public record Peer(
+      HostPort control, Route route, List<LinkTransport> transports, long roundTripNs) {}
 
   /** Binds the control port and starts a media driver. */
   public PeerProber(Settings settings, NanoClock clock) {
@@ -95,7 +97,19 @@ public final class PeerProber implements AutoCloseable {
             .orElseGet(() -> new AdvertisedAddress(settings.control(), settings.dataPort()));
     outside = new AdvertisedAddress(numeric(named.control()), named.dataPort());
     this.clock = clock;
-    local = new Route("doctor", settings.control().host(), DRIVER, settings.dataPort(), 1, 1, TransportBudget.ofEmbeddedDriver(settings.driverParent()).availableBytes(), outside.control().host(), outside.dataPort(), settings.mtuBytes()).withTransport(settings.transport());
+    local =
+        new Route(
+                "doctor",
+                settings.control().host(),
+                DRIVER,
+                settings.dataPort(),
+                1,
+                1,
+                TransportBudget.ofEmbeddedDriver(settings.driverParent()).availableBytes(),
+                outside.control().host(),
+                outside.dataPort(),
+                settings.mtuBytes())
+            .withTransport(settings.transport());
     probe = LinkProbe.withOwnDriver(settings.driverParent(), local, clock);
     try {
       system =
@@ -138,16 +152,20 @@ public final class PeerProber implements AutoCloseable {
     HostPort reached = JoinProbe.require(node, settings.tls(), CONNECT_MILLIS);
     HostPort canonical = BuildGreeter.find(system, reached, Build.current(), TIMEOUT);
     Route route = ticket(canonical).route();
-    List<LinkTransport> transports = Stream.of(LinkTransport.TCP, LinkTransport.UDP).filter(each -> local.transport().allows(each) && route.transport().allows(each)).toList();
+    List<LinkTransport> transports =
+        Stream.of(LinkTransport.TCP, LinkTransport.UDP)
+            .filter(each -> local.transport().allows(each) && route.transport().allows(each))
+            .toList();
     return new Peer(canonical, route, transports, roundTripNs(route, transports));
   }
 
   private long roundTripNs(Route peer, List<LinkTransport> transports) {
     String host = peer.advertisedHost();
     for (LinkTransport transport : transports) {
-      OptionalLong measuredNs = transport == LinkTransport.TCP
-        ? Ping.overTcp(host, peer.advertisedTcpPort(), mtuBytes(peer), clock)
-        : Ping.overUdp(host, peer.advertisedPort(), mtuBytes(peer), clock);
+      OptionalLong measuredNs =
+          transport == LinkTransport.TCP
+              ? Ping.overTcp(host, peer.advertisedTcpPort(), mtuBytes(peer), clock)
+              : Ping.overUdp(host, peer.advertisedPort(), mtuBytes(peer), clock);
       if (measuredNs.isPresent()) {
         return measuredNs.getAsLong();
       }
@@ -173,11 +191,14 @@ public final class PeerProber implements AutoCloseable {
     return testEachTransport(peer, plan -> receiveFrom(peer, plan));
   }
 
-  private static List<DataPath> testEachTransport(Peer peer, Function<LinkProbe.Plan, DataPath> test) {
+  private static List<DataPath> testEachTransport(
+      Peer peer, Function<LinkProbe.Plan, DataPath> test) {
     List<DataPath> paths = new ArrayList<>();
     for (LinkTransport transport : peer.transports()) {
       boolean isMeasured = paths.stream().noneMatch(DataPath::isOpen);
-      paths.add(test.apply(new LinkProbe.Plan(transport == LinkTransport.TCP, isMeasured, peer.roundTripNs())));
+      paths.add(
+          test.apply(
+              new LinkProbe.Plan(transport == LinkTransport.TCP, isMeasured, peer.roundTripNs())));
     }
     return paths;
   }
@@ -187,7 +208,12 @@ public final class PeerProber implements AutoCloseable {
     CompletableFuture<Result> result =
         ask(peer.control(), replyTo -> new ProbeMessage.Receive(ticket, plan, replyTo));
     boolean isAnswered = probe.send(peer.route(), ticket, plan);
-    return DataPath.of(plan.transport(), dataPort(peer.route(), plan), mtuBytes(peer.route()), isAnswered, accepted(peer, result).reception());
+    return DataPath.of(
+        plan.transport(),
+        dataPort(peer.route(), plan),
+        mtuBytes(peer.route()),
+        isAnswered,
+        accepted(peer, result).reception());
   }
 
   private DataPath receiveFrom(Peer peer, LinkProbe.Plan plan) {
@@ -195,13 +221,19 @@ public final class PeerProber implements AutoCloseable {
     HostPort target = dataPort(local, plan);
     int mtuBytes = mtuBytes(peer.route());
     CompletableFuture<Result> result =
-        ask(peer.control(), replyTo -> new ProbeMessage.Send(ticket, plan, target.port(), mtuBytes, local.availableBytes(), replyTo));
+        ask(
+            peer.control(),
+            replyTo ->
+                new ProbeMessage.Send(
+                    ticket, plan, target.port(), mtuBytes, local.availableBytes(), replyTo));
     LinkProbe.Reception reception = probe.receive(ticket, plan);
-    return DataPath.of(plan.transport(), target, mtuBytes, accepted(peer, result).isAnswered(), reception);
+    return DataPath.of(
+        plan.transport(), target, mtuBytes, accepted(peer, result).isAnswered(), reception);
   }
 
   private static HostPort dataPort(Route route, LinkProbe.Plan plan) {
-    return new HostPort(route.advertisedHost(), plan.isTcp() ? route.advertisedTcpPort() : route.advertisedPort());
+    return new HostPort(
+        route.advertisedHost(), plan.isTcp() ? route.advertisedTcpPort() : route.advertisedPort());
   }
 
   private int mtuBytes(Route peer) {
@@ -216,7 +248,8 @@ public final class PeerProber implements AutoCloseable {
     Result result = await(peer.control(), answer);
     if (!result.refusal().isEmpty()) {
       throw new NodeException(
-          "node " + peer.route().node() + " did not test the data plane: " + result.refusal(), null);
+          "node " + peer.route().node() + " did not test the data plane: " + result.refusal(),
+          null);
     }
     return result;
   }

@@ -5,10 +5,10 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.starling.cluster.HostPort;
+import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.Route;
 import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpMtu;
-import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.messages.ProbeMessage;
 import dev.starling.cluster.messages.ProbeMessage.Result;
@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The actor that takes a node's side in the tests of the data plane of {@code starling doctor --join}.
+ * The actor that takes a node's side in the tests of the data plane of {@code starling doctor
+ * --join}.
  *
  * <p>Requests arrive over the control plane, so they need a certificate if the node has one. No
  * request names a host. The node sends a random ticket to the requester's address, and sends a
@@ -56,7 +57,9 @@ public final class ProbeResponder {
     this.blocking = blocking;
   }
 
-  /** Creates the responder of the node that listens on {@code route}, which must have data ports. */
+  /**
+   * Creates the responder of the node that listens on {@code route}, which must have data ports.
+   */
   public static Behavior<ProbeMessage> create(
       Route route, String driverDirectory, NanoClock clock) {
     return Behaviors.setup(
@@ -75,8 +78,7 @@ public final class ProbeResponder {
       run(
           request.ticket(),
           request.replyTo(),
-          (probe, host) ->
-              Result.received(probe.receive(request.ticket(), request.plan())));
+          (probe, host) -> Result.received(probe.receive(request.ticket(), request.plan())));
     } else if (message instanceof ProbeMessage.Send request) {
       run(request.ticket(), request.replyTo(), (probe, host) -> send(probe, host, request));
     }
@@ -99,7 +101,20 @@ public final class ProbeResponder {
       return Result.refused("it sends probes to IP addresses only");
     }
     int port = target.port();
-    Route requester = new Route("doctor", target.host(), PeerProber.DRIVER, port, 1, 1, request.availableBytes(), target.host(), port, UdpMtu.require(request.mtuBytes()), port, TransportChoice.AUTO);
+    Route requester =
+        new Route(
+            "doctor",
+            target.host(),
+            PeerProber.DRIVER,
+            port,
+            1,
+            1,
+            request.availableBytes(),
+            target.host(),
+            port,
+            UdpMtu.require(request.mtuBytes()),
+            port,
+            TransportChoice.AUTO);
     return Result.sent(probe.send(requester, request.ticket(), request.plan()));
   }
 

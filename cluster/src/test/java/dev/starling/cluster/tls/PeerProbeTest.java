@@ -11,16 +11,16 @@ import dev.starling.cluster.HostPort;
 import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.LinkProbe;
 import dev.starling.cluster.aeron.LinkTransport;
-import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.Route;
+import dev.starling.cluster.aeron.TransportChoice;
 import dev.starling.cluster.aeron.UdpPort;
 import dev.starling.cluster.joining.AkkaSettings;
 import dev.starling.cluster.messages.ProbeMessage;
 import dev.starling.cluster.node.ClusterNode;
 import dev.starling.cluster.node.NodeSettings;
+import dev.starling.cluster.probe.DataPath;
 import dev.starling.cluster.probe.PeerProber;
 import dev.starling.cluster.probe.ProbeResponder;
-import dev.starling.cluster.probe.DataPath;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -58,9 +58,13 @@ class PeerProbeTest {
         PeerProber.Peer peer = prober.connect(address);
         assertThat(peer.roundTripNs()).isPositive();
         for (List<DataPath> paths : List.of(prober.sendTo(peer), prober.receiveFrom(peer))) {
-          assertThat(paths).extracting(DataPath::transport).containsExactly(LinkTransport.TCP, LinkTransport.UDP);
+          assertThat(paths)
+              .extracting(DataPath::transport)
+              .containsExactly(LinkTransport.TCP, LinkTransport.UDP);
           assertThat(paths).allMatch(path -> path.isOpen() && path.mtuBytes() == 1216);
-          assertThat(paths).extracting(path -> path.bytesPerSecond() > 0).containsExactly(true, false);
+          assertThat(paths)
+              .extracting(path -> path.bytesPerSecond() > 0)
+              .containsExactly(true, false);
         }
       }
       // Last, because a node whose TLS code is cold may stay silent like a plaintext node.
@@ -92,9 +96,10 @@ class PeerProbeTest {
 
   private static String send(ActorSystem<ProbeMessage> responder, long ticket) {
     int port = UdpPort.choose(HERE, UdpPort.ANY);
- LinkProbe.Plan plan = new LinkProbe.Plan(false, false, -1);
+    LinkProbe.Plan plan = new LinkProbe.Plan(false, false, -1);
     return PeerProbeTest.<ProbeMessage.Result>ask(
-            responder, replyTo -> new ProbeMessage.Send(ticket, plan, port, 1408, Long.MAX_VALUE, replyTo))
+            responder,
+            replyTo -> new ProbeMessage.Send(ticket, plan, port, 1408, Long.MAX_VALUE, replyTo))
         .refusal();
   }
 
@@ -131,7 +136,7 @@ class PeerProbeTest {
             UdpPort.choose(HERE, UdpPort.ANY),
             Optional.empty(),
             1472,
- TransportChoice.AUTO,
+            TransportChoice.AUTO,
             folder,
             tls),
         SystemNanoClock.INSTANCE);

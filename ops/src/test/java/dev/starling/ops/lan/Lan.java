@@ -156,7 +156,9 @@ final class Lan implements AutoCloseable {
     nft(
         machine,
         "add rule ip nat in tcp dport %d dnat to %s:25520".formatted(controlPort, privateAddress));
- nft(machine, "add rule ip nat in tcp dport %d dnat to %s:25571".formatted(udpPort + 50, privateAddress));
+    nft(
+        machine,
+        "add rule ip nat in tcp dport %d dnat to %s:25571".formatted(udpPort + 50, privateAddress));
     nft(
         machine,
         "add rule ip nat in udp dport %d dnat to %s:25521".formatted(udpPort, privateAddress));

@@ -43,7 +43,9 @@ class LanNetworkTest {
       assertThat(summary.gossip().sent()).as(cluster.toString()).isPositive();
       assertThat(cluster.node(3).log()).contains("data " + lan.address(3) + ":31000/udp");
       assertThat(lan.counter(2, "UdpInDatagrams")).isGreaterThan(1000);
-      assertThat(cluster.node(1).log()).contains("n2 now uses UDP").doesNotContain("n3 now uses UDP");
+      assertThat(cluster.node(1).log())
+          .contains("n2 now uses UDP")
+          .doesNotContain("n3 now uses UDP");
       for (int machine = 1; machine <= 3; machine++) {
         assertThat(lan.counter(machine, "IpFragCreates")).isZero();
       }
@@ -62,18 +64,25 @@ class LanNetworkTest {
 
       lan.limitEgress(2, 1_000_000, 50);
       String open = cluster.doctor(2, 1);
-      Matcher rate = Pattern.compile("ok +peer tcp out +([0-9.]+) Mbit/s.* round trip").matcher(open);
+      Matcher rate =
+          Pattern.compile("ok +peer tcp out +([0-9.]+) Mbit/s.* round trip").matcher(open);
       assertThat(rate.find()).as(open).isTrue();
       assertThat(Double.parseDouble(rate.group(1))).as(open).isBetween(4.0, 9.0);
-      assertThat(open).contains(UDP + first + ", in packets of 8960", UDP + second + ", in packets of 8960");
+      assertThat(open)
+          .contains(UDP + first + ", in packets of 8960", UDP + second + ", in packets of 8960");
       lan.liftLimit(2);
 
       lan.filter(1, "input", "tcp dport 25571 drop", "udp sport 25521 drop");
       assertThat(cluster.doctor(2, 1))
-          .containsPattern("warning +peer tcp out +no connection opens from this machine to " + Pattern.quote(TCP + first))
+          .containsPattern(
+              "warning +peer tcp out +no connection opens from this machine to "
+                  + Pattern.quote(TCP + first))
           .containsPattern("ok +peer udp out +[0-9,.]+ Mbit/s")
           .containsPattern("ok +peer tcp in +[0-9,.]+ Mbit/s")
-          .containsPattern("warning +peer udp in +packets arrive from node n1 to " + Pattern.quote(UDP + second) + ", but the replies do not");
+          .containsPattern(
+              "warning +peer udp in +packets arrive from node n1 to "
+                  + Pattern.quote(UDP + second)
+                  + ", but the replies do not");
 
       lan.filter(1, "input", "udp length > 1500 drop");
       assertThat(cluster.doctor(2, 1, "--transport", "udp"))
@@ -86,8 +95,10 @@ class LanNetworkTest {
       LanRun run = cluster.train(1, RUN.split(" "));
       // The doctor's timeout passes during that of the run.
       lan.filter(3, "input", "tcp dport 25520 drop");
-      assertThat(cluster.doctor(3, 1)).contains("connect back to TCP port 25520 of " + lan.address(3));
-      assertThat(run.awaitFailure(120)).contains("node n2: no answer from " + TCP + " or " + UDP + first);
+      assertThat(cluster.doctor(3, 1))
+          .contains("connect back to TCP port 25520 of " + lan.address(3));
+      assertThat(run.awaitFailure(120))
+          .contains("node n2: no answer from " + TCP + " or " + UDP + first);
     }
   }
 }

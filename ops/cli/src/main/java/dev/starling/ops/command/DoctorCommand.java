@@ -9,7 +9,6 @@ import dev.starling.cluster.NodePorts;
 import dev.starling.cluster.aeron.EmbeddedDriver;
 import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.UdpMtu;
-import dev.starling.ops.options.TransportOptions;
 import dev.starling.cluster.joining.SeedList;
 import dev.starling.cluster.node.NodeSettings;
 import dev.starling.cluster.probe.PeerProber;
@@ -23,6 +22,7 @@ import dev.starling.ops.nodes.LocalAddress;
 import dev.starling.ops.options.AdvertiseOptions;
 import dev.starling.ops.options.ClusterOption;
 import dev.starling.ops.options.TlsOptions;
+import dev.starling.ops.options.TransportOptions;
 import dev.starling.ops.process.ExitCode;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.OutputFormat;
@@ -81,7 +81,10 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = "--data-port",
       paramLabel = "N",
-      description = "UDP port of the data plane. The TCP data port is " + TcpPort.OFFSET + " higher. Default: the port after --port")
+      description =
+          "UDP port of the data plane. The TCP data port is "
+              + TcpPort.OFFSET
+              + " higher. Default: the port after --port")
   private Integer dataPort;
 
   @Option(
@@ -159,7 +162,8 @@ public final class DoctorCommand implements Callable<Integer> {
     OptionalInt threads = lanes == null ? OptionalInt.empty() : OptionalInt.of(lanes);
     Path parent = driverParent == null ? EmbeddedDriver.defaultParent() : driverParent;
     PlannedNode planned =
-        new PlannedNode(cluster, Optional.ofNullable(bind), port, udpPort, transport.choice(), threads, parent);
+        new PlannedNode(
+            cluster, Optional.ofNullable(bind), port, udpPort, transport.choice(), threads, parent);
     List<Finding> findings = new ArrayList<>(MachineReader.examine(planned));
     if (!listed.isEmpty()) {
       findings.addAll(examinePeers(planned, advertised, listed));
@@ -180,7 +184,7 @@ public final class DoctorCommand implements Callable<Integer> {
             planned.dataPort(),
             advertised,
             transport.mtuBytes().orElseGet(() -> UdpMtu.ofInterface(control.host())),
- planned.transport(),
+            planned.transport(),
             planned.driverParent(),
             tls.settings()),
         listed.stream().filter(entry -> !SeedList.DNS.isSelf(entry, self)).toList());

@@ -1,19 +1,21 @@
 package dev.starling.ops.doctor;
 
 import dev.starling.cluster.aeron.DriverNeeds;
+import dev.starling.cluster.aeron.tcp.TcpOptions;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
-import dev.starling.cluster.aeron.tcp.TcpOptions;
 import dev.starling.ops.doctor.MachineFacts.TcpData;
 import java.util.ArrayList;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Checks socket buffers, ports, congestion control, the bind address and the firewall. Stateless. */
+/**
+ * Checks socket buffers, ports, congestion control, the bind address and the firewall. Stateless.
+ */
 final class NetworkChecks {
   /** Buffers the frames that arrive at 1 Gbit/s while a lane pauses for several milliseconds. */
   private static final long GOOD_BUFFER_BYTES = 2L << 20;
@@ -22,7 +24,8 @@ final class NetworkChecks {
 
   static List<Finding> examine(Network network) {
     List<Finding> findings = new ArrayList<>();
-    findings.add(buffer("net.core.rmem_max", network.maxReceive(), DriverNeeds.RECEIVE_WINDOW_BYTES));
+    findings.add(
+        buffer("net.core.rmem_max", network.maxReceive(), DriverNeeds.RECEIVE_WINDOW_BYTES));
     findings.add(buffer("net.core.wmem_max", network.maxSend(), DriverNeeds.MTU_BYTES));
     findings.add(port("control port", "tcp", network.controlPort(), network.controlPortProblem()));
     findings.add(port("data port", "udp", network.dataPort(), network.dataPortProblem()));
@@ -66,20 +69,26 @@ final class NetworkChecks {
     if (tcp.portProblem().isEmpty()) {
       return Finding.ok(subject, "tcp " + tcp.port() + " is free");
     }
-    return Finding.warning(subject,
-        "tcp %d is not available: %s, so a node takes a random port, which a firewall may block".formatted(tcp.port(), tcp.portProblem()),
-        "choose another with --data-port; to find its owner: ss -lnpt 'sport = :%d'".formatted(tcp.port()));
+    return Finding.warning(
+        subject,
+        "tcp %d is not available: %s, so a node takes a random port, which a firewall may block"
+            .formatted(tcp.port(), tcp.portProblem()),
+        "choose another with --data-port; to find its owner: ss -lnpt 'sport = :%d'"
+            .formatted(tcp.port()));
   }
 
   private static Finding bbr(TcpData tcp) {
     String subject = "congestion control";
     return switch (tcp.bbr()) {
       case SELECTED -> Finding.ok(subject, "data connections use BBR");
-      case NOT_WANTED -> Finding.ok(subject, TcpOptions.CONGESTION_VARIABLE + " leaves the choice to the system");
-      case UNAVAILABLE -> Finding.warning(subject,
-          "BBR is not available: models wait longer before a slow link, and packet loss slows a long link down"
-              + (tcp.hasFallback() ? ", which then tries UDP" : ""),
-          "on the host: modprobe tcp_bbr, add tcp_bbr to /etc/modules-load.d, and check that net.ipv4.tcp_allowed_congestion_control lists bbr");
+      case NOT_WANTED ->
+          Finding.ok(subject, TcpOptions.CONGESTION_VARIABLE + " leaves the choice to the system");
+      case UNAVAILABLE ->
+          Finding.warning(
+              subject,
+              "BBR is not available: models wait longer before a slow link, and packet loss slows a long link down"
+                  + (tcp.hasFallback() ? ", which then tries UDP" : ""),
+              "on the host: modprobe tcp_bbr, add tcp_bbr to /etc/modules-load.d, and check that net.ipv4.tcp_allowed_congestion_control lists bbr");
     };
   }
 
@@ -146,7 +155,13 @@ final class NetworkChecks {
           Finding.Level.OK,
           "firewall",
           "neither ufw nor firewalld is active",
-          "if nft filters input: " + join(ports, " && ", port -> "nft add rule inet filter input %s dport %d accept".formatted(port.protocol(), port.number())));
+          "if nft filters input: "
+              + join(
+                  ports,
+                  " && ",
+                  port ->
+                      "nft add rule inet filter input %s dport %d accept"
+                          .formatted(port.protocol(), port.number())));
     }
     return switch (firewall.get()) {
       case UFW ->
@@ -158,7 +173,9 @@ final class NetworkChecks {
           Finding.warning(
               "firewall",
               "firewalld is active and may block other nodes",
-              "firewall-cmd --permanent " + join(ports, " ", port -> "--add-port=" + port) + " && firewall-cmd --reload");
+              "firewall-cmd --permanent "
+                  + join(ports, " ", port -> "--add-port=" + port)
+                  + " && firewall-cmd --reload");
     };
   }
 

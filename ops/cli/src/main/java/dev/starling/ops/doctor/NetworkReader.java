@@ -6,9 +6,9 @@ import dev.starling.cluster.aeron.TcpPort;
 import dev.starling.cluster.aeron.tcp.TcpOptions;
 import dev.starling.ops.doctor.MachineFacts.Address;
 import dev.starling.ops.doctor.MachineFacts.Bbr;
-import dev.starling.ops.doctor.MachineFacts.TcpData;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Network;
+import dev.starling.ops.doctor.MachineFacts.TcpData;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -53,7 +53,9 @@ final class NetworkReader {
       return Optional.empty();
     }
     int port = TcpPort.beside(wanted.dataPort());
-    return Optional.of(new TcpData(port, tcpProblem(bound, port), wanted.transport().allows(LinkTransport.UDP), bbr()));
+    return Optional.of(
+        new TcpData(
+            port, tcpProblem(bound, port), wanted.transport().allows(LinkTransport.UDP), bbr()));
   }
 
   private static Bbr bbr() {

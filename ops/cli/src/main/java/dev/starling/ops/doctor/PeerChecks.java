@@ -5,8 +5,8 @@ import dev.starling.cluster.NodeException;
 import dev.starling.cluster.aeron.DataPlaneException;
 import dev.starling.cluster.aeron.DriverNeeds;
 import dev.starling.cluster.aeron.LinkTransport;
-import dev.starling.cluster.probe.PeerProber;
 import dev.starling.cluster.probe.DataPath;
+import dev.starling.cluster.probe.PeerProber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,11 +55,17 @@ public final class PeerChecks {
                   .formatted(node, peer.control(), prober.controlAddress())));
       subject = "peer transport";
       if (peer.transports().isEmpty()) {
-        findings.add(Finding.fault(subject, "%s has --transport %s, which this machine's --transport excludes".formatted(node, lowerCase(peer.route().transport())), "give both the same, or one of them auto"));
+        findings.add(
+            Finding.fault(
+                subject,
+                "%s has --transport %s, which this machine's --transport excludes"
+                    .formatted(node, lowerCase(peer.route().transport())),
+                "give both the same, or one of them auto"));
         return;
       }
       findings.addAll(diagnose("out", THIS_MACHINE, node, peer.roundTripNs(), prober.sendTo(peer)));
-      findings.addAll(diagnose("in", node, THIS_MACHINE, peer.roundTripNs(), prober.receiveFrom(peer)));
+      findings.addAll(
+          diagnose("in", node, THIS_MACHINE, peer.roundTripNs(), prober.receiveFrom(peer)));
     } catch (NodeException fault) {
       findings.add(Finding.fault(subject, fault.getMessage(), ""));
     }
@@ -71,17 +77,30 @@ public final class PeerChecks {
    *
    * @param roundTripNs negative if unknown
    */
-  static List<Finding> diagnose(String direction, String sender, String receiver, long roundTripNs, List<DataPath> paths) {
+  static List<Finding> diagnose(
+      String direction, String sender, String receiver, long roundTripNs, List<DataPath> paths) {
     Optional<DataPath> used = paths.stream().filter(DataPath::isOpen).findFirst();
     List<Finding> findings = new ArrayList<>();
     for (DataPath path : paths) {
       String subject = "peer " + lowerCase(path.transport()) + " " + direction;
-      String way = "from %s to %s port %d of %s (%s)".formatted(sender, path.transport(), path.target().port(), receiver, path.target().host());
+      String way =
+          "from %s to %s port %d of %s (%s)"
+              .formatted(
+                  sender, path.transport(), path.target().port(), receiver, path.target().host());
       if (path.isOpen()) {
         boolean isUsed = path.equals(used.orElseThrow());
-        findings.add(Finding.ok(subject, isUsed ? rate(path, way, roundTripNs) : "open as the fallback " + way + packets(path)));
+        findings.add(
+            Finding.ok(
+                subject,
+                isUsed
+                    ? rate(path, way, roundTripNs)
+                    : "open as the fallback " + way + packets(path)));
       } else if (used.isPresent()) {
-        findings.add(Finding.warning(subject, problem(path, way) + ", so " + consequence(used.get()), remedy(path, sender)));
+        findings.add(
+            Finding.warning(
+                subject,
+                problem(path, way) + ", so " + consequence(used.get()),
+                remedy(path, sender)));
       } else {
         findings.add(Finding.fault(subject, problem(path, way), remedy(path, sender)));
       }
@@ -90,33 +109,49 @@ public final class PeerChecks {
   }
 
   private static String rate(DataPath path, String way, long roundTripNs) {
-    return String.format(Locale.ROOT, "%,.1f Mbit/s %s%s", path.bytesPerSecond() * Byte.SIZE / 1e6, way, packets(path))
-        + (roundTripNs < 0 ? "" : String.format(Locale.ROOT, ", round trip %.1f ms", roundTripNs / 1e6));
+    return String.format(
+            Locale.ROOT,
+            "%,.1f Mbit/s %s%s",
+            path.bytesPerSecond() * Byte.SIZE / 1e6,
+            way,
+            packets(path))
+        + (roundTripNs < 0
+            ? ""
+            : String.format(Locale.ROOT, ", round trip %.1f ms", roundTripNs / 1e6));
   }
 
   private static String packets(DataPath path) {
-    return path.transport() == LinkTransport.UDP ? ", in packets of " + path.mtuBytes() + " bytes" : "";
+    return path.transport() == LinkTransport.UDP
+        ? ", in packets of " + path.mtuBytes() + " bytes"
+        : "";
   }
 
   private static String problem(DataPath path, String way) {
     return switch (path.state()) {
       case ONE_WAY -> "packets arrive " + way + ", but the replies do not";
-      case LARGE_PACKETS_LOST -> "small packets arrive %s, but packets of %d bytes do not".formatted(way, path.mtuBytes());
-      default -> (path.transport() == LinkTransport.TCP ? "no connection opens " : "no packet arrives ") + way;
+      case LARGE_PACKETS_LOST ->
+          "small packets arrive %s, but packets of %d bytes do not".formatted(way, path.mtuBytes());
+      default ->
+          (path.transport() == LinkTransport.TCP ? "no connection opens " : "no packet arrives ")
+              + way;
     };
   }
 
   private static String consequence(DataPath used) {
     return used.transport() == LinkTransport.TCP
         ? "a run uses TCP without a fallback"
-        : "a run uses UDP, which is much slower: about %d KiB per round trip and stream at most".formatted(DriverNeeds.udpWindowBytes(used.mtuBytes()) >> 10);
+        : "a run uses UDP, which is much slower: about %d KiB per round trip and stream at most"
+            .formatted(DriverNeeds.udpWindowBytes(used.mtuBytes()) >> 10);
   }
 
   private static String remedy(DataPath path, String sender) {
     int port = path.target().port();
     return switch (path.state()) {
-      case ONE_WAY -> "allow %s from source port %d back to %s, and check the return route".formatted(path.transport(), port, sender);
-      case LARGE_PACKETS_LOST -> "correct the MTU of the interface, or use a smaller --mtu, such as 1216";
+      case ONE_WAY ->
+          "allow %s from source port %d back to %s, and check the return route"
+              .formatted(path.transport(), port, sender);
+      case LARGE_PACKETS_LOST ->
+          "correct the MTU of the interface, or use a smaller --mtu, such as 1216";
       default -> "open or forward %s port %d there".formatted(path.transport(), port);
     };
   }

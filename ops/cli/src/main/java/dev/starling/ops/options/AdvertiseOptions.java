@@ -20,7 +20,9 @@ public final class AdvertiseOptions {
       paramLabel = "PORT",
       description =
           "Public UDP port that is forwarded to --data-port. Default: the same number, or the"
-              + " port after that of --advertise if that differs from --port. Also forward the public TCP port " + TcpPort.OFFSET + " higher to the TCP data port.")
+              + " port after that of --advertise if that differs from --port. Also forward the public TCP port "
+              + TcpPort.OFFSET
+              + " higher to the TCP data port.")
   private Integer dataPort;
 
   /** Returns the public address of a node that binds these ports; empty without forwarding. */

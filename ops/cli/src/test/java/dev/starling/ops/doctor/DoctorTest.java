@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.starling.ops.doctor.Finding.Level;
 import dev.starling.ops.doctor.MachineFacts.Address;
-import dev.starling.ops.doctor.MachineFacts.Driver;
 import dev.starling.ops.doctor.MachineFacts.Bbr;
-import dev.starling.ops.doctor.MachineFacts.TcpData;
+import dev.starling.ops.doctor.MachineFacts.Driver;
 import dev.starling.ops.doctor.MachineFacts.Firewall;
 import dev.starling.ops.doctor.MachineFacts.Java;
 import dev.starling.ops.doctor.MachineFacts.Memory;
 import dev.starling.ops.doctor.MachineFacts.Natives;
 import dev.starling.ops.doctor.MachineFacts.Network;
 import dev.starling.ops.doctor.MachineFacts.Processors;
+import dev.starling.ops.doctor.MachineFacts.TcpData;
 import dev.starling.ops.process.NativeCache;
 import java.nio.file.Path;
 import java.util.List;
@@ -181,12 +181,15 @@ class DoctorTest {
 
   @Test
   void shouldGiveTheLinesForTheFirewallThatIsThere() {
-    assertThat(found("firewall").remedy()).contains("nft", "tcp dport 25520", "tcp dport 25571", "udp dport 25521");
+    assertThat(found("firewall").remedy())
+        .contains("nft", "tcp dport 25520", "tcp dport 25571", "udp dport 25521");
     network = firewall(Firewall.UFW);
     assertThat(found("firewall").level()).isEqualTo(Level.WARNING);
-    assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25571/tcp && ufw allow 25521/udp");
+    assertThat(found("firewall").remedy())
+        .isEqualTo("ufw allow 25520/tcp && ufw allow 25571/tcp && ufw allow 25521/udp");
     network = firewall(Firewall.FIREWALLD);
-    assertThat(found("firewall").remedy()).contains("--add-port=25520/tcp --add-port=25571/tcp --add-port=25521/udp");
+    assertThat(found("firewall").remedy())
+        .contains("--add-port=25520/tcp --add-port=25571/tcp --add-port=25521/udp");
   }
 
   @Test
@@ -195,14 +198,17 @@ class DoctorTest {
     assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25571/tcp");
     network = firewall(Firewall.UFW, Optional.empty());
     assertThat(found("firewall").remedy()).isEqualTo("ufw allow 25520/tcp && ufw allow 25521/udp");
-    assertThat(examine()).extracting(Finding::subject).doesNotContain("tcp data port", "congestion control");
+    assertThat(examine())
+        .extracting(Finding::subject)
+        .doesNotContain("tcp data port", "congestion control");
   }
 
   @Test
   void shouldOnlyWarnOfATakenTcpDataPort() {
     network = tcp("Address already in use", true, Bbr.SELECTED);
     assertThat(found("tcp data port").level()).isEqualTo(Level.WARNING);
-    assertThat(found("tcp data port").remedy()).contains("--data-port", "ss -lnpt 'sport = :25571'");
+    assertThat(found("tcp data port").remedy())
+        .contains("--data-port", "ss -lnpt 'sport = :25571'");
   }
 
   @Test
@@ -273,7 +279,7 @@ class DoctorTest {
         25_521,
         controlProblem,
         dataProblem,
- Optional.of(TCP),
+        Optional.of(TCP),
         OptionalLong.of(4 * MIB),
         OptionalLong.of(4 * MIB),
         Optional.empty());
@@ -282,7 +288,18 @@ class DoctorTest {
   private static Network buffers(OptionalLong receive, OptionalLong send) {
     Optional<String> bind = Optional.empty();
     return new Network(
-        bind, bind, false, ADDRESSES, 25_520, 25_521, "", "", Optional.of(TCP), receive, send, Optional.empty());
+        bind,
+        bind,
+        false,
+        ADDRESSES,
+        25_520,
+        25_521,
+        "",
+        "",
+        Optional.of(TCP),
+        receive,
+        send,
+        Optional.empty());
   }
 
   private static Network firewall(Firewall firewall) {
@@ -305,7 +322,7 @@ class DoctorTest {
         25_521,
         "",
         "",
- tcp,
+        tcp,
         enough,
         enough,
         Optional.of(firewall));

@@ -13,8 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerChecksTest {
-  private static final String TCP_WAY = "from this machine to TCP port 25571 of node n1 (192.0.2.1)";
-  private static final String UDP_WAY = "from this machine to UDP port 25521 of node n1 (192.0.2.1)";
+  private static final String TCP_WAY =
+      "from this machine to TCP port 25571 of node n1 (192.0.2.1)";
+  private static final String UDP_WAY =
+      "from this machine to UDP port 25521 of node n1 (192.0.2.1)";
 
   @ParameterizedTest
   @CsvSource({
@@ -28,7 +30,9 @@ class PeerChecksTest {
   void shouldFindAFaultOnlyIfNoTransportIsOpen(State tcp, State udp, Level ofTcp, Level ofUdp) {
     List<Finding> findings = diagnose(tcp(tcp), udp(udp));
 
-    assertThat(findings).extracting(Finding::subject).containsExactly("peer tcp out", "peer udp out");
+    assertThat(findings)
+        .extracting(Finding::subject)
+        .containsExactly("peer tcp out", "peer udp out");
     assertThat(findings).extracting(Finding::level).containsExactly(ofTcp, ofUdp);
     assertThat(findings.get(0).text()).contains(TCP_WAY);
     assertThat(findings.get(1).text()).contains(UDP_WAY);
@@ -37,14 +41,20 @@ class PeerChecksTest {
   @Test
   void shouldFindAFaultIfTheOnlyAllowedTransportIsBlocked() {
     assertThat(diagnose(tcp(State.BLOCKED)))
-        .containsExactly(Finding.fault("peer tcp out", "no connection opens " + TCP_WAY, "open or forward TCP port 25571 there"));
+        .containsExactly(
+            Finding.fault(
+                "peer tcp out",
+                "no connection opens " + TCP_WAY,
+                "open or forward TCP port 25571 there"));
   }
 
   @Test
   void shouldGiveTheRateOfTheTransportThatARunWouldUse() {
     assertThat(diagnose(tcp(State.OPEN), udp(State.OPEN)))
         .extracting(Finding::text)
-        .containsExactly("100.0 Mbit/s " + TCP_WAY + ", round trip 20.0 ms", "open as the fallback " + UDP_WAY + ", in packets of 1472 bytes");
+        .containsExactly(
+            "100.0 Mbit/s " + TCP_WAY + ", round trip 20.0 ms",
+            "open as the fallback " + UDP_WAY + ", in packets of 1472 bytes");
 
     List<Finding> overUdp = diagnose(tcp(State.BLOCKED), udp(State.OPEN));
     assertThat(overUdp.get(0).text()).contains("a run uses UDP", "128 KiB per round trip");
