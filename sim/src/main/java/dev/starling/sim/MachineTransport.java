@@ -22,7 +22,9 @@ public enum MachineTransport {
   /** Bytes on the link per byte of a frame, with the headers of Ethernet, IP and the transport. */
   final double wireOverhead;
 
-  /** This many bytes, or those of {@link #unsentNs} if more, may wait before senders are blocked. */
+  /**
+   * This many bytes, or those of {@link #unsentNs} if more, may wait before senders are blocked.
+   */
   final double unsentBytes;
 
   final long unsentNs;

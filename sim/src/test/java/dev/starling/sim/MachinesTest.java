@@ -83,11 +83,19 @@ class MachinesTest {
   void shouldLengthenTheUpdatesFurtherInsteadOfSlowingDownWithIidData() {
     String run = THREE + "machines.bandwidth=[3e5] ";
 
-    VirtualOutcome iid = Configured.run(run + "data.split=iid run.updates=12000");
+    double skewedSeconds = Configured.run(run + "run.updates=1500").seconds();
+    // Each learner makes only 200 long updates, so one run's staleness is 0.1 off the mean at
+    // times.
+    double meanStaleness = 0;
+    for (int seed = 1; seed <= 3; seed++) {
+      VirtualOutcome iid =
+          Configured.run(run + "data.split=iid run.updates=12000 run.seed=" + seed);
 
-    assertThat(iid.measured().totals().updateLength()).isGreaterThan(16);
-    assertThat(iid.measured().staleness().mean()).isLessThan(1.3);
-    assertThat(iid.seconds()).isLessThan(Configured.run(run + "run.updates=1500").seconds());
+      assertThat(iid.measured().totals().updateLength()).as("seed " + seed).isGreaterThan(16);
+      assertThat(iid.seconds()).as("seed " + seed).isLessThan(skewedSeconds);
+      meanStaleness += iid.measured().staleness().mean() / 3;
+    }
+    assertThat(meanStaleness).isLessThan(1.3);
   }
 
   @Test

@@ -61,7 +61,8 @@ public final class RunMigration {
 
   /**
    * Adds what the stored configuration took for granted. Behaviour version 1 had fixed timeouts,
-   * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip. Up to version 3, simulated machines used UDP.
+   * and computed LeNet in DL4J. Versions 1 and 2 had no drift limit in anchored gossip. Up to
+   * version 3, simulated machines used UDP.
    */
   static Config migrate(Config stored, RunDirectory directory) {
     Config config = stored.withFallback(BEFORE_THE_KEYS);

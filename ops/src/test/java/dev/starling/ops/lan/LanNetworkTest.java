@@ -2,6 +2,7 @@ package dev.starling.ops.lan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.starling.measure.NodeLink;
 import dev.starling.summary.RunSummary;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -43,9 +44,12 @@ class LanNetworkTest {
       assertThat(summary.gossip().sent()).as(cluster.toString()).isPositive();
       assertThat(cluster.node(3).log()).contains("data " + lan.address(3) + ":31000/udp");
       assertThat(lan.counter(2, "UdpInDatagrams")).isGreaterThan(1000);
-      assertThat(cluster.node(1).log())
-          .contains("n2 now uses UDP")
-          .doesNotContain("n3 now uses UDP");
+      assertThat(summary.transport().links())
+          .hasSize(6)
+          .allSatisfy(
+              link ->
+                  assertThat(link.transport())
+                      .isEqualTo(link.to().equals("n2") ? NodeLink.UDP : NodeLink.TCP));
       for (int machine = 1; machine <= 3; machine++) {
         assertThat(lan.counter(machine, "IpFragCreates")).isZero();
       }
