@@ -33,6 +33,7 @@ final class LinkMonitor {
   private long trustedNs;
 
   private boolean hasFailedPing;
+  private long failedPingNs;
   private boolean wasWanted;
   private boolean isSilent;
   private int silences;
@@ -43,6 +44,7 @@ final class LinkMonitor {
 
   LinkMonitor(long nowNs) {
     progressNs = nowNs;
+    failedPingNs = nowNs - UNEXPLAINED_NS;
     onOpened(nowNs);
   }
 
@@ -57,8 +59,9 @@ final class LinkMonitor {
   }
 
   /** Records the result of a ping over the transport of the current streams. */
-  void onPing(boolean isAnswered) {
+  void onPing(boolean isAnswered, long nowNs) {
     hasFailedPing = !isAnswered;
+    failedPingNs = isAnswered ? failedPingNs : nowNs;
   }
 
   /**
@@ -111,6 +114,11 @@ final class LinkMonitor {
 
   boolean isBroken(long nowNs) {
     return nowNs - trustedNs >= (hasFailedPing ? BROKEN_NS : UNEXPLAINED_NS);
+  }
+
+  /** Returns whether the link is broken although no ping has failed for {@link #UNEXPLAINED_NS}. */
+  boolean isBrokenWithoutCause(long nowNs) {
+    return isBroken(nowNs) && nowNs - failedPingNs >= UNEXPLAINED_NS;
   }
 
   boolean isSilent() {

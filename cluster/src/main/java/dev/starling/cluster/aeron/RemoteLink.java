@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +19,6 @@ import org.slf4j.LoggerFactory;
 final class RemoteLink {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteLink.class);
   private static final boolean HAS_BBR = TcpOptions.canUseBbr();
-
-  /** The pause after the media driver has refused new streams, for example for lack of space. */
-  private static final long REOPEN_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final int node;
   private final Route local;
@@ -40,7 +36,6 @@ final class RemoteLink {
    */
   private boolean isInstalled;
 
-  private long reopenNs;
   private volatile LinkStatus status;
 
   private record PingResult(LinkTransport transport, OptionalLong roundTripNs) {}
@@ -56,9 +51,9 @@ final class RemoteLink {
     this.peer = peer;
     this.udpMtuBytes = Math.min(udpMtuBytes, peer.mtuBytes());
     this.clock = clock;
-    reopenNs = clock.nanoTime();
-    selector = new TransportSelector(peer.transportsFrom(local), HAS_BBR, udpWindowBytes, reopenNs);
-    publishStatus(reopenNs);
+    long nowNs = clock.nanoTime();
+    selector = new TransportSelector(peer.transportsFrom(local), HAS_BBR, udpWindowBytes, nowNs);
+    publishStatus(nowNs);
   }
 
   /** Returns the state at the last maintenance. Any thread may call this. */
@@ -74,7 +69,7 @@ final class RemoteLink {
     streams = null;
     isInstalled = false;
     streams = client.open(peer, selector.transport(), selector.roundTripNs(), cluster);
-    selector.monitor().onOpened(clock.nanoTime());
+    selector.onOpened(streams.transport(), clock.nanoTime());
     installOnceSettled(client);
   }
 
@@ -100,7 +95,7 @@ final class RemoteLink {
       return;
     }
     long nowNs = clock.nanoTime();
-    if (isInstalled && streams.transport() == selector.transport()) {
+    if (isInstalled) {
       client.sample(streams).ifPresent(sample -> selector.onSample(sample, nowNs));
     }
     for (PingResult result = results.poll(); result != null; result = results.poll()) {
@@ -111,8 +106,8 @@ final class RemoteLink {
         pinger.execute(() -> results.add(new PingResult(transport, ping(transport))));
       }
     }
-    if (selector.isSettled() && nowNs - reopenNs >= 0 && needsOtherStreams(client, cluster)) {
-      reopen(client, cluster, nowNs);
+    if (selector.isSettled() && needsOtherStreams(client, cluster)) {
+      reopen(client, cluster);
     }
     installOnceSettled(client);
     publishStatus(nowNs);
@@ -120,12 +115,13 @@ final class RemoteLink {
 
   private boolean needsOtherStreams(Streams client, Collection<Route> cluster) {
     return streams.transport() != selector.transport()
+        || selector.wantsNewStreams()
         || (!isInstalled
             && streams.transport() == LinkTransport.TCP
             && client.termBytes(peer, selector.roundTripNs(), cluster) > streams.termBytes());
   }
 
-  private void reopen(Streams client, Collection<Route> cluster, long nowNs) {
+  private void reopen(Streams client, Collection<Route> cluster) {
     try {
       PeerStreams next = client.open(peer, selector.transport(), selector.roundTripNs(), cluster);
       if (next.transport() != streams.transport()) {
@@ -134,11 +130,10 @@ final class RemoteLink {
       close();
       streams = next;
       isInstalled = false;
-      selector.monitor().onOpened(clock.nanoTime());
     } catch (DataPlaneException refused) {
-      reopenNs = nowNs + REOPEN_NS;
       LOG.warn("New streams to {} cannot be opened: {}", peer.node(), refused.getMessage());
     }
+    selector.onOpened(streams.transport(), clock.nanoTime());
   }
 
   private void installOnceSettled(Streams client) {

@@ -234,7 +234,7 @@ public record Route(
   /** Lets the log hold half a term of unsent bytes; {@link SendStream} keeps to a lower limit. */
   static String tcpChannel(String host, int port, int udpMtuBytes, int termBytes) {
     String sizes = sizes(NodeDriver.IPC_MTU_BYTES, termBytes) + "|pub-wnd=" + termBytes / 2;
-    return TcpTransport.overTcp(udpChannel(host, port) + "|" + sizes, udpMtuBytes);
+    return TcpTransport.overTcp(udpChannel(host, port), udpMtuBytes) + "|" + sizes;
   }
 
   static String sizes(int mtuBytes, int termBytes) {

@@ -149,11 +149,17 @@ final class Streams implements AutoCloseable {
     return opened;
   }
 
+  /** Returns the reader of a publication's acknowledged position, or closes the publication. */
   private LongSupplier acknowledged(ExclusivePublication publication, LinkTransport transport) {
-    synchronized (outsiders) {
-      return transport == LinkTransport.SHARED_MEMORY || isClosed()
-          ? () -> 0
-          : AcknowledgedPosition.of(aeron.countersReader(), publication.registrationId());
+    try {
+      synchronized (outsiders) {
+        return transport == LinkTransport.SHARED_MEMORY || isClosed()
+            ? () -> 0
+            : AcknowledgedPosition.of(aeron.countersReader(), publication.registrationId());
+      }
+    } catch (DataPlaneException unknown) {
+      publication.close();
+      throw unknown;
     }
   }
 

@@ -15,13 +15,15 @@ import java.util.concurrent.TimeUnit;
  * <ol>
  *   <li>A new link uses TCP if the TCP data port answers a ping, and otherwise UDP.
  *   <li>A {@linkplain LinkMonitor broken} link changes to the other transport if that one answers.
- *       In an outage of both, the streams therefore stay, and lose nothing if the outage is short.
+ *       While neither answers, the streams stay. Streams that do not connect although their own
+ *       transport answers are opened anew, because Aeron does not retry a failure to allocate a
+ *       log.
  *   <li>Without BBR, random loss limits TCP to about 1.2 · MSS / (RTT · √loss) (Mathis et al.
  *       1997), which on a long path is less than UDP carries with its fixed window. A saturated TCP
- *       link that has less than half of one UDP window per round trip therefore tries UDP, and
- *       keeps it if it is faster.
+ *       link on such a path that has less than half of one UDP window per round trip therefore
+ *       tries UDP, and keeps it if it is clearly faster.
  *   <li>A link on UDP returns to TCP when TCP answers again. The waits between such returns, and
- *       between the trials of rule 3, double.
+ *       between the trials of rule 3, double, until TCP has been in use for {@link #MAX_WAIT_NS}.
  * </ol>
  *
  * <p>A link that makes progress over TCP is not pinged. Pure; used under the data plane's lock.
@@ -37,6 +39,12 @@ final class TransportSelector {
   static final long TRIAL_PAUSE_NS = TimeUnit.SECONDS.toNanos(60);
 
   static final long MAX_WAIT_NS = TimeUnit.MINUTES.toNanos(10);
+
+  /** On shorter paths TCP recovers from a loss so soon that UDP is no faster. */
+  private static final long LONG_PATH_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** A smaller lead may be noise, or Aeron's headers, which count as bytes of a stream. */
+  private static final double UDP_LEAD = 1.25;
 
   /** An answer counts for as long as a failing ping over the other transport may take. */
   private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
@@ -58,6 +66,8 @@ final class TransportSelector {
   private double tcpRate = Double.NaN;
 
   private boolean wantsTrial;
+  private boolean wantsNewStreams;
+  private long usedSinceNs;
 
   private static final class Pings {
     boolean isRunning;
@@ -78,6 +88,7 @@ final class TransportSelector {
     transport = allowed.contains(TCP) ? TCP : UDP;
     isSettled = transport == UDP;
     trialNs = nowNs;
+    usedSinceNs = nowNs;
     for (LinkTransport each : allowed) {
       pings.put(each, new Pings());
       pings.get(each).endedNs = nowNs - RETURN_NS;
@@ -96,6 +107,21 @@ final class TransportSelector {
   /** Returns the shortest round-trip time of all pings, or -1. */
   long roundTripNs() {
     return roundTripNs;
+  }
+
+  /** Returns whether the streams should be replaced, even if they have the selected transport. */
+  boolean wantsNewStreams() {
+    return wantsNewStreams;
+  }
+
+  /**
+   * Records which streams the link has after an attempt to open new ones. If the media driver
+   * refused them, the old transport counts as selected again.
+   */
+  void onOpened(LinkTransport actual, long nowNs) {
+    transport = actual;
+    wantsNewStreams = false;
+    monitor.onOpened(nowNs);
   }
 
   LinkMonitor monitor() {
@@ -135,7 +161,7 @@ final class TransportSelector {
       returnNs = nowNs;
       use(state.isAnswered || !allowed.contains(UDP) ? TCP : UDP, nowNs);
     } else if (over == transport) {
-      monitor.onPing(state.isAnswered);
+      monitor.onPing(state.isAnswered, nowNs);
     } else if (over == TCP && state.isAnswered && mayReturn(nowNs)) {
       use(TCP, nowNs);
     } else if (over == UDP && wantsTrial) {
@@ -146,23 +172,35 @@ final class TransportSelector {
   /** Takes a sample of the streams over the current transport. */
   void onSample(LinkSample sample, long nowNs) {
     monitor.onSample(sample, nowNs).ifPresent(rate -> onSaturated(rate, nowNs));
-    Pings other = pings.get(transport == TCP ? UDP : TCP);
-    if (monitor.isBroken(nowNs)
-        && other != null
-        && other.isAnswered
-        && nowNs - other.endedNs < ANSWER_NS) {
+    if (transport == TCP && nowNs - usedSinceNs >= MAX_WAIT_NS) {
+      returnWaitNs = RETURN_NS;
+      trialWaitNs = TRIAL_PAUSE_NS;
+    }
+    boolean isReceiverBusy = sample.isConnected() && answers(transport, nowNs);
+    if (!monitor.isBroken(nowNs) || isReceiverBusy) {
+      return;
+    }
+    LinkTransport other = transport == TCP ? UDP : TCP;
+    if (answers(other, nowNs)) {
       tcpRate = Double.NaN;
-      if (transport == TCP) {
+      if (other == UDP) {
         returnNs = nowNs + returnWaitNs;
         returnWaitNs = Math.min(MAX_WAIT_NS, 2 * returnWaitNs);
       }
-      use(transport == TCP ? UDP : TCP, nowNs);
+      use(other, nowNs);
+    } else {
+      wantsNewStreams = monitor.isBrokenWithoutCause(nowNs);
     }
+  }
+
+  private boolean answers(LinkTransport over, long nowNs) {
+    Pings state = pings.get(over);
+    return state != null && state.isAnswered && nowNs - state.endedNs < ANSWER_NS;
   }
 
   private void onSaturated(double bytesPerSecond, long nowNs) {
     if (transport == UDP) {
-      boolean hasLostTrial = bytesPerSecond <= tcpRate;
+      boolean hasLostTrial = bytesPerSecond <= UDP_LEAD * tcpRate;
       tcpRate = Double.NaN;
       if (hasLostTrial) {
         use(TCP, nowNs);
@@ -170,7 +208,7 @@ final class TransportSelector {
     } else if (!hasBbr
         && allowed.contains(UDP)
         && nowNs - trialNs >= 0
-        && roundTripNs > 0
+        && roundTripNs >= LONG_PATH_NS
         && bytesPerSecond < 0.5 * udpWindowBytes * 1e9 / roundTripNs) {
       wantsTrial = true;
       tcpRate = bytesPerSecond;
@@ -193,6 +231,7 @@ final class TransportSelector {
 
   private void use(LinkTransport next, long nowNs) {
     transport = next;
+    usedSinceNs = nowNs;
     wantsTrial = false;
     monitor.onOpened(nowNs);
   }

@@ -52,7 +52,7 @@ class RouteTest {
   void shouldSendLargeFramesToTheTcpDataPortWhateverThePacketSize() {
     assertThat(with(TransportChoice.AUTO, 25_521).channelOver(LinkTransport.TCP, 1408, 1 << 20))
         .isEqualTo(
-            "aeron:udp?endpoint=10.1.2.3:25571|mtu=65504|term-length=1048576|pub-wnd=524288|tcp-path-mtu=1408");
+            "aeron:udp?endpoint=10.1.2.3:025571|tcp-path-mtu=1408|mtu=65504|term-length=1048576|pub-wnd=524288");
   }
 
   @Test

@@ -20,7 +20,6 @@ class TransportSelectorTest {
   private static final long MS = 1_000_000;
   private static final long SECOND = 1000 * MS;
   private static final long TICK_NS = 250 * MS;
-  private static final long ROUND_TRIP_NS = 20 * MS;
 
   /** Bytes per second; 0 for a blocked transport. */
   private final Map<LinkTransport, Double> rates = new EnumMap<>(Map.of(TCP, 80e6, UDP, 5e6));
@@ -31,6 +30,8 @@ class TransportSelectorTest {
   private long nowNs = -5 * SECOND;
   private boolean isSending = true;
   private boolean isPeerStalled;
+  private boolean hasReceiver = true;
+  private long roundTripNs = 20 * MS;
   private long acknowledged;
   private double carried;
   private int switches;
@@ -52,7 +53,12 @@ class TransportSelectorTest {
         acknowledged += (long) bytes;
         carried += bytes;
         selector.onSample(
-            new LinkSample(rates.get(before) > 0, acknowledged, isSending, isSending, isSending),
+            new LinkSample(
+                hasReceiver && rates.get(before) > 0,
+                acknowledged,
+                isSending,
+                isSending,
+                isSending),
             nowNs);
       }
       ping(TCP);
@@ -69,12 +75,12 @@ class TransportSelectorTest {
       pingEndsNs.remove(over);
       boolean isAnswered = pingResults.get(over);
       selector.onPing(
-          over, isAnswered ? OptionalLong.of(ROUND_TRIP_NS) : OptionalLong.empty(), nowNs);
+          over, isAnswered ? OptionalLong.of(roundTripNs) : OptionalLong.empty(), nowNs);
     }
     if (selector.beginPing(over, nowNs)) {
       pings++;
       pingResults.put(over, rates.get(over) > 0);
-      pingEndsNs.put(over, nowNs + (rates.get(over) > 0 ? ROUND_TRIP_NS : 2 * SECOND));
+      pingEndsNs.put(over, nowNs + (rates.get(over) > 0 ? roundTripNs : 2 * SECOND));
     }
   }
 
@@ -87,7 +93,7 @@ class TransportSelectorTest {
     start(true);
     run(600);
     assertThat(selector.transport()).isEqualTo(TCP);
-    assertThat(selector.roundTripNs()).isEqualTo(ROUND_TRIP_NS);
+    assertThat(selector.roundTripNs()).isEqualTo(roundTripNs);
     assertThat(pings).isEqualTo(1);
     assertThat(silentSeconds()).isZero();
   }
@@ -148,15 +154,18 @@ class TransportSelectorTest {
   }
 
   @Test
-  void shouldNotBlameTheLinkForAPeerWhoseLanesAreBusyForAWhile() {
+  void shouldKeepItsStreamsToABusyPeerAndReportOnlyALongStall() {
     start(true);
     run(10);
     isPeerStalled = true;
     run(14);
+    assertThat(selector.monitor().silences()).isZero();
+    run(100);
     isPeerStalled = false;
     run(10);
-    assertThat(selector.monitor().silences()).isZero();
+    assertThat(selector.monitor().silences()).isEqualTo(1);
     assertThat(switches).isZero();
+    assertThat(selector.wantsNewStreams()).isFalse();
   }
 
   /** Reno's and UDP's rates at a round trip of 20 ms with 1 % loss, measured between namespaces. */
@@ -171,7 +180,7 @@ class TransportSelectorTest {
 
   @Test
   void shouldReturnToTcpAtOnceIfTheLinkIsMerelySlow() {
-    rates.putAll(Map.of(TCP, 1.2e6, UDP, 1.1e6));
+    rates.putAll(Map.of(TCP, 1.2e6, UDP, 1.25e6));
     start(false);
     run(30);
     assertThat(selector.transport()).isEqualTo(TCP);
@@ -184,6 +193,39 @@ class TransportSelectorTest {
     start(true);
     run(600);
     assertThat(switches).isZero();
+  }
+
+  @Test
+  void shouldNotTryUdpOnASaturatedLan() {
+    roundTripNs = MS / 5;
+    rates.putAll(Map.of(TCP, 12e6, UDP, 12.2e6));
+    start(false);
+    run(600);
+    assertThat(switches).isZero();
+  }
+
+  @Test
+  void shouldAskForNewStreamsIfTheyDoNotConnectAlthoughThePeerAnswers() {
+    hasReceiver = false;
+    start(true, EnumSet.of(TCP));
+    run(14);
+    assertThat(selector.wantsNewStreams()).isFalse();
+    run(3);
+    assertThat(selector.wantsNewStreams()).isTrue();
+  }
+
+  @Test
+  void shouldForgetOldFaultsAfterALongTimeOnTcp() {
+    start(true);
+    for (int fault = 0; fault < 10; fault++) {
+      run(700);
+      rates.put(TCP, 0.0);
+      run(4);
+      assertThat(selector.transport()).isEqualTo(UDP);
+      rates.put(TCP, 80e6);
+      run(10);
+      assertThat(selector.transport()).isEqualTo(TCP);
+    }
   }
 
   static LongStream seeds() {

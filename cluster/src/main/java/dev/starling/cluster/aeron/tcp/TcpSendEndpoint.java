@@ -6,6 +6,7 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.ErrorFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
@@ -39,6 +40,7 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
   private final int udpMtuBytes;
   private final ByteBuffer hello = Hello.draw();
   private final UnsentLimit unsent = new UnsentLimit(UNSENT_NS, MAX_UNSENT_BYTES);
+  private final SendTurns turns = new SendTurns();
   private final List<Stream> streams = new ArrayList<>();
   private final StatusMessageFlyweight status = new StatusMessageFlyweight();
   private final NakFlyweight nak = new NakFlyweight();
@@ -96,13 +98,19 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
     if (bytes <= RecordWriter.MAX_CONTROL_BYTES && connection != null && connection.write(packet)) {
       return bytes;
     }
+    int session = packet.getInt(packet.position() + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+    if (!turns.mayTry(session)) {
+      return 0;
+    }
     long nowNs = poller.clock().nanoTime();
     if (connection == null || isFull || !connection.write(packet)) {
       isFull = true;
       refusedOffset = packet.position();
       unsent.onRefused(nowNs);
+      turns.onRefused(session);
       return 0;
     }
+    turns.reset();
     int limitBytes = unsent.bytes();
     unsent.onAccepted(bytes, nowNs);
     if (unsent.bytes() != limitBytes) {
@@ -119,6 +127,7 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
 
   private void maintain(long nowNs) {
     isFull = false;
+    turns.onCycle();
     if (connection == null) {
       if (nowNs - dialNs >= redialNs) {
         redialNs = Math.min(MAX_REDIAL_NS, 2 * redialNs);
@@ -152,6 +161,7 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
   private void resend(Stream stream, long nowNs) {
     Retransmission lost = stream.lost();
     if (lost.isPending()) {
+      turns.reset();
       int offset = lost.nextOffset();
       // Done first, so that a range that Aeron rejects with an exception is not tried again.
       lost.onResentUpTo(lost.endOffset(), nowNs);

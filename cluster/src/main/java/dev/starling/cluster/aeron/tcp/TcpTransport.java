@@ -31,12 +31,21 @@ public final class TcpTransport {
   }
 
   /**
-   * Turns a publication's channel into one whose endpoint is a TCP data port.
+   * Turns a publication's channel, which ends with its endpoint, into one to a TCP data port.
    *
    * @param udpMtuBytes the largest UDP payload of the path, which limits TCP's segments too
    */
   public static String overTcp(String channel, int udpMtuBytes) {
-    return channel + "|" + SEND_PARAMETER + "=" + udpMtuBytes;
+    // Channels whose endpoints are spelled alike share one send endpoint. A leading zero keeps
+    // this one apart from a UDP port of the same number.
+    int port = channel.lastIndexOf(':') + 1;
+    return channel.substring(0, port)
+        + "0"
+        + channel.substring(port)
+        + "|"
+        + SEND_PARAMETER
+        + "="
+        + udpMtuBytes;
   }
 
   /** Returns whether a stream that Aeron received from {@code source} came over TCP. */
