@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Aeron reports a receiver's position only when it has advanced by a quarter of the window. This
  * class also reports a smaller advance after a while, so that the sender of a small model can tell
- * whether the model has arrived. Used by the driver's thread.
+ * whether the model has arrived, and how much is ahead of the next. Used by the driver's thread.
  */
 final class ReceiverWindow implements CongestionControl {
-  private static final long REPORT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long REPORT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final int windowBytes;
   private long reportedNs;

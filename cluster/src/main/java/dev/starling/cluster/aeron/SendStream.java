@@ -50,6 +50,7 @@ public final class SendStream {
   private boolean stuck;
   private boolean full;
   private long refusedSinceNs;
+  private long lastRefusalNs;
   private long rateFromNs;
   private long rateFromPosition;
   private double nsPerByte;
@@ -74,6 +75,7 @@ public final class SendStream {
             ? new UnsentLimit(UNSENT_NS, publication.termBufferLength() / 2)
             : null;
     rateFromNs = clock.nanoTime();
+    lastRefusalNs = rateFromNs - RATE_NS;
   }
 
   /**
@@ -135,6 +137,7 @@ public final class SendStream {
 
   private long onRefused(long nowNs) {
     full = true;
+    lastRefusalNs = nowNs;
     wasFull.setRelease(true);
     wasWanted.setRelease(true);
     if (unsent != null) {
@@ -149,11 +152,9 @@ public final class SendStream {
   }
 
   /**
-   * Estimates the remaining queueing delay of the frame claimed last. If a claim was back-pressured
-   * since the previous call, the stream is full. Ahead of the frame are then, over UDP, the unsent
-   * window and the receiver window, mostly queued before a slow link; over TCP, the unsent bytes of
-   * the log, and about half as many in the kernel. The estimate assumes that they drain at the
-   * recent rate.
+   * Estimates the remaining queueing delay of the frame claimed last, if the stream is full: the bytes ahead of the frame, at the recent rate.
+   *
+   * <p>A UDP stream is full if a claim was back-pressured since the previous call. Its unsent window and its receiver window are then ahead of the frame, mostly queued before a slow link. A TCP stream frees room in steps that can exceed a small push, so it counts as full for {@link #RATE_NS} after a refusal. Its limits vary, so the bytes that the receiver has not acknowledged count.
    *
    * @return nanoseconds; 0 if there was no back-pressure
    */
@@ -169,7 +170,13 @@ public final class SendStream {
       rateFromNs = nowNs;
       rateFromPosition = position;
     }
-    long bytesUnderWay = !full ? 0 : unsent == null ? udpBytesUnderWay : 3L * unsent.bytes() / 2;
+    long bytesUnderWay;
+    if (unsent == null) {
+      bytesUnderWay = full ? udpBytesUnderWay : 0;
+    } else {
+      boolean isFull = nowNs - lastRefusalNs < RATE_NS;
+      bytesUnderWay = isFull ? Math.max(0, publication.position() - acknowledgedPosition()) : 0;
+    }
     full = false;
     return (long) (bytesUnderWay * nsPerByte);
   }

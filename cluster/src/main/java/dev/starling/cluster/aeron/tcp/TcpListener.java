@@ -48,7 +48,7 @@ final class TcpListener implements TcpPoller.Readable, AutoCloseable {
 
   private long bindNs;
 
-  private record Sender(InetSocketAddress address, TcpConnection connection) {}
+  private record Sender(InetSocketAddress address, TcpConnection connection, Receipts receipts) {}
 
   /**
    * @param receiver takes each packet, and the address of its sender as {@link Hello} derives it
@@ -113,6 +113,7 @@ final class TcpListener implements TcpPoller.Readable, AutoCloseable {
     }
     for (int i = senders.size() - 1; i >= 0; i--) {
       Sender sender = senders.get(i);
+      sender.receipts().maintain(sender.connection(), nowNs);
       sender.connection().maintain(nowNs);
       if (sender.connection().isClosed()) {
         senders.remove(i);
@@ -128,9 +129,13 @@ final class TcpListener implements TcpPoller.Readable, AutoCloseable {
     } else if (sendersByAddress.size() >= MAX_SENDERS) {
       throw new IOException("too many senders");
     }
-    Sender sender =
-        new Sender(
-            from, TcpConnection.accepted(socket, poller, packet -> receiver.accept(packet, from)));
+    Receipts receipts = new Receipts(poller.clock().nanoTime());
+    RecordReader.PacketHandler handler =
+        packet -> {
+          receipts.onPacket(packet);
+          receiver.accept(packet, from);
+        };
+    Sender sender = new Sender(from, TcpConnection.accepted(socket, poller, handler), receipts);
     senders.add(sender);
     sendersByAddress.put(from, sender);
   }

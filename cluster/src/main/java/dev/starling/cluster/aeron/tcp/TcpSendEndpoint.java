@@ -40,6 +40,7 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
   private final int udpMtuBytes;
   private final ByteBuffer hello = Hello.draw();
   private final UnsentLimit unsent = new UnsentLimit(UNSENT_NS, MAX_UNSENT_BYTES);
+  private final InFlightLimit inFlight = new InFlightLimit();
   private final SendTurns turns = new SendTurns();
   private final List<Stream> streams = new ArrayList<>();
   private final StatusMessageFlyweight status = new StatusMessageFlyweight();
@@ -95,22 +96,25 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
   @Override
   public int send(ByteBuffer packet) {
     int bytes = packet.remaining();
+    long nowNs = poller.clock().nanoTime();
     if (bytes <= RecordWriter.MAX_CONTROL_BYTES && connection != null && connection.write(packet)) {
+      inFlight.onWritten(bytes, nowNs);
       return bytes;
     }
     int session = packet.getInt(packet.position() + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
     if (!turns.mayTry(session)) {
       return 0;
     }
-    long nowNs = poller.clock().nanoTime();
-    if (connection == null || isFull || !connection.write(packet)) {
+    if (connection == null || isFull || !inFlight.hasRoom() || !connection.write(packet)) {
       isFull = true;
       refusedOffset = packet.position();
       unsent.onRefused(nowNs);
+      inFlight.onRefused(nowNs);
       turns.onRefused(session);
       return 0;
     }
     turns.reset();
+    inFlight.onWritten(bytes, nowNs);
     int limitBytes = unsent.bytes();
     unsent.onAccepted(bytes, nowNs);
     if (unsent.bytes() != limitBytes) {
@@ -149,6 +153,7 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
 
   private void dial(long nowNs) {
     dialNs = nowNs;
+    inFlight.onConnected();
     try {
       connection = TcpConnection.dial(connectAddress, hello, udpMtuBytes, poller, this::onReply);
       connection.limitUnsent(unsent.bytes());
@@ -179,6 +184,8 @@ final class TcpSendEndpoint extends SendChannelEndpoint {
     if (type == HeaderFlyweight.HDR_TYPE_SM && length >= StatusMessageFlyweight.HEADER_LENGTH) {
       status.wrap(packet);
       onStatusMessage(status, packet, length, connectAddress, conductor);
+    } else if (type == HeaderFlyweight.HDR_TYPE_EXT) {
+      inFlight.onReceipt(Receipts.bytesOf(packet), poller.clock().nanoTime());
     } else if (type == HeaderFlyweight.HDR_TYPE_NAK) {
       nak.wrap(packet);
       onNak();

@@ -24,7 +24,8 @@ public final class UnsentLimit {
 
   private static final int SAMPLE_QUEUES = 8;
 
-  private final long targetNs;
+  private final int minBytes;
+  private long targetNs;
   private final int maxBytes;
   private int limitBytes;
   private boolean isBlocked;
@@ -41,6 +42,11 @@ public final class UnsentLimit {
    * @param maxBytes the queue's capacity
    */
   public UnsentLimit(long targetNs, int maxBytes) {
+    this(targetNs, MIN_BYTES, maxBytes);
+  }
+
+  UnsentLimit(long targetNs, int minBytes, int maxBytes) {
+    this.minBytes = minBytes;
     this.targetNs = targetNs;
     this.maxBytes = maxBytes;
     limitBytes = Math.min(INITIAL_BYTES, maxBytes);
@@ -49,6 +55,11 @@ public final class UnsentLimit {
   /** Returns the number of unsent bytes from which the queue should refuse more. */
   public int bytes() {
     return limitBytes;
+  }
+
+  /** Sets the time that a byte should wait in a full queue, from the next estimate on. */
+  void target(long nextNs) {
+    targetNs = nextNs;
   }
 
   /** Records that the queue was full. */
@@ -88,7 +99,7 @@ public final class UnsentLimit {
       double wanted = (double) acceptedBytes / blockedNs * (targetNs + (double) absentNs / blocks);
       double step =
           ranEmpty ? 2.0 * before : Math.max(before / 2.0, Math.min(2.0 * before, wanted));
-      limitBytes = (int) Math.min(maxBytes, Math.max(MIN_BYTES, step));
+      limitBytes = (int) Math.min(maxBytes, Math.max(minBytes, step));
     }
     // The bytes that only fill a longer queue say nothing of the rate.
     acceptedBytes = (long) before - limitBytes;
