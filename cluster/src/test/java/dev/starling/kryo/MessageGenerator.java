@@ -26,6 +26,9 @@ final class MessageGenerator {
   /** Records of one type that are drawn as parts of others; then they are used again. */
   private static final int KEPT_PARTS = 64;
 
+  /** The kept parts may have no combination that a record accepts, so they are drawn this often. */
+  private static final int POOLS = 20;
+
   /** One text or list in so many is long. */
   private static final int LONG_OF = 64;
 
@@ -111,7 +114,10 @@ final class MessageGenerator {
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     String refusal = "";
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    for (int attempt = 1; attempt <= POOLS * MAX_ATTEMPTS; attempt++) {
+      if (attempt % MAX_ATTEMPTS == 0) {
+        Arrays.stream(types).forEach(parts::remove);
+      }
       Object[] values =
           Arrays.stream(components)
               .map(component -> value(component.getGenericType(), component.getName()))
@@ -127,7 +133,12 @@ final class MessageGenerator {
       }
     }
     throw new IllegalStateException(
-        "no " + type.getName() + " after " + MAX_ATTEMPTS + " attempts, at last: " + refusal);
+        "no "
+            + type.getName()
+            + " after "
+            + POOLS * MAX_ATTEMPTS
+            + " attempts, at last: "
+            + refusal);
   }
 
   private List<?> list(Type element, String name) {

@@ -11,13 +11,27 @@ public final class TestFrames {
   /** Hands the frames of {@code message} to {@code each}, all in the one object {@code frame}. */
   public static void of(
       PeerMessage message, int source, int length, TestFrame frame, Consumer<TestFrame> each) {
-    of(message, source, () -> length, frame, each);
+    of(message, source, length, null, frame, each);
   }
 
   /** Cuts {@code message} into frames of at most the lengths that {@code lengths} supplies. */
   public static void of(
       PeerMessage message,
       int source,
+      IntSupplier lengths,
+      TestFrame frame,
+      Consumer<TestFrame> each) {
+    of(message, source, 0, lengths, frame, each);
+  }
+
+  /**
+   * Takes a fixed length if {@code lengths} is null: a lambda would count as the learner's
+   * allocation.
+   */
+  private static void of(
+      PeerMessage message,
+      int source,
+      int length,
       IntSupplier lengths,
       TestFrame frame,
       Consumer<TestFrame> each) {
@@ -31,11 +45,11 @@ public final class TestFrames {
     long[] versions = message.versions();
     int count;
     for (int at = 0; versions != null && at < versions.length; at += count) {
-      count = Math.min(lengths.getAsInt(), versions.length - at);
+      count = Math.min(lengths == null ? length : lengths.getAsInt(), versions.length - at);
       each.accept(frame.versions(versions, at, count).as(message.versionsKind()));
     }
     for (int at = message.firstParameter(); at < message.endParameter(); at += count) {
-      count = Math.min(lengths.getAsInt(), message.endParameter() - at);
+      count = Math.min(lengths == null ? length : lengths.getAsInt(), message.endParameter() - at);
       each.accept(frame.parameters(message.parameters(), at, count).as(message.parametersKind()));
     }
   }

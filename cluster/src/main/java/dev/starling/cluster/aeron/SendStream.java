@@ -152,9 +152,14 @@ public final class SendStream {
   }
 
   /**
-   * Estimates the remaining queueing delay of the frame claimed last, if the stream is full: the bytes ahead of the frame, at the recent rate.
+   * Estimates the remaining queueing delay of the frame claimed last, if the stream is full: the
+   * bytes ahead of the frame, at the recent rate.
    *
-   * <p>A UDP stream is full if a claim was back-pressured since the previous call. Its unsent window and its receiver window are then ahead of the frame, mostly queued before a slow link. A TCP stream frees room in steps that can exceed a small push, so it counts as full for {@link #RATE_NS} after a refusal. Its limits vary, so the bytes that the receiver has not acknowledged count.
+   * <p>A UDP stream is full if a claim was back-pressured since the previous call. Its unsent
+   * window and its receiver window are then ahead of the frame, mostly queued before a slow link. A
+   * TCP stream frees room in steps that can exceed a small push, so it counts as full for {@link
+   * #RATE_NS} after a refusal. Its limits vary, so the bytes that the receiver has not acknowledged
+   * count.
    *
    * @return nanoseconds; 0 if there was no back-pressure
    */

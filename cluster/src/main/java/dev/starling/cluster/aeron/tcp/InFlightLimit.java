@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
  * <pre>limit = rate × (2 × shortest round trip + 16 ms)</pre>
  *
  * <p>The round trip is measured from writing a packet to its {@linkplain Receipts receipt}, and its
- * minimum is kept for the life of the endpoint. The factor lets the limit grow while it is itself what
- * limits the rate. The constant covers the time for which either driver may wait for a core. Pure;
- * used by one thread.
+ * minimum is kept for the life of the endpoint. The factor lets the limit grow while it is itself
+ * what limits the rate. The constant covers the time for which either driver may wait for a core.
+ * Pure; used by one thread.
  */
 final class InFlightLimit {
   /** One packet of the largest size. */

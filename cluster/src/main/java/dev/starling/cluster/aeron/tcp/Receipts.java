@@ -9,9 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Tells a sender how many bytes of packets have arrived over one connection, for its {@link
- * InFlightLimit}. Java cannot read that from the sender's kernel, and Aeron's status messages report
- * what the lanes have consumed, which lags by a mini-batch. A receipt is a packet of Aeron's type for
- * extensions. Used by the receiving driver's thread.
+ * InFlightLimit}. Java cannot read that from the sender's kernel, and Aeron's status messages
+ * report what the lanes have consumed, which lags by a mini-batch. A receipt is a packet of Aeron's
+ * type for extensions. Used by the receiving driver's thread.
  */
 final class Receipts {
   private static final int PACKET_BYTES = 32;
@@ -23,7 +23,8 @@ final class Receipts {
   /** Spares a fast link a system call per packet. */
   private static final long MIN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final ByteBuffer receipt = ByteBuffer.allocate(PACKET_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+  private final ByteBuffer receipt =
+      ByteBuffer.allocate(PACKET_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private long receivedBytes;
   private long reportedBytes;
   private long reportedNs;

@@ -17,7 +17,7 @@ import org.agrona.concurrent.NanoClock;
  * arrived for {@link #TIMEOUT_NS}; its owner notices by {@link #isClosed}. Used by the driver's
  * thread.
  */
-final class TcpConnection implements TcpPoller.Readable, AutoCloseable {
+final class TcpConnection implements TcpPoller.Handler, AutoCloseable {
   /**
    * Aeron's own timeout of a publication. A sender's heartbeats and a receiver's status messages
    * come several times a second. After a longer outage, a new connection also recovers sooner than

@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * too many such connections is closed. A sender costs about 75 kB, and further senders are refused
  * at {@link #MAX_SENDERS}. Used by the driver's thread.
  */
-final class TcpListener implements TcpPoller.Readable, AutoCloseable {
+final class TcpListener implements TcpPoller.Handler, AutoCloseable {
   static final int MAX_HANDSHAKES = 128;
   static final int MAX_SENDERS = 1024;
 
@@ -150,7 +150,7 @@ final class TcpListener implements TcpPoller.Readable, AutoCloseable {
   }
 
   /** A connection whose hello is incomplete. */
-  private final class Handshake implements TcpPoller.Readable {
+  private final class Handshake implements TcpPoller.Handler {
     private final SocketChannel socket;
     private final long startNs = poller.clock().nanoTime();
     private final ByteBuffer hello = ByteBuffer.allocate(Hello.BYTES);

@@ -17,7 +17,7 @@ import org.agrona.concurrent.NanoClock;
  */
 final class TcpPoller implements AutoCloseable {
   /** The owner of a socket. */
-  interface Readable {
+  interface Handler {
     /** Accepts, connects or reads, and returns the number of bytes read. */
     int onReady();
   }
@@ -38,7 +38,7 @@ final class TcpPoller implements AutoCloseable {
   }
 
   /** Registers a non-blocking socket, or hands a registered one to another owner. */
-  SelectionKey register(SelectableChannel socket, int operations, Readable owner)
+  SelectionKey register(SelectableChannel socket, int operations, Handler owner)
       throws IOException {
     return socket.register(selector, operations, owner);
   }
@@ -66,7 +66,7 @@ final class TcpPoller implements AutoCloseable {
 
   private void dispatch(SelectionKey key) {
     if (key.isValid()) {
-      bytesRead += ((Readable) key.attachment()).onReady();
+      bytesRead += ((Handler) key.attachment()).onReady();
     }
   }
 

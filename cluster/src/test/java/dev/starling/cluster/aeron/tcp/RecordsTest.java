@@ -66,7 +66,7 @@ class RecordsTest {
     Wire wire = new Wire(random);
     for (int i = 0; i < 50_000; i++) {
       // Small numbers pass for lengths, so the reader gets deep into the garbage.
-      wire.bytes.putLong(random.nextInt(50) == 0 ? random.nextLong() : 8 * random.nextInt(200));
+      wire.bytes.putLong(random.nextInt(50) == 0 ? random.nextLong() : 8L * random.nextInt(200));
     }
     assertThatThrownBy(() -> readAll(wire)).isInstanceOf(ProtocolException.class);
     assertThat(received).allMatch(packet -> packet.capacity() >= RecordReader.MIN_PACKET_BYTES);
