@@ -87,9 +87,7 @@ final class TableSurvey {
       if (column != target && !without.contains(column)) {
         features += cells.isEmpty() || TableColumns.isRowIndex(format, column, cells) ? 0 : 1;
         samples -=
-            options.missing() == TableOptions.Missing.DROP && !cells.isEmpty()
-                ? cells.missingUnlessCategorical()
-                : 0;
+            options.missing() == TableOptions.Missing.DROP ? cells.missingUnlessCategorical() : 0;
       }
     }
     boolean isStratified =
