@@ -86,8 +86,14 @@ class TableTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 9", "?without=a, 6", "?missing=drop, 6"})
-  void shouldNotCountWhatIsDroppedTowardsTheHeap(String options, long values) {
+  @CsvSource({
+    "'', 9, 30",
+    "?without=a, 6, 30",
+    "?missing=drop&without=empty, 6, 20",
+    // The empty column may fill later, and all of these rows are then dropped.
+    "?missing=drop, 0, 0"
+  })
+  void shouldNotCountWhatIsDroppedTowardsTheHeap(String options, long values, long stratified) {
     TableFormat format =
         TableFormat.declared(
             Separator.COMMA,
@@ -103,7 +109,7 @@ class TableTest {
     }
 
     assertThat(survey.minValues(4, false)).isEqualTo(values);
-    assertThat(survey.minValues(4, true)).isEqualTo(options.contains("drop") ? 20 : 30);
+    assertThat(survey.minValues(4, true)).isEqualTo(stratified);
   }
 
   private static Table parse(TextFile text, long valuesPerRow) {
