@@ -126,7 +126,9 @@ def main() -> int:
         if "error" in result:
             missing.append(name)
         else:
-            results[name] = {**result, "machine": circumstances}
+            # The tables name PyTorch's version beside the comparisons with it, and `links` does not use PyTorch.
+            stated = {key: value for key, value in circumstances.items() if (name, key) != ("links", "torch")}
+            results[name] = {**result, "machine": stated}
         save(results, elsewhere)
     if missing:
         print("To try again: python3 ops/bench/figures " + " ".join(missing))

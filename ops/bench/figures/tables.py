@@ -32,7 +32,7 @@ def distinct(values: list[str]) -> str:
 
 
 def circumstance(results: Results, key: str) -> str:
-    return distinct([result["machine"][key] for result in results.values()])
+    return distinct([result["machine"][key] for result in results.values() if key in result["machine"]])
 
 
 def machine(results: Results) -> Table:
