@@ -42,7 +42,8 @@ def command_line(file: IO[bytes], options: Mapping[str, Any]) -> list[str]:
 
 def with_keywords(message: str) -> str:
     """Replaces the options that the node's errors recommend with the keywords of `join` that set them."""
-    return re.sub(r"(?<!\S)--(aeron-directory|bind|mtu|transport|tls[a-z-]*)\b", lambda match: match[1].replace("-", "_"), message)
+    options = r"(?<!\S)--(aeron-directory|bind|mtu|transport|tls[a-z-]*)\b"
+    return re.sub(options, lambda match: match[1].replace("-", "_"), message)
 
 
 class NodeProcess:
