@@ -38,7 +38,7 @@ final class TcpListener implements TcpPoller.Handler, AutoCloseable {
   private final Deque<Handshake> handshakes = new ArrayDeque<>();
   private final Map<InetSocketAddress, Sender> sendersByAddress = new HashMap<>();
 
-  /** The same senders, for iteration without allocation. */
+  /** Lists the senders, for iteration without allocation. */
   private final List<Sender> senders = new ArrayList<>();
 
   private final LongConsumer task = this::maintain;

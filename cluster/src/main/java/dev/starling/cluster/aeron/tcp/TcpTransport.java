@@ -17,10 +17,10 @@ import org.agrona.concurrent.NanoClock;
  * channels use UDP as in any Aeron driver. Stateless.
  */
 public final class TcpTransport {
-  /** Of a subscription: the TCP port on which to listen, besides the endpoint's UDP port. */
+  /** Names the TCP port on which a subscription listens, besides its UDP port. */
   static final String LISTEN_PARAMETER = "tcp-port";
 
-  /** Of a publication: the endpoint is a TCP port. The value is the path's largest UDP payload. */
+  /** Marks a publication's endpoint as TCP. The value is the path's largest UDP payload. */
   static final String SEND_PARAMETER = "tcp-path-mtu";
 
   private TcpTransport() {}
