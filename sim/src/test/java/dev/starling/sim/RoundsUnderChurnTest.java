@@ -22,6 +22,7 @@ class RoundsUnderChurnTest {
   @ParameterizedTest
   @CsvSource({
     "local-sgd, sync-period, 50",
+    "vrl-sgd, sync-period, 50",
     "diloco, sync-period, 50",
     "streaming-diloco, sync-period, 50",
     "sparta, fragments, 20",

@@ -28,6 +28,7 @@ class SiblingAlgorithmsTest {
     "noloco, noloco algorithm.outer-lr=1 algorithm.outer-momentum=0",
     "draco, wait-free-epidemic algorithm.fanout-fraction=0.5",
     "local-sgd, psgd",
+    "vrl-sgd, local-sgd",
     "sparta, psgd",
     "savic, local-sgd",
     "dsgd run.topology=ring, psgd",

@@ -32,6 +32,7 @@ import dev.starling.algorithm.ScaledLocalSgd;
 import dev.starling.algorithm.SparseAveraging;
 import dev.starling.algorithm.Teleportation;
 import dev.starling.algorithm.TeleportationSearch;
+import dev.starling.algorithm.VrlSgd;
 import dev.starling.algorithm.async.AgeAware;
 import dev.starling.algorithm.async.AsyncAlgorithm;
 import dev.starling.algorithm.async.BufferedGossip;
@@ -194,6 +195,10 @@ final class BuiltInAlgorithms {
             .sends("log n / H", YES)
             .withSettings(LocalSgd.SYNC_PERIOD, LocalSgd.OVERLAP)
             .checkedBy(values -> LocalSgd.overlap(values, values.getInt(LocalSgd.SYNC_PERIOD))),
+        synchronous("vrl-sgd", "local-sgd with a correction of each learner's drift", VrlSgd::new)
+            .from("Liang et al. 2019")
+            .sends("log n / H", YES)
+            .withSettings(LocalSgd.SYNC_PERIOD),
         synchronous(
                 "sparta",
                 "averages one fragment of all models after each update",

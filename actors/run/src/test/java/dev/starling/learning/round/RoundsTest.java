@@ -195,6 +195,7 @@ class RoundsTest {
       strings = {
         "psgd",
         "local-sgd",
+        "vrl-sgd",
         "dsgd",
         "dsgd-awc",
         "gradient-tracking",
