@@ -24,6 +24,7 @@ final class LearnerPlan {
             run.steps()
                 .updates()
                 .withLimit(run.limits().updates())
+                .withIsLimitShared(run.limits().areUpdatesShared())
                 .withPace(pace(run, learner))
                 .withLead(lead(run)))
         .withOptimizer(run.steps().optimizer())
