@@ -51,10 +51,8 @@ public final class Keys {
   public static final Key<Long> UPDATES =
       longInteger("run.updates", "auto", "[0, inf)")
           .help(
-              "Updates that each learner makes; by default 2000 on average, so that slower learners"
-                  + " make fewer.",
-              "With a number, the run ends when the slowest learner has made them. 0 for no limit,"
-                  + " which requires run.seconds.")
+              "Updates per learner; with a number, the run ends when the slowest learner has made them.",
+              "0 for no limit, which requires run.seconds.")
           .auto(
               "2000",
               "under anchored-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"

@@ -1,0 +1,65 @@
+package dev.starling.learning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.version.Origins;
+import dev.starling.version.Version;
+import dev.starling.version.VersionVector;
+import org.junit.jupiter.api.Test;
+
+/** The view of learner 0 of four. */
+class SharedProgressTest {
+  private final VersionVector versions = new VersionVector(Origins.of(4, 4, 1, 0), 0, 0);
+  private final UpdateRateEstimator rates = new UpdateRateEstimator();
+  private final SharedProgress progress = new SharedProgress(versions, rates);
+
+  @Test
+  void shouldCountTheFirstVersionOfAnOriginInFull() {
+    mix(0, 300, 0, 0);
+    assertThat(progress.mean(0)).isEqualTo(300 / 2.0);
+
+    mix(0, 310, 50, 40);
+    versions.advanceOwn();
+    assertThat(progress.mean(0)).isEqualTo(401 / 4.0);
+  }
+
+  @Test
+  void shouldKeepTheUpdatesOfAnEarlierIncarnation() {
+    mix(0, 100, 100, 100);
+    assertThat(progress.mean(0)).isEqualTo(300 / 4.0);
+
+    mix(0, Version.of(1, 8), 100, 100);
+    assertThat(progress.mean(0)).isEqualTo(308 / 4.0);
+  }
+
+  @Test
+  void shouldTakeTheProgressFromTheFirstModelAfterARestartWithoutState() {
+    versions.replace(new long[] {0, Version.of(1, 8), 400, 400});
+    progress.onReplaced();
+
+    // Learner 1 has restarted too, and is assumed to have made 100 updates before, like learner 0.
+    assertThat(progress.mean(100)).isEqualTo((100 + 108 + 800) / 4.0);
+  }
+
+  @Test
+  void shouldStayReachedWhenASlowOriginIsHeardLateAndAfterARestore() {
+    mix(0, 150, 150, 0);
+    progress.onUpdate(0, 100);
+    mix(0, 160, 150, 2);
+    progress.onUpdate(0, 100);
+    StateBuffer state = new StateBuffer();
+    progress.save(state);
+
+    SharedProgress restored = new SharedProgress(versions, new UpdateRateEstimator());
+    restored.restore(state.rewind());
+
+    assertThat(restored.mean(0)).isEqualTo(progress.mean(0)).isEqualTo(312 / 4.0);
+    assertThat(restored.isReached()).isTrue();
+  }
+
+  private void mix(long... received) {
+    versions.raise(received);
+    rates.onMixed(versions);
+  }
+}
