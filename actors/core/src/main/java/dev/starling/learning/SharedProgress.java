@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.learning.mixing.UpdateRateEstimator;
+import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
@@ -15,9 +16,14 @@ import dev.starling.version.VersionVector;
  * every learner to the same sum. The learners therefore finish together, and never early. The
  * progress of {@link UpdateRateEstimator} has neither property, since it depends on when each
  * origin was first heard: the last learner would have to make up the difference alone, n updates
- * for each unit. Used by one thread.
+ * for each unit.
+ *
+ * <p>The learners write their checkpoints in turn, so their saved sums differ. After a run is
+ * resumed, every learner therefore counts on from the same {@link UpdateSettings#resumedUpdates()}.
+ * Used by one thread.
  */
 final class SharedProgress {
+  private final UpdateSettings settings;
   private final VersionVector versions;
   private final UpdateRateEstimator rates;
 
@@ -27,9 +33,14 @@ final class SharedProgress {
   /** Origins heard from at the last count of the whole vector; 0 if a count is due. */
   private int heard;
 
+  /** Whether the vector held versions from before the run was resumed, at the last count. */
+  private boolean hasOldVersions;
+
   private boolean isReached;
 
-  SharedProgress(VersionVector versions, UpdateRateEstimator rates) {
+  SharedProgress(UpdateSettings settings, VersionVector versions, UpdateRateEstimator rates) {
+    this.settings = settings;
+    hasOldVersions = settings.firstIncarnation() > 0;
     this.versions = versions;
     this.rates = rates;
   }
@@ -41,16 +52,15 @@ final class SharedProgress {
    */
   double mean(long updatesBefore) {
     long counted = rates.advances() + updatesBefore + Version.count(versions.own());
-    if (heard != versions.heard()) {
-      heard = versions.heard();
-      offset = Math.max(offset, sumOfVector(updatesBefore) - counted);
+    if (hasOldVersions || heard != versions.heard()) {
+      recount(updatesBefore, counted);
     }
     return (double) (offset + counted) / heard;
   }
 
-  /** Compares the mean with {@code limit}, at the end of an update. */
-  void onUpdate(long updatesBefore, long limit) {
-    isReached |= mean(updatesBefore) >= limit;
+  /** Compares the mean with the limit, at the end of an update. */
+  void onUpdate(long updatesBefore) {
+    isReached |= mean(updatesBefore) >= settings.limit();
   }
 
   /** Whether the mean has ever reached the limit; a newly heard origin may lower it again. */
@@ -66,27 +76,51 @@ final class SharedProgress {
   void save(StateWriter out) {
     out.putLong(offset + rates.advances());
     out.putInt(heard);
+    out.putInt(settings.firstIncarnation());
+    out.putInt(hasOldVersions ? 1 : 0);
     out.putInt(isReached ? 1 : 0);
   }
 
   void restore(StateReader in) {
     offset = in.getLong() - rates.advances();
     heard = in.getInt();
-    isReached = in.getInt() != 0;
+    boolean isResumed = in.getInt() < settings.firstIncarnation();
+    hasOldVersions = in.getInt() != 0 || isResumed;
+    isReached = in.getInt() != 0 && !isResumed;
   }
 
   /**
-   * A version does not show the updates of earlier incarnations. Learners mostly restart together,
-   * so the learner's own number stands in for that of each restarted origin.
+   * Corrects the sum by a pass over the whole version vector. A version does not show the updates
+   * of earlier incarnations, so a restarted learner assumes that other restarted origins have made
+   * as many updates as itself.
    */
-  private long sumOfVector(long updatesBefore) {
-    long sum = updatesBefore + Version.count(versions.own());
+  private void recount(long updatesBefore, long counted) {
+    boolean hadOldVersions = hasOldVersions;
+    hasOldVersions = false;
+    heard = versions.heard();
+    long own = Version.count(versions.own());
+    long assumed = 0;
+    if (hasRestarted(versions.own())) {
+      own += Math.max(updatesBefore - settings.resumedUpdates(), versions.ownLost());
+      assumed = own;
+    }
+    long sum = heard * settings.resumedUpdates() + own;
     for (int column = 0; column < versions.count(); column++) {
-      if (column != versions.ownColumn()) {
-        long version = versions.column(column);
-        sum += Version.count(version) + (Version.incarnation(version) > 0 ? updatesBefore : 0);
+      long version = versions.column(column);
+      if (column == versions.ownColumn() || version == Version.NONE) {
+        continue;
+      }
+      if (Version.incarnation(version) < settings.firstIncarnation()) {
+        hasOldVersions = true;
+      } else {
+        sum += Math.max(Version.count(version), hasRestarted(version) ? assumed : 0);
       }
     }
-    return sum;
+    // The advances of old versions are already part of the resumed updates.
+    offset = hadOldVersions || hasOldVersions ? sum - counted : Math.max(offset, sum - counted);
+  }
+
+  private boolean hasRestarted(long version) {
+    return Version.incarnation(version) > settings.firstIncarnation();
   }
 }

@@ -109,7 +109,7 @@ final class UpdateProcess implements AutoCloseable {
     this.peers = peers;
     this.rates = rates;
     this.counters = counters;
-    shared = settings.isLimitShared() ? new SharedProgress(versions, rates) : null;
+    shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
     hasOwnParameters = training.task().hasOwnParameters();
   }
 
@@ -228,7 +228,7 @@ final class UpdateProcess implements AutoCloseable {
     stepsDone = 0;
     versions.advanceOwn();
     if (shared != null) {
-      shared.onUpdate(updatesBefore, settings.limit());
+      shared.onUpdate(updatesBefore);
     }
     counters.increment(LearnerCounter.UPDATES);
     if (clock.isPaced()) {

@@ -25,6 +25,8 @@ final class LearnerPlan {
                 .updates()
                 .withLimit(run.limits().updates())
                 .withIsLimitShared(run.limits().areUpdatesShared())
+                .withFirstIncarnation(run.checkpoints().firstIncarnation())
+                .withResumedUpdates(run.checkpoints().fromUpdates() / run.learners())
                 .withPace(pace(run, learner))
                 .withLead(lead(run)))
         .withOptimizer(run.steps().optimizer())

@@ -13,6 +13,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  *     it is this many updates ahead of a third of the peers that it knows; 0 for no bound
  * @param isLimitShared whether {@code limit} applies to the mean over all learners, so that a
  *     slower learner makes fewer updates
+ * @param firstIncarnation lowest incarnation since the run was last resumed; 0 if it never was
+ * @param resumedUpdates mean updates per learner with which the run was last resumed
  */
 @RecordBuilder
 public record UpdateSettings(
@@ -21,12 +23,14 @@ public record UpdateSettings(
     boolean atomic,
     UpdatePace pace,
     int lead,
-    boolean isLimitShared)
+    boolean isLimitShared,
+    int firstIncarnation,
+    long resumedUpdates)
     implements UpdateSettingsBuilder.With {
 
   /** Creates settings with a limit for each learner. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
-    this(stepsPerUpdate, limit, atomic, pace, lead, false);
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0);
   }
 
   /** Creates settings without a staleness bound. */
