@@ -136,7 +136,7 @@ public final class VirtualRun {
     MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);
     metrics.add(row);
     listener.onLast(progress.stragglers());
-    listener.onRow(row, share(progress));
+    listener.onRow(row, share());
     if (halted) {
       return RunEnd.UPDATES;
     } else if (cluster.nowNs() >= endNs()) {
@@ -185,14 +185,13 @@ public final class VirtualRun {
     return seconds == 0 ? Long.MAX_VALUE : VirtualTime.nanos(seconds);
   }
 
-  private double share(RunProgress progress) {
+  private double share() {
     double bySeconds =
         run.limits().seconds() == 0 ? 0 : cluster.nowNs() / NANOS / run.limits().seconds();
     double byUpdates =
         run.limits().updates() == 0
             ? 0
-            : run.countedUpdates(progress.updatesMin(), progress.updatesTotal())
-                / (double) run.limits().updates();
+            : metrics.get(metrics.size() - 1).updates().min() / (double) run.limits().updates();
     return Math.min(1, Math.max(bySeconds, byUpdates));
   }
 

@@ -153,11 +153,10 @@ final class DescriptionReader {
 
   private RunDescription.Limits limits() {
     return new RunDescription.Limits(
-        resolver.get(Keys.UPDATES),
+        settings.get(Keys.UPDATES),
         settings.get(Keys.SECONDS),
         untilAccuracy(),
-        settings.get(Keys.PATIENCE),
-        settings.unlessAuto(Keys.UPDATES).isEmpty());
+        settings.get(Keys.PATIENCE));
   }
 
   private double untilAccuracy() {

@@ -75,10 +75,7 @@ public final class TrainingPlan {
     return new TrainingPlan(data, others, zip, directory);
   }
 
-  /**
-   * Sets the number of updates that each learner makes. By default the learners make 2,000 on
-   * average, and a slower learner makes fewer.
-   */
+  /** Sets the number of updates per learner after which training ends. */
   public TrainingPlan updates(long updates) {
     return set("run.updates", Long.toString(updates));
   }

@@ -20,18 +20,11 @@ import java.util.stream.Stream;
  * @param learners the number of learners
  * @param about short labels, such as the data, model and algorithm
  * @param updates the update limit; 0 for none
- * @param areUpdatesShared whether the update limit applies to the mean over the learners
  * @param seconds the time limit; 0 for none
  * @param table the sample counts by learner and class; null if unknown
  */
 public record RunFacts(
-    String name,
-    int learners,
-    List<String> about,
-    long updates,
-    boolean areUpdatesShared,
-    double seconds,
-    SplitTable table) {
+    String name, int learners, List<String> about, long updates, double seconds, SplitTable table) {
   /** The partition map is unreadable with more rows. */
   private static final int MAX_LEARNERS_SPLIT = 2_000;
 
@@ -39,17 +32,6 @@ public record RunFacts(
 
   public RunFacts {
     about = List.copyOf(about);
-  }
-
-  /** Describes a run whose update limit, if any, applies to each learner. */
-  public RunFacts(
-      String name,
-      int learners,
-      List<String> about,
-      long updates,
-      double seconds,
-      SplitTable table) {
-    this(name, learners, about, updates, false, seconds, table);
   }
 
   /** Describes a run that is about to start. */
@@ -64,7 +46,6 @@ public record RunFacts(
             run.topology(),
             run.data().split()),
         run.limits().updates(),
-        run.limits().areUpdatesShared(),
         run.limits().seconds(),
         table);
   }
@@ -90,8 +71,7 @@ public record RunFacts(
 
   /** Returns the completed fraction, from 0 to 1, of whichever limit is nearest. */
   double shareDone(MetricsRow row) {
-    double made = areUpdatesShared ? row.updates().mean() : (double) row.updates().min();
-    double byUpdates = updates > 0 ? made / updates : 0;
+    double byUpdates = updates > 0 ? (double) row.updates().min() / updates : 0;
     double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
     return Math.min(1, Math.max(byUpdates, bySeconds));
   }
