@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * Variance-reduced local SGD: {@link LocalSgd} with a drift correction h_i, which estimates how a
- * learner's gradient differs from the mean gradient. It converges to the global optimum with
- * non-IID data for any period H, and sends no more vectors than local SGD.
+ * learner's gradient differs from the mean gradient. The correction removes the bias that local SGD
+ * has with non-IID data, and costs no further vector on the link.
  *
  * <pre>
  *  x_i ← x_i − γ·(s_i·g_i − h_i)      every H updates:  h_i ← h_i + (x̄ − x_i)/Γ,  x_i ← x̄
