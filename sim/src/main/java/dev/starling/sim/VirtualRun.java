@@ -136,7 +136,7 @@ public final class VirtualRun {
     MetricsRow row = MetricsRow.of(progress, run, MetricsRow.Memory.NONE);
     metrics.add(row);
     listener.onLast(progress.stragglers());
-    listener.onRow(row, share());
+    listener.onRow(row, share(progress));
     if (halted) {
       return RunEnd.UPDATES;
     } else if (cluster.nowNs() >= endNs()) {
@@ -185,13 +185,14 @@ public final class VirtualRun {
     return seconds == 0 ? Long.MAX_VALUE : VirtualTime.nanos(seconds);
   }
 
-  private double share() {
+  private double share(RunProgress progress) {
     double bySeconds =
         run.limits().seconds() == 0 ? 0 : cluster.nowNs() / NANOS / run.limits().seconds();
     double byUpdates =
         run.limits().updates() == 0
             ? 0
-            : metrics.get(metrics.size() - 1).updates().min() / (double) run.limits().updates();
+            : run.countedUpdates(progress.updatesMin(), progress.updatesTotal())
+                / (double) run.limits().updates();
     return Math.min(1, Math.max(bySeconds, byUpdates));
   }
 

@@ -59,6 +59,9 @@ final class UpdateProcess implements AutoCloseable {
   private final UpdateRateEstimator rates;
   private final LearnerCounters counters;
 
+  /** Null unless the learners share the update limit. */
+  private final SharedProgress shared;
+
   /** Cached from the task to save three pointer loads per frame. */
   private final boolean hasOwnParameters;
 
@@ -106,6 +109,7 @@ final class UpdateProcess implements AutoCloseable {
     this.peers = peers;
     this.rates = rates;
     this.counters = counters;
+    shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
     hasOwnParameters = training.task().hasOwnParameters();
   }
 
@@ -164,7 +168,7 @@ final class UpdateProcess implements AutoCloseable {
    * larger steps than the rest and pull every model toward their local data.
    */
   private double progress() {
-    return updatesMade() + lead + rates.ahead();
+    return shared != null ? shared.mean(updatesBefore) : updatesMade() + lead + rates.ahead();
   }
 
   /**
@@ -182,9 +186,9 @@ final class UpdateProcess implements AutoCloseable {
     return stillTraining * stillTraining;
   }
 
-  /** Whether the learner has reached its update limit. */
+  /** Whether the learner has reached its update limit, or knows the shared one to be reached. */
   boolean isFinished() {
-    return settings.isLast(updatesMade());
+    return shared != null ? shared.isReached() : settings.isLast(updatesMade());
   }
 
   /**
@@ -223,6 +227,9 @@ final class UpdateProcess implements AutoCloseable {
   void countUpdate(long nowNs, LearnerEffects effects) {
     stepsDone = 0;
     versions.advanceOwn();
+    if (shared != null) {
+      shared.onUpdate(updatesBefore);
+    }
     counters.increment(LearnerCounter.UPDATES);
     if (clock.isPaced()) {
       effects.record(LearnerEffects.Measure.UPDATE_LATENESS_NS, (double) clock.latenessNs(nowNs));
@@ -333,6 +340,9 @@ final class UpdateProcess implements AutoCloseable {
   /** Discards the state of a model that was replaced. */
   void reset() {
     training.reset();
+    if (shared != null) {
+      shared.onReplaced();
+    }
     stepsDone = 0;
     held = false;
     isAhead = false;
@@ -346,6 +356,9 @@ final class UpdateProcess implements AutoCloseable {
     out.putLong(lead);
     clock.save(out, nowNs);
     training.save(out);
+    if (shared != null) {
+      shared.save(out);
+    }
   }
 
   /** Restores the saved state. {@link #versions} must be restored first. */
@@ -357,6 +370,9 @@ final class UpdateProcess implements AutoCloseable {
     lead = in.getLong();
     clock.restore(in, nowNs);
     training.restore(in);
+    if (shared != null) {
+      shared.restore(in);
+    }
   }
 
   /** Schedules the mini-batch that was due next when the state was saved. */

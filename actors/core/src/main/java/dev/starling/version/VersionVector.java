@@ -226,6 +226,11 @@ public final class VersionVector {
     return newlyHeard;
   }
 
+  /** Returns the number of origins that have been heard from, including the owner. */
+  public int heard() {
+    return count - unheard + (ownColumn < 0 ? 1 : 0);
+  }
+
   /** Counts the origins in {@code live} that have been heard from, including the owner. */
   public int countHeard(IntPredicate live) {
     int heard = 1;

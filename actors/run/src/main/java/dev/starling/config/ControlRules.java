@@ -85,7 +85,7 @@ final class ControlRules {
   private static int maxUpdateLength(Settings settings, boolean isIid) {
     int byData = ControlSettings.MAX_NON_IID_LENGTH;
     if (isIid) {
-      long updates = settings.get(UPDATES);
+      long updates = settings.unlessAuto(UPDATES).orElse(RunRules.DEFAULT_UPDATES);
       long byRun = updates == 0 ? Long.MAX_VALUE : updates / MIN_LONG_UPDATES;
       byData = (int) Math.max(byData, Math.min(ControlSettings.MAX_IID_LENGTH, byRun));
     }

@@ -153,10 +153,11 @@ final class DescriptionReader {
 
   private RunDescription.Limits limits() {
     return new RunDescription.Limits(
-        settings.get(Keys.UPDATES),
+        resolver.get(Keys.UPDATES),
         settings.get(Keys.SECONDS),
         untilAccuracy(),
-        settings.get(Keys.PATIENCE));
+        settings.get(Keys.PATIENCE),
+        settings.unlessAuto(Keys.UPDATES).isEmpty());
   }
 
   private double untilAccuracy() {

@@ -15,6 +15,7 @@ import static dev.starling.keys.Keys.PROTOCOL;
 import static dev.starling.keys.Keys.READING;
 import static dev.starling.keys.Keys.SCHEMA;
 import static dev.starling.keys.Keys.SOURCE;
+import static dev.starling.keys.Keys.SPARE_SLOW_NODES;
 import static dev.starling.keys.Keys.SPLIT;
 import static dev.starling.keys.Keys.STAGES;
 import static dev.starling.keys.Keys.TAU;
@@ -48,13 +49,19 @@ final class RunRules {
               .reads(SOURCE, FROM, SCHEMA, DP_EPSILON)
               .alsoFor(MODEL.defaultText()),
           // The option --seconds sets no limit of updates, which DP-SGD needs.
-          Rule.of(UPDATES, RunRules::updates).reads(DP_EPSILON, DP_DELTA, TAU).alsoFor("0"),
+          Rule.of(UPDATES, RunRules::updates)
+              .reads(DP_EPSILON, DP_DELTA, TAU, ALGORITHM, CLOCK, CAPACITY, STAGES)
+              .alsoFor("0"),
+          Rule.of(SPARE_SLOW_NODES, RunRules::spareSlowNodes)
+              .reads(UPDATES, DP_EPSILON, ALGORITHM, CLOCK, CAPACITY, STAGES),
           Rule.of(BATCH, RunRules::batch).reads(DP_EPSILON),
           Rule.of(CLOCK, RunRules::clock),
           Rule.of(UPDATE_RATE, RunRules::updateRate).reads(CLOCK, DP_EPSILON),
           Rule.of(ALGORITHM, RunRules::algorithm)
               .reads(SOURCE, READING, MODEL, FROM)
               .reads(LEARNERS, STAGES, CAPACITY, PROTOCOL, MIXING, WEIGHT));
+
+  static final long DEFAULT_UPDATES = 2000;
 
   private static final long SITE_UPDATES = 1000;
   private static final int SITE_EPOCHS = 10;
@@ -114,9 +121,38 @@ final class RunRules {
     if (in.get(DP_EPSILON) > 0) {
       return PrivacyRules.updates(in);
     }
-    return in.sites().isPresent() && in.stated(UPDATES).isEmpty()
-        ? Choice.of(SITE_UPDATES, "the default among sites")
-        : null;
+    if (in.stated(UPDATES).isPresent()) {
+      return null;
+    }
+    if (in.sites().isPresent()) {
+      return Choice.of(SITE_UPDATES, "the default among sites");
+    }
+    String missing = missingForUnequalSpeeds(in);
+    return missing.isEmpty()
+        ? Choice.of(DEFAULT_UPDATES, "the mean over the learners, so slower ones make fewer")
+            .keptAuto()
+        : Choice.of(DEFAULT_UPDATES, "for each learner, since a shared limit needs " + missing);
+  }
+
+  /** Returns what learners would need to run at their own speeds; empty if they lack nothing. */
+  private static String missingForUnequalSpeeds(Inputs in) {
+    if (in.get(DP_EPSILON) > 0 || in.sites().isPresent() || in.get(STAGES) > 1) {
+      return "a run without DP-SGD, sites or pipeline stages";
+    }
+    if (!in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
+      return "the algorithm anchored-gossip";
+    }
+    if (!in.is(CLOCK, "natural")) {
+      return "clock.kind = natural";
+    }
+    // At a fixed gossip rate, a learner may hear of the others' updates arbitrarily late.
+    return in.is(CAPACITY, "law") ? "" : "gossip.capacity = law";
+  }
+
+  private static Choice<Boolean> spareSlowNodes(Inputs in) {
+    return missingForUnequalSpeeds(in).isEmpty() && in.stated(UPDATES).orElse(0L) == 0
+        ? Choice.of(false, "a slow node makes fewer updates, and delays no other")
+        : Choice.of(true, "the slowest learner sets the pace of this run");
   }
 
   private static Choice<Integer> batch(Inputs in) {

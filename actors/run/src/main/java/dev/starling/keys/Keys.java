@@ -49,10 +49,14 @@ public final class Keys {
                   + " partitions, mini-batches and peers.");
 
   public static final Key<Long> UPDATES =
-      longInteger("run.updates", "2000", "[0, inf)")
+      longInteger("run.updates", "auto", "[0, inf)")
           .help(
-              "Updates per learner; the run ends when the slowest learner has made them.",
-              "0 for no limit, which requires run.seconds.");
+              "Updates per learner; with a number, the run ends when the slowest learner has made them.",
+              "0 for no limit, which requires run.seconds.")
+          .auto(
+              "2000",
+              "under anchored-gossip with natural clocks and gossip.capacity = law, the run ends when the n learners"
+                  + " together have made n × 2000; else 2000 each, 1000 among sites, or what the budget of DP-SGD bears");
 
   public static final Key<Double> SECONDS =
       number("run.seconds", "0", RUN_SECONDS)
@@ -400,12 +404,15 @@ public final class Keys {
               "2, or 32/n for gossip among n learners up to 4; between machines, gossip.control multiplies that by twice the steps per update");
 
   public static final Key<Boolean> SPARE_SLOW_NODES =
-      flag("clock.spare-slow-nodes", true)
+      flag("clock.spare-slow-nodes", "auto")
           .help(
               "Excludes stragglers: a node with less than a quarter of the fastest node's"
                   + " speed gets no learners.",
               "Applies if a run with natural clocks and shared data is more than twice as"
-                  + " fast without that node.");
+                  + " fast without that node.")
+          .auto(
+              "true",
+              "false under anchored-gossip with natural clocks, unless run.updates is a number above 0; else true");
 
   // algorithm
 
@@ -976,8 +983,11 @@ public final class Keys {
   }
 
   private static Key<Boolean> flag(String name, boolean defaultValue) {
-    return declare(
-        name, Key.Type.BOOLEAN, Boolean.toString(defaultValue), UNBOUNDED, "true", "false");
+    return flag(name, Boolean.toString(defaultValue));
+  }
+
+  private static Key<Boolean> flag(String name, String defaultText) {
+    return declare(name, Key.Type.BOOLEAN, defaultText, UNBOUNDED, "true", "false");
   }
 
   private static Key<Integer> integer(String name, String defaultText, String range) {

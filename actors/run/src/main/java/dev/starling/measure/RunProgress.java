@@ -1,5 +1,6 @@
 package dev.starling.measure;
 
+import dev.starling.learning.message.LearnerCounter;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
@@ -114,6 +115,12 @@ public record RunProgress(
   /** Returns the mean updates of the learners that are present; 0 without any. */
   public double updatesMean() {
     return (double) gauges.updatesSum() / Math.max(1, learners());
+  }
+
+  /** Returns the updates of all learners, including those that have left. */
+  public long updatesTotal() {
+    // A lost node's updates since its last report are missing from the totals.
+    return Math.max(totals().get(LearnerCounter.UPDATES), gauges.updatesSum());
   }
 
   public long updatesMax() {

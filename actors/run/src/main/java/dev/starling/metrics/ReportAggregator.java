@@ -282,8 +282,22 @@ public final class ReportAggregator {
     return stalledReports >= STALLED_REPORTS ? Optional.of(RunEnd.DIVERGED) : earlyStop(progress);
   }
 
-  /** Applies early stopping; call once per progress. */
+  /**
+   * Whether a learner has finished under a shared limit, and the hosts' counts confirm the limit. A
+   * learner that restarted or is cut off knows fewer updates, and must not make up the rest alone.
+   */
+  private boolean isSharedLimitReached(RunProgress progress) {
+    return run.limits().areUpdatesShared()
+        && progress.running() < progress.learners()
+        && progress.quarantined() == 0
+        && progress.updatesTotal() / run.learners() >= run.limits().updates();
+  }
+
+  /** Returns why the run ends before all learners have finished; call once per progress. */
   public Optional<RunEnd> earlyStop(RunProgress progress) {
+    if (isSharedLimitReached(progress)) {
+      return Optional.of(RunEnd.UPDATES);
+    }
     if (run.data().isAtSites()) {
       return earlyEnd
           .after(pooled(LearnerScore::accuracy), pooled(LearnerScore::loss))

@@ -10,25 +10,28 @@ import dev.starling.keys.Keys;
  * @param intervalSeconds time between two checkpoints of a learner
  * @param part number of times that the run has been resumed
  * @param fromSeconds run time at which this part begins
+ * @param fromUpdates updates of all learners in the checkpoints from which this part begins
  */
-public record Checkpoints(String directory, double intervalSeconds, int part, double fromSeconds) {
+public record Checkpoints(
+    String directory, double intervalSeconds, int part, double fromSeconds, long fromUpdates) {
   private static final int MAX_PARTS = 2_047;
 
   /** Bits of an incarnation that count a learner's restarts within a part; 23 with the part's. */
   private static final int RETURNS_BITS = 12;
 
   /** Checkpoints disabled. */
-  public static final Checkpoints NONE = new Checkpoints("", 10, 0, 0);
+  public static final Checkpoints NONE = new Checkpoints("", 10, 0, 0, 0);
 
   public Checkpoints {
     Keys.CHECKPOINT_INTERVAL.require(intervalSeconds);
     Check.within("part of the run", part, 0, MAX_PARTS);
     Check.atLeast("start of the part", fromSeconds, 0);
+    Check.atLeast("updates before the part", (double) fromUpdates, 0);
   }
 
   /** Creates the settings for the first part of a run. */
   public Checkpoints(String directory, double intervalSeconds) {
-    this(directory, intervalSeconds, 0, 0);
+    this(directory, intervalSeconds, 0, 0, 0);
   }
 
   /** Returns whether checkpoints are enabled. */
@@ -52,11 +55,16 @@ public record Checkpoints(String directory, double intervalSeconds, int part, do
 
   /** Returns a copy with another directory. */
   public Checkpoints in(String other) {
-    return new Checkpoints(other, intervalSeconds, part, fromSeconds);
+    return new Checkpoints(other, intervalSeconds, part, fromSeconds, fromUpdates);
   }
 
   /** Returns a copy for part {@code next}, which begins at run time {@code seconds}. */
   public Checkpoints resumed(int next, double seconds) {
-    return new Checkpoints(directory, intervalSeconds, next, seconds);
+    return new Checkpoints(directory, intervalSeconds, next, seconds, fromUpdates);
+  }
+
+  /** Returns a copy whose part begins after {@code updates} updates of all learners. */
+  public Checkpoints after(long updates) {
+    return new Checkpoints(directory, intervalSeconds, part, fromSeconds, updates);
   }
 }

@@ -88,6 +88,10 @@ public record RunDescription(
       StageRules.require(stages, learners, data, topology, steps, clock, gossip, churn);
     }
     privacy.requireFits(data, model, limits, stages);
+    if (limits.areUpdatesShared() && (privacy.isEnabled() || data.isAtSites())) {
+      throw new IllegalArgumentException(
+          "run.updates must be a number for each learner under DP-SGD and among sites");
+    }
     churn.requireFits(learners, limits.seconds());
     if (gossip.isInRounds() && !divergence.restartsFromPush()) {
       throw new IllegalArgumentException(
@@ -127,6 +131,14 @@ public record RunDescription(
   /** Returns the mini-batches that each learner trains on; 0 if the updates have no limit. */
   public long stepsPerLearner() {
     return Math.multiplyExact(limits.updates(), steps.perUpdate());
+  }
+
+  /**
+   * Returns the updates per learner that count toward the limit: the mean if the limit is shared,
+   * else those of the slowest learner.
+   */
+  public long countedUpdates(long ofSlowest, long total) {
+    return limits.areUpdatesShared() ? total / learners : ofSlowest;
   }
 
   /** Returns the run's identity in frames and checkpoints: the FNV-1a hash of its id. */
@@ -187,12 +199,20 @@ public record RunDescription(
   /**
    * Stopping criteria. The run ends at the first one met; updates or seconds must be set.
    *
-   * @param updates per learner, 0 for no limit; the run ends when the slowest learner has made them
+   * @param updates per learner, 0 for no limit
    * @param seconds 0 for no limit
    * @param untilAccuracy target for the worst learner's validation accuracy; 0 for none
    * @param patience consecutive evaluations without a lower loss that end the run; 0 disables it
+   * @param areUpdatesShared whether the run ends when the learners together have made n times
+   *     {@code updates}, rather than when the slowest learner has made {@code updates}
    */
-  public record Limits(long updates, double seconds, double untilAccuracy, int patience) {
+  public record Limits(
+      long updates, double seconds, double untilAccuracy, int patience, boolean areUpdatesShared) {
+    /** Creates limits under which each learner makes {@code updates}. */
+    public Limits(long updates, double seconds, double untilAccuracy, int patience) {
+      this(updates, seconds, untilAccuracy, patience, false);
+    }
+
     public Limits {
       Keys.UPDATES.require(updates);
       Keys.SECONDS.require(seconds);
@@ -201,6 +221,9 @@ public record RunDescription(
       if (updates == 0 && seconds == 0) {
         throw new IllegalArgumentException(
             "a run needs an end: set run.updates or run.seconds above 0");
+      }
+      if (updates == 0 && areUpdatesShared) {
+        throw new IllegalArgumentException("learners can share run.updates only if it is above 0");
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.starling.rundir;
 
 import dev.starling.measure.LearnerScore;
 import dev.starling.summary.Finite;
+import dev.starling.summary.RunEnd;
 import dev.starling.summary.RunMeasurements;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +44,13 @@ public record LearnerRow(
   public static List<LearnerRow> of(RunMeasurements measured, SplitTable split) {
     List<LearnerRow> rows = new ArrayList<>();
     double[] staleness = measured.staleness().byHolder();
+    boolean haveAllFinished =
+        measured.run().limits().areUpdatesShared() && measured.end() == RunEnd.UPDATES;
     for (int i = 0; i < measured.test().size(); i++) {
       LearnerScore test = measured.test().get(i);
       int learner = test.learner();
-      String state = measured.finished().contains(learner) ? "finished" : "stopped";
+      String state =
+          haveAllFinished || measured.finished().contains(learner) ? "finished" : "stopped";
       rows.add(
           new LearnerRow(
               learner,

@@ -30,7 +30,7 @@ class RunConfigTest {
     assertThat(run.model()).isEqualTo("mlp:64");
     assertThat(run.data())
         .isEqualTo(new RunDescription.Data("fashion-mini", "dirichlet:0.1", DataPlacement.SHARED));
-    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0));
+    assertThat(run.limits()).isEqualTo(new RunDescription.Limits(2000, 0, 0, 0, true));
     assertThat(run.clock().isPaced()).isFalse();
     assertThat(run.clock().speeds()).containsExactly(1.0);
     assertThat(run.measuring()).isEqualTo(new RunDescription.Measuring(0.25, 0.02, 5, 0, false));
@@ -208,7 +208,7 @@ class RunConfigTest {
             run {
               learners = 16
               seed = 7
-              updates = 2000
+              updates = auto
               seconds = 0
               until = ""
               patience = 0

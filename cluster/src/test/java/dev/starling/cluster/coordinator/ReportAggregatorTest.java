@@ -28,6 +28,7 @@ import dev.starling.measure.StalenessSummary;
 import dev.starling.measure.Symptom;
 import dev.starling.metrics.ReportAggregator;
 import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
 import dev.starling.version.Origins;
 import dev.starling.version.VersionVector;
 import java.util.BitSet;
@@ -53,6 +54,22 @@ class ReportAggregatorTest {
     assertThat(progress.lanes()).isEqualTo(2);
     assertThat(progress.updateRate()).isCloseTo(10, within(1e-9));
     assertThat(progress.gossipRate()).isCloseTo(20, within(1e-9));
+  }
+
+  @Test
+  void shouldEndUnderASharedLimitOnceALearnerHasFinishedAndTheTotalIsReached() {
+    ReportAggregator shared =
+        new ReportAggregator(run.withLimits(new RunDescription.Limits(100, 0, 0, 0, true)));
+    shared.add(report("a", 5, 2, 9));
+    shared.add(finished(report("b", 5, 2, 30)));
+    assertThat(shared.endReached(shared.progress())).as("390 of 400 updates").isEmpty();
+
+    shared.add(report("a", 6, 2, 10));
+    shared.add(report("b", 6, 2, 30));
+    assertThat(shared.endReached(shared.progress())).as("nobody has finished").isEmpty();
+
+    shared.add(finished(report("b", 7, 2, 30)));
+    assertThat(shared.endReached(shared.progress())).contains(RunEnd.UPDATES);
   }
 
   @Test
@@ -325,6 +342,12 @@ class ReportAggregatorTest {
         .burnInOver(true)
         .staleness(staleness)
         .laneBusy(new double[1])
+        .build();
+  }
+
+  private static NodeReport finished(NodeReport of) {
+    return NodeReportBuilder.builder(of)
+        .gauges(new LearnerGauges(2, 0, 0, 0, 0, 0, 0, AchievedGossip.NONE))
         .build();
   }
 

@@ -75,7 +75,10 @@ public final class TrainingPlan {
     return new TrainingPlan(data, others, zip, directory);
   }
 
-  /** Sets the number of updates per learner after which training ends. */
+  /**
+   * Sets the number of updates that each learner makes. By default the learners make 2,000 on
+   * average, and a slower learner makes fewer.
+   */
   public TrainingPlan updates(long updates) {
     return set("run.updates", Long.toString(updates));
   }

@@ -2,6 +2,7 @@ package dev.starling.sim.experiment;
 
 import dev.starling.config.RunConfig;
 import dev.starling.config.RunMigration;
+import dev.starling.run.RunDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public record TrialPlan(
     boolean hasFormerDefaults) {
   /** Seed stride between repeats, large enough that runs of different seeds do not collide. */
   private static final long BETWEEN_REPEATS = 1_000_000;
+
+  private static final String UPDATES = "run.updates";
 
   /** Validates the burn-in, the number of repeats and the factor. */
   public TrialPlan {
@@ -127,6 +130,17 @@ public record TrialPlan(
       all.addAll(condition);
     }
     all.add("run.seed=" + seed);
+    RunConfig config = load(all);
+    RunDescription.Limits limits = config.describe().limits();
+    if (!limits.areUpdatesShared() || all.stream().anyMatch(set -> set.startsWith(UPDATES))) {
+      return config;
+    }
+    // Arms are compared at equal updates of each learner, unless the experiment states auto.
+    all.add(UPDATES + "=" + limits.updates());
+    return load(all);
+  }
+
+  private RunConfig load(List<String> all) {
     return hasFormerDefaults
         ? RunMigration.withDefaultsOfVersion3(all)
         : RunConfig.load(Optional.empty(), all);

@@ -36,6 +36,25 @@ class EqualWorkTest {
     assertThat(EqualWork.config(plan, 1).describe("trial").limits().updates()).isEqualTo(1000);
   }
 
+  @Test
+  void shouldShareTheUpdatesOnlyInAnExperimentThatSaysSo() {
+    TrialPlan plan =
+        new TrialPlan(
+            List.of("algorithm.name=anchored-gossip"),
+            TrialMethod.GOSSIP,
+            0,
+            1,
+            Set.of(),
+            List.of(),
+            0,
+            null,
+            false);
+
+    assertThat(plan.config(1).describe().limits().areUpdatesShared()).isFalse();
+    assertThat(plan.with("run.updates=auto").config(1).describe().limits().areUpdatesShared())
+        .isTrue();
+  }
+
   private static TrialPlan plan(String algorithm, String condition) {
     return new TrialPlan(
         List.of(

@@ -28,6 +28,7 @@ public final class UpdateRateEstimator {
   private double progress;
   private long own;
   private int heard = 1;
+  private long advances;
 
   private long olderNs;
   private double olderProgress;
@@ -66,6 +67,7 @@ public final class UpdateRateEstimator {
   /** Records the version advances that a push has just merged into {@code known}. */
   public void onMixed(VersionVector known) {
     progress += (double) known.advances() / heard;
+    advances += known.advances();
     heard += known.newlyHeard();
   }
 
@@ -78,12 +80,18 @@ public final class UpdateRateEstimator {
     progress += missed;
     olderProgress += missed;
     newerProgress += missed;
+    advances += known.advances();
     heard += known.newlyHeard();
   }
 
   /** Sets the number of origins that the mean is taken over, including this learner. */
   public void heard(int origins) {
     heard = origins;
+  }
+
+  /** Returns the sum of Δ since this object was created; the sum is not part of the saved state. */
+  public long advances() {
+    return advances;
   }
 
   /** Returns P minus the learner's own count, in updates; negative if the learner is ahead. */

@@ -11,11 +11,27 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param atomic whether the τ steps run without mixing in between
  * @param lead staleness bound of a free-running learner, as in SSP: the learner pauses briefly when
  *     it is this many updates ahead of a third of the peers that it knows; 0 for no bound
+ * @param isLimitShared whether {@code limit} applies to the mean over all learners, so that a
+ *     slower learner makes fewer updates
+ * @param firstIncarnation lowest incarnation since the run was last resumed; 0 if it never was
+ * @param resumedUpdates mean updates per learner with which the run was last resumed
  */
 @RecordBuilder
 public record UpdateSettings(
-    int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead)
+    int stepsPerUpdate,
+    long limit,
+    boolean atomic,
+    UpdatePace pace,
+    int lead,
+    boolean isLimitShared,
+    int firstIncarnation,
+    long resumedUpdates)
     implements UpdateSettingsBuilder.With {
+
+  /** Creates settings with a limit for each learner. */
+  public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace, int lead) {
+    this(stepsPerUpdate, limit, atomic, pace, lead, false, 0, 0);
+  }
 
   /** Creates settings without a staleness bound. */
   public UpdateSettings(int stepsPerUpdate, long limit, boolean atomic, UpdatePace pace) {
@@ -25,11 +41,11 @@ public record UpdateSettings(
   public UpdateSettings {
     LearnerSettings.requireAtLeast("lead", lead, 0);
     LearnerSettings.requireAtLeast("steps per update", stepsPerUpdate, 1);
-    LearnerSettings.requireAtLeast("limit of updates", limit, 0);
+    LearnerSettings.requireAtLeast("limit of updates", limit, isLimitShared ? 1 : 0);
     pace.requireFeasible();
   }
 
-  /** Returns whether a learner has finished training after {@code made} updates. */
+  /** Returns whether a learner with its own limit has finished after {@code made} updates. */
   public boolean isLast(long made) {
     return limit > 0 && made >= limit;
   }

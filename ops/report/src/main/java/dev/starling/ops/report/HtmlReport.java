@@ -101,7 +101,7 @@ public final class HtmlReport {
     page.element("h1", verdict.headline());
     problems(summary);
     page.element("p", verdict.detail(), "class", "lead");
-    page.element("p", facts(summary.run()), "class", "facts");
+    page.element("p", facts(summary), "class", "facts");
     page.close("header").line();
     page.open("div", "class", "tiles");
     scoreTiles(summary);
@@ -179,13 +179,18 @@ public final class HtmlReport {
     page.close("div");
   }
 
-  private static String facts(RunIdentity run) {
+  private static String facts(RunSummary summary) {
+    RunIdentity run = summary.run();
+    long mean =
+        summary.updates() == null
+            ? run.updatesPerLearner()
+            : summary.updates().total() / run.learners();
     return Stream.of(
             NumberFormats.count(run.learners()) + (run.learners() == 1 ? " learner" : " learners"),
             run.data(),
             run.split(),
             run.model(),
-            NumberFormats.count(run.updatesPerLearner()) + " updates each",
+            NumberFormats.count(mean) + " updates per learner",
             NumberFormats.fixed(run.seconds(), 1)
                 + " s"
                 + ("virtual".equals(run.host()) ? " of virtual time" : ""),

@@ -20,11 +20,18 @@ import java.util.stream.Stream;
  * @param learners the number of learners
  * @param about short labels, such as the data, model and algorithm
  * @param updates the update limit; 0 for none
+ * @param areUpdatesShared whether the update limit applies to the mean over the learners
  * @param seconds the time limit; 0 for none
  * @param table the sample counts by learner and class; null if unknown
  */
 public record RunFacts(
-    String name, int learners, List<String> about, long updates, double seconds, SplitTable table) {
+    String name,
+    int learners,
+    List<String> about,
+    long updates,
+    boolean areUpdatesShared,
+    double seconds,
+    SplitTable table) {
   /** The partition map is unreadable with more rows. */
   private static final int MAX_LEARNERS_SPLIT = 2_000;
 
@@ -32,6 +39,17 @@ public record RunFacts(
 
   public RunFacts {
     about = List.copyOf(about);
+  }
+
+  /** Describes a run whose update limit, if any, applies to each learner. */
+  public RunFacts(
+      String name,
+      int learners,
+      List<String> about,
+      long updates,
+      double seconds,
+      SplitTable table) {
+    this(name, learners, about, updates, false, seconds, table);
   }
 
   /** Describes a run that is about to start. */
@@ -46,6 +64,7 @@ public record RunFacts(
             run.topology(),
             run.data().split()),
         run.limits().updates(),
+        run.limits().areUpdatesShared(),
         run.limits().seconds(),
         table);
   }
@@ -71,7 +90,8 @@ public record RunFacts(
 
   /** Returns the completed fraction, from 0 to 1, of whichever limit is nearest. */
   double shareDone(MetricsRow row) {
-    double byUpdates = updates > 0 ? (double) row.updates().min() / updates : 0;
+    double made = areUpdatesShared ? row.updates().mean() : (double) row.updates().min();
+    double byUpdates = updates > 0 ? made / updates : 0;
     double bySeconds = seconds > 0 ? row.seconds() / seconds : 0;
     return Math.min(1, Math.max(byUpdates, bySeconds));
   }

@@ -46,7 +46,7 @@ class HtmlReportTest {
         .contains("Every learner is close to centralised SGD")
         .contains("test accuracy is 84.5 %")
         .contains("1.2 points below centralised SGD")
-        .contains("16 learners · fashion-mini · dirichlet:0.1 · mlp:64 · 2,000 updates each")
+        .contains("16 learners · fashion-mini · dirichlet:0.1 · mlp:64 · 2,003 updates per learner")
         .contains("starling train --seed 7")
         .contains("constant step");
   }

@@ -74,7 +74,7 @@ public final class StoppedRun {
     return new EarlierRun(
         directory,
         config,
-        first.withCheckpoints(checkpoints.resumed(note.part() + 1, seconds)),
+        first.withCheckpoints(checkpoints.resumed(note.part() + 1, seconds).after(kept)),
         rows.stream().filter(row -> row.seconds() < seconds).toList(),
         Optional.of(resumed),
         lines(first, resumed, damaged, config),

@@ -10,8 +10,12 @@ import dev.starling.ops.results.Outcome;
 import dev.starling.ops.terminal.Console;
 import dev.starling.ops.terminal.WorkProgress;
 import dev.starling.run.RunAssembly;
+import dev.starling.run.RunDescription;
+import dev.starling.summary.RunEnd;
+import dev.starling.summary.RunMeasurements;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -59,9 +63,7 @@ final class BaselineStep {
 
   private Baselines findOrCompute(RunAssembly assembly, Outcome outcome)
       throws InterruptedException {
-    // Departed learners count as 0 updates.
-    long[] updates = new long[request.run().learners()];
-    outcome.measured().validation().forEach(score -> updates[score.learner()] = score.updates());
+    long[] updates = budgets(outcome.measured());
     // A model whose code may change between runs has no cache key.
     Optional<BaselineKey> key = BaselineKey.of(assembly, updates, outcome.measured().seconds());
     BaselineCache cache =
@@ -75,6 +77,24 @@ final class BaselineStep {
       store(cache, key.get(), bounds);
     }
     return bounds;
+  }
+
+  /**
+   * Returns the updates of each learner in the baselines. A shared limit is divided equally: a
+   * learner alone needs the whole learning-rate schedule, and equal runs then share a cache entry.
+   */
+  private static long[] budgets(RunMeasurements measured) {
+    RunDescription run = measured.run();
+    long[] updates = new long[run.learners()];
+    if (run.limits().areUpdatesShared()) {
+      long limit = run.limits().updates();
+      long mean = measured.last().updatesTotal() / run.learners();
+      Arrays.fill(updates, measured.end() == RunEnd.UPDATES ? limit : Math.min(limit, mean));
+    } else {
+      // Departed learners count as 0 updates.
+      measured.validation().forEach(score -> updates[score.learner()] = score.updates());
+    }
+    return updates;
   }
 
   private Baselines compute(RunAssembly assembly, long[] updates, double seconds)

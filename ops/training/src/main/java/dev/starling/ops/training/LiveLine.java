@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The verbose progress line: time, the slowest learner's updates, worst/median/best accuracy (or
- * loss), measured and predicted staleness (also in SGD steps if an update has several), achieved
- * and required gossip rate λ, predicted staleness under back-pressure, throughput and dropped
- * frames. Labels are abbreviated one by one until the line fits; 80 columns suffice. Keeps the
- * previous sample to compute rates. Not thread-safe.
+ * The verbose progress line: time, the updates per learner, worst/median/best accuracy (or loss),
+ * measured and predicted staleness (also in SGD steps if an update has several), achieved and
+ * required gossip rate λ, predicted staleness under back-pressure, throughput and dropped frames.
+ * Labels are abbreviated one by one until the line fits; 80 columns suffice. Keeps the previous
+ * sample to compute rates. Not thread-safe.
  */
 final class LiveLine implements ProgressLine {
   private static final String GAP = "  ";
@@ -47,7 +47,7 @@ final class LiveLine implements ProgressLine {
 
   LiveLine(RunDescription run) {
     limits = run.limits();
-    timeLeft = new TimeLeft(limits);
+    timeLeft = new TimeLeft(run);
     learners = run.learners();
   }
 
@@ -94,7 +94,7 @@ final class LiveLine implements ProgressLine {
   }
 
   private String updates(RunProgress now) {
-    String made = NumberFormats.count(now.updatesMin());
+    String made = NumberFormats.count(timeLeft.updates(now));
     return limits.updates() > 0
         ? made + "/" + NumberFormats.count(limits.updates()) + " updates"
         : made + " updates";

@@ -24,7 +24,7 @@ final class PlainLine implements ProgressLine {
   private final int learners;
 
   PlainLine(RunDescription run) {
-    timeLeft = new TimeLeft(run.limits());
+    timeLeft = new TimeLeft(run);
     learners = run.learners();
   }
 
@@ -47,7 +47,7 @@ final class PlainLine implements ProgressLine {
               + " online");
     }
     backPressureNotice(now.achieved()).ifPresent(parts::add);
-    parts.add(NumberFormats.count(now.updatesMin()) + " updates each");
+    parts.add(NumberFormats.count(timeLeft.updates(now)) + " updates each");
     while (parts.size() > 1 && String.join(GAP, parts).length() > width) {
       parts.remove(parts.size() - 1);
     }

@@ -27,6 +27,12 @@ class StoppedRunTest {
   }
 
   @Test
+  void shouldTellTheLearnersHowManyUpdatesTheCheckpointsHold() throws IOException {
+    assertThat(StoppedRun.find(runWithStateFormat(3)).run().checkpoints().fromUpdates())
+        .isEqualTo(10);
+  }
+
+  @Test
   void shouldRefuseALearnerStateOfALaterFormat() throws IOException {
     Path run = runWithStateFormat(4);
     assertThatThrownBy(() -> StoppedRun.find(run))
