@@ -59,7 +59,13 @@ final class FrameLayout {
     FrameKind.NODE_DEMAND,
     FrameKind.NODE_VERSIONS,
     FrameKind.NODE_PARAMETERS,
-    FrameKind.SECOND_MOMENT
+    FrameKind.SECOND_MOMENT,
+    FrameKind.EXCHANGE_VERSIONS,
+    FrameKind.EXCHANGE_PARAMETERS,
+    FrameKind.REPLY_VERSIONS,
+    FrameKind.REPLY_MOVE,
+    FrameKind.MOVE,
+    FrameKind.MOVE_VERSIONS
   };
 
   private static final Map<FrameKind, Byte> CODES = new EnumMap<>(FrameKind.class);

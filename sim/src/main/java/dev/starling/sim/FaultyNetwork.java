@@ -7,6 +7,7 @@ import dev.starling.learning.message.FrameKind;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.Offer;
 import dev.starling.learning.message.PeerMessage;
+import dev.starling.measure.LinkLog;
 import dev.starling.params.Kernels;
 import dev.starling.params.ParameterVector;
 import dev.starling.params.ParameterView;
@@ -138,6 +139,11 @@ final class FaultyNetwork implements AutoCloseable {
     }
   }
 
+  /** Creates the host of the exchanges between machines, which share this network's faults. */
+  MachineExchanges newExchanges(LinkLog log, Bursts bursts, long seed) {
+    return new MachineExchanges(machines, slots, log, bursts, seed, faults, counts);
+  }
+
   NetworkCounters counters() {
     return counts.counters(flights.inFlight());
   }
@@ -194,7 +200,10 @@ final class FaultyNetwork implements AutoCloseable {
     }
     if (crosses) {
       Machine machine = machines.of(source.id());
-      linkNs = machine.transmit(bytes, nowNs) - nowNs + machines.latencyNs(peerMessage);
+      linkNs =
+          machine.transmit(bytes, nowNs)
+              - nowNs
+              + machines.latencyNs(source.id(), peerMessage.target);
       releaseNs = machine.release(nowNs);
     }
     counts.bytes += bytes;

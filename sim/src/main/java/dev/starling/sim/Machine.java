@@ -66,12 +66,17 @@ final class Machine {
 
   /** Returns when little enough of the last transmission is unsent for its sender to go on. */
   long release(long nowNs) {
-    MachineTransport transport = options.transport();
-    long unsentNs = Math.max(linkNs(transport.unsentBytes, nowNs), transport.unsentNs);
-    long releaseNs = Math.max(nowNs, linkFreeNs - unsentNs);
+    long releaseNs = roomNs(nowNs);
     measured.addBlocked(Math.max(0, releaseNs - Math.max(nowNs, blockedUntilNs)));
     blockedUntilNs = Math.max(blockedUntilNs, releaseNs);
     return releaseNs;
+  }
+
+  /** Returns the first time from now on at which the link takes more. */
+  long roomNs(long nowNs) {
+    MachineTransport transport = options.transport();
+    long unsentNs = Math.max(linkNs(transport.unsentBytes, nowNs), transport.unsentNs);
+    return Math.max(nowNs, linkFreeNs - unsentNs);
   }
 
   /** Counts updates, and reports to the controller if that is due. */

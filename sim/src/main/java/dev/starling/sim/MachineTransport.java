@@ -11,10 +11,13 @@ public enum MachineTransport {
    * Frames of 8 to 64 KB. At an MTU of 1,500, 1,448 bytes take 1,514 on the link. Large frames save
    * most system calls, so about half of the remaining CPU time is for quantization.
    */
-  TCP(0.01, 1.05, 32 * 1024, 15_000_000, 0.3),
+  TCP(64 * 1024 - 128, 0.01, 1.05, 32 * 1024, 15_000_000, 0.3),
 
   /** One frame per packet. The unsent bytes stand for Aeron's windows. */
-  UDP(NodeControl.HEADER_SHARE, 1.03, 256 * 1024, 0, 1);
+  UDP(1320, NodeControl.HEADER_SHARE, 1.03, 256 * 1024, 0, 1);
+
+  /** The largest payload of a frame. */
+  final int maxPayloadBytes;
 
   /** The share that the headers of a frame and of Aeron add to a push. */
   final double headerShare;
@@ -33,7 +36,13 @@ public enum MachineTransport {
   final double cpuShare;
 
   MachineTransport(
-      double headerShare, double wireOverhead, double unsentBytes, long unsentNs, double cpuShare) {
+      int maxPayloadBytes,
+      double headerShare,
+      double wireOverhead,
+      double unsentBytes,
+      long unsentNs,
+      double cpuShare) {
+    this.maxPayloadBytes = maxPayloadBytes;
     this.headerShare = headerShare;
     this.wireOverhead = wireOverhead;
     this.unsentBytes = unsentBytes;

@@ -47,6 +47,7 @@ final class Machines implements AutoCloseable {
   private final ParameterView slice = new ParameterView();
   private final ParameterVector encoded;
   private final ParameterVector decoded;
+  private IntLongConsumer choiceListener = (learner, nowNs) -> {};
 
   Machines(MachineOptions options, VirtualSlot[] slots, FrameCut cut, LinkLog links) {
     this.options = options;
@@ -122,19 +123,48 @@ final class Machines implements AutoCloseable {
                   versions, parameters, machine.choice.bits(), options.transport().headerShare);
       counters.add(LaneCounter.PUSHES_REMOTE, 1);
     }
+    chargeLink(message.source, message.target, bytes, nowNs);
+    return bytes;
+  }
+
+  /** Charges both threads for a frame of an exchange, and returns its size with its headers. */
+  long chargeFrame(FrameView frame, int headerBytes, long nowNs) {
+    double payload =
+        (frame.carriesVersions() ? 1 : scale)
+            * frame.length()
+            * frame.kind().payload().elementBytes();
+    long bytes = headerBytes + (long) payload;
+    chargeLink(frame.source(), frame.target(), bytes, nowNs);
+    return bytes;
+  }
+
+  private void chargeLink(int source, int target, long bytes, long nowNs) {
     counters.add(LaneCounter.LINK_BYTES, bytes);
     double packetSeconds =
         Math.ceil((double) bytes / PACKET_BYTES)
             * options.packetSeconds()
             * options.transport().cpuShare;
-    machine.gossip(message.source, packetSeconds, nowNs);
-    of(message.target).gossip(message.target, packetSeconds, nowNs);
-    return bytes;
+    of(source).gossip(source, packetSeconds, nowNs);
+    of(target).gossip(target, packetSeconds, nowNs);
   }
 
-  /** Returns the one-way latency between the machines of a message that {@link #crosses}. */
-  long latencyNs(SentMessage message) {
-    boolean isNear = regionOf(message.source) == regionOf(message.target);
+  int maxPayloadBytes() {
+    return options.transport().maxPayloadBytes;
+  }
+
+  /** Returns whether machines exchange in pairs, instead of their learners pushing. */
+  boolean exchanges() {
+    return options.control().exchanges();
+  }
+
+  /** Registers who is told of each learner whose machine has a new choice. */
+  void onChoice(IntLongConsumer listener) {
+    choiceListener = listener;
+  }
+
+  /** Returns the one-way latency between the machines of two learners. */
+  long latencyNs(int source, int target) {
+    boolean isNear = regionOf(source) == regionOf(target);
     return VirtualTime.nanos(isNear ? options.latencySeconds() : options.regionLatencySeconds());
   }
 
@@ -219,6 +249,7 @@ final class Machines implements AutoCloseable {
       for (int learner : machine.learners) {
         if (!slots[learner].isAbsent()) {
           slots[learner].onPlan(machine.choice.plan(), nowNs);
+          choiceListener.accept(learner, nowNs);
         }
       }
     }
@@ -235,6 +266,12 @@ final class Machines implements AutoCloseable {
 
   private int firstOf(int machine) {
     return (int) (((long) machine * slots.length + machines.length - 1) / machines.length);
+  }
+
+  /** Takes a learner and the time. */
+  @FunctionalInterface
+  interface IntLongConsumer {
+    void accept(int learner, long nowNs);
   }
 
   private int regionOf(int learner) {

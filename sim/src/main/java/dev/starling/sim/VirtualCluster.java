@@ -54,6 +54,9 @@ public final class VirtualCluster implements AutoCloseable {
   /** Null if the simulation has no machines. */
   private final Machines machines;
 
+  /** Null unless the machines exchange in pairs. */
+  private final MachineExchanges exchanges;
+
   private final ArrayDeque<VirtualSlot> senders = new ArrayDeque<>();
   private final LearnerPresence presence = new LearnerPresence();
 
@@ -114,6 +117,13 @@ public final class VirtualCluster implements AutoCloseable {
               : new Machines(options.machines(), slots, cut, links);
       double kept = (1 - loss) * (1 - options.network().loss());
       network = new FaultyNetwork(options.network(), 1 - kept, seed, slots, cut, trace, machines);
+      exchanges =
+          machines != null && machines.exchanges()
+              ? network.newExchanges(links, options.bursts(), seed)
+              : null;
+      if (exchanges != null) {
+        machines.onChoice(exchanges::follow);
+      }
     } catch (RuntimeException | Error fault) {
       all.closeLearners();
       throw fault;
@@ -142,6 +152,7 @@ public final class VirtualCluster implements AutoCloseable {
     if (machines != null) {
       machines.start(nowNs);
     }
+    placeDelegates();
   }
 
   /** Makes {@link #runUntil} halt as soon as every live learner has finished. */
@@ -164,7 +175,8 @@ public final class VirtualCluster implements AutoCloseable {
     while (!isHalted()) {
       long networkNs = network.nextNs();
       long wakeNs = wakes.nextDeadlineNs();
-      long nextNs = Math.min(churnNs, Math.min(networkNs, wakeNs));
+      long exchangeNs = exchanges == null ? Long.MAX_VALUE : exchanges.nextNs();
+      long nextNs = Math.min(Math.min(churnNs, exchangeNs), Math.min(networkNs, wakeNs));
       if (nextNs > untilNs || nextNs == Long.MAX_VALUE) {
         nowNs = Math.max(nowNs, untilNs);
         return false;
@@ -178,6 +190,9 @@ public final class VirtualCluster implements AutoCloseable {
       if (churnNs == nextNs) {
         membership.advance(nowNs);
         churnNs = membership.nextNs();
+        placeDelegates();
+      } else if (exchangeNs == nextNs) {
+        exchanges.advance(nowNs);
       } else if (networkNs == nextNs) {
         network.advance(nowNs);
       } else {
@@ -308,6 +323,9 @@ public final class VirtualCluster implements AutoCloseable {
           wakes.clear(slot(learnerSlot.id(), Wake.STEP));
           wakes.clear(slot(learnerSlot.id(), Wake.GOSSIP));
           learnerSlot.stop(nowNs);
+          if (exchanges != null) {
+            exchanges.silence(learnerSlot.id());
+          }
         });
   }
 
@@ -329,6 +347,9 @@ public final class VirtualCluster implements AutoCloseable {
   public void close() {
     all.closeLearners();
     network.close();
+    if (exchanges != null) {
+      exchanges.close();
+    }
     if (machines != null) {
       machines.close();
     }
@@ -352,6 +373,9 @@ public final class VirtualCluster implements AutoCloseable {
     wakes.clear(slot(id, Wake.STEP));
     wakes.clear(slot(id, Wake.GOSSIP));
     network.abandonSending(id);
+    if (exchanges != null) {
+      exchanges.silence(id);
+    }
   }
 
   /** Returns where the learners live; empty if the simulation has no machines. */
@@ -376,6 +400,12 @@ public final class VirtualCluster implements AutoCloseable {
   void noteState(LearnerState before, LearnerState now) {
     presence.leave(before);
     presence.enter(now);
+  }
+
+  private void placeDelegates() {
+    if (exchanges != null) {
+      exchanges.place(presence.known(), nowNs);
+    }
   }
 
   private boolean isHalted() {

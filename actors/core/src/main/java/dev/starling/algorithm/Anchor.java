@@ -267,6 +267,16 @@ public final class Anchor implements AutoCloseable {
     }
   }
 
+  /** Adds a slice of a move between machines to y and z, and releases that slice of p. */
+  public void move(ParameterVector y, int offset, ParameterView move) {
+    double share = pendingSteps > NEGLIGIBLE_STEPS ? releasedShare() : 0;
+    AnchorKernels.move(y, anchor, pending, offset, move, (float) rate(), (float) share);
+    receipts += (double) move.length() / anchor.length();
+    if (offset + move.length() == anchor.length()) {
+      pendingSteps *= 1 - share;
+    }
+  }
+
   /** Returns the mean age of the models in the anchor, in own updates, at the current rates. */
   public double lagUpdates() {
     return Math.min(lagBound(), 1 / (minRate * receiptsPerUpdate));

@@ -10,6 +10,10 @@ package dev.starling.gossiprate;
  * @param choosesPace whether it may slow learners down
  * @param choosesLead whether it may widen the learners' lead (the staleness bound)
  * @param isIid whether the partitions are IID, so that long updates do little harm
+ * @param exchanges whether machines exchange in pairs, under an {@link ExchangeController}, which
+ *     ignores {@code maxUpdateLength}, {@code choosesPace} and {@code isIid}
+ * @param maxStaleness the mean staleness, in configured updates, above which that controller slows
+ *     the learners down; infinite for no bound
  */
 public record ControlSettings(
     boolean isOn,
@@ -17,7 +21,9 @@ public record ControlSettings(
     int maxUpdateLength,
     boolean choosesPace,
     boolean choosesLead,
-    boolean isIid) {
+    boolean isIid,
+    boolean exchanges,
+    double maxStaleness) {
 
   /** With non-IID data, longer updates let the machines drift apart, which costs accuracy. */
   public static final int MAX_NON_IID_LENGTH = 4;
@@ -30,6 +36,30 @@ public record ControlSettings(
   /** Leaves every choice to the controller, for non-IID data. */
   public static final ControlSettings AUTO =
       new ControlSettings(true, true, MAX_NON_IID_LENGTH, true, true, false);
+
+  /** Creates the settings of a {@link PacingController}. */
+  public ControlSettings(
+      boolean isOn,
+      boolean choosesBits,
+      int maxUpdateLength,
+      boolean choosesPace,
+      boolean choosesLead,
+      boolean isIid) {
+    this(
+        isOn,
+        choosesBits,
+        maxUpdateLength,
+        choosesPace,
+        choosesLead,
+        isIid,
+        false,
+        Double.POSITIVE_INFINITY);
+  }
+
+  /** Returns the settings of an {@link ExchangeController}. */
+  public static ControlSettings ofExchange(boolean choosesBits, double maxStaleness) {
+    return new ControlSettings(true, choosesBits, 1, false, true, false, true, maxStaleness);
+  }
 
   public ControlSettings {
     if (maxUpdateLength < 1 || maxUpdateLength > MAX_IID_LENGTH) {

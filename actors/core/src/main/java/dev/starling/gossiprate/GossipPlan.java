@@ -48,6 +48,15 @@ public record GossipPlan(
     return neighbours.length > 0;
   }
 
+  /** Returns whether the learners push only within their machine, which exchanges for them. */
+  public boolean isLocal() {
+    return isActive() && remotePushes == 0;
+  }
+
+  public boolean isNeighbour(int learner) {
+    return Arrays.binarySearch(neighbours, learner) >= 0;
+  }
+
   /** Returns all pushes per configured update. */
   public double pushes() {
     return localPushes + remotePushes;
@@ -69,7 +78,7 @@ public record GossipPlan(
     }
     double localPeers = (neighbours.length - 1.0) / (learners - 1);
     double localReceipts = localPushes / (localPushes + remoteReceipts);
-    return Arrays.binarySearch(neighbours, source) >= 0
+    return isNeighbour(source)
         ? localPeers / localReceipts
         : (1 - localPeers) / (1 - localReceipts);
   }

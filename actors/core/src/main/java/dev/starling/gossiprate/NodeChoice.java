@@ -5,6 +5,8 @@ package dev.starling.gossiprate;
  *
  * @param plan for the node's learners
  * @param bits per parameter of a push to another machine: 32, 16 or 8
+ * @param exchangesPerSecond paired exchanges that the machine starts if its link allows; 0 if
+ *     learners push to other machines
  * @param demand for the other nodes
  * @param bottleneck why the node deviates from whole models, short updates and full speed
  * @param isSlowed whether the pace is clearly below what the learners could do
@@ -14,6 +16,7 @@ package dev.starling.gossiprate;
 public record NodeChoice(
     GossipPlan plan,
     int bits,
+    double exchangesPerSecond,
     NodeDemand demand,
     Bottleneck bottleneck,
     boolean isSlowed,
@@ -25,6 +28,7 @@ public record NodeChoice(
       new NodeChoice(
           GossipPlan.NONE,
           Float.SIZE,
+          0,
           new NodeDemand(1, Double.POSITIVE_INFINITY, 0),
           Bottleneck.NONE,
           false,

@@ -19,6 +19,10 @@ public final class NodeMeasurements {
   long linkBytes;
   long encodedValues;
   long encodingNs;
+  long exchanges;
+  long exchangeNs;
+  long minRoundTripNs = Long.MAX_VALUE;
+
   long demands;
   double excessSum;
   int updateLength;
@@ -55,6 +59,17 @@ public final class NodeMeasurements {
     blockedNs += ns;
   }
 
+  /**
+   * Records a paired exchange that this node started and that was answered completely.
+   *
+   * @param roundTripNs the time until the first move arrived
+   */
+  public void addExchange(long durationNs, long roundTripNs) {
+    exchanges++;
+    exchangeNs += durationNs;
+    minRoundTripNs = Math.min(minRoundTripNs, roundTripNs);
+  }
+
   /** Records another node's {@link NodeDemand#encode() encoded} demand. */
   public void addDemand(long encoded) {
     demands++;
@@ -84,6 +99,9 @@ public final class NodeMeasurements {
     total.blockedNs += blockedNs;
     total.linkBytes += linkBytes;
     total.addEncoded(encodedValues, encodingNs);
+    total.exchanges += exchanges;
+    total.exchangeNs += exchangeNs;
+    total.minRoundTripNs = Math.min(total.minRoundTripNs, minRoundTripNs);
     total.demands += demands;
     total.excessSum += excessSum;
     total.updateLength = Math.max(total.updateLength, updateLength);
@@ -102,6 +120,9 @@ public final class NodeMeasurements {
     linkBytes = 0;
     encodedValues = 0;
     encodingNs = 0;
+    exchanges = 0;
+    exchangeNs = 0;
+    minRoundTripNs = Long.MAX_VALUE;
     demands = 0;
     excessSum = 0;
     updateLength = 0;

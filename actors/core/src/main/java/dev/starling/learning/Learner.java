@@ -2,6 +2,7 @@ package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
 import dev.starling.gossiprate.GossipPlan;
+import dev.starling.learning.exchange.ExchangedModel;
 import dev.starling.learning.message.FrameView;
 import dev.starling.learning.message.LearnerCounter;
 import dev.starling.learning.message.LearnerCounters;
@@ -255,6 +256,10 @@ public final class Learner implements LearnerView, AutoCloseable {
     if (refuses(frame)) {
       return;
     }
+    if (IncomingMoves.handles(frame.kind())) {
+      onMove(frame, nowNs, effects);
+      return;
+    }
     boolean isAwaiting = state == LearnerState.AWAITING_MODEL;
     boolean replacing =
         state == LearnerState.QUARANTINED || (isAwaiting && parts.firstModels().isEmpty());
@@ -304,7 +309,9 @@ public final class Learner implements LearnerView, AutoCloseable {
 
   /** Replaces the set of reachable learners; {@code changed} is copied. */
   public void onPeersChanged(BitSet changed, long nowNs, LearnerEffects effects) {
-    peers.change(changed);
+    if (peers.change(changed)) {
+      updates.onPeersChanged();
+    }
     protocol.onPeersChanged(peers, nowNs, effects);
     endRound(nowNs, effects);
     countHeard();
@@ -453,6 +460,11 @@ public final class Learner implements LearnerView, AutoCloseable {
     return parts.draws();
   }
 
+  /** Returns the view of this learner that a {@link MachineExchange} needs. */
+  public ExchangedModel exchanged() {
+    return new ExchangedLearner(this, parts);
+  }
+
   /** Frees θ and all other native memory. Idempotent. */
   @Override
   public void close() {
@@ -493,6 +505,18 @@ public final class Learner implements LearnerView, AutoCloseable {
       quarantine(MODEL_DIVERGED, nowNs, effects);
     } else {
       protocol.begin(peer, nowNs, effects);
+    }
+  }
+
+  private void onMove(FrameView frame, long nowNs, LearnerEffects effects) {
+    if (!state.isActive() || silence.isActive(nowNs)) {
+      // The model is about to be replaced by one that has moved.
+      return;
+    }
+    boolean isComplete = parts.moves().onFrame(frame, nowNs, effects);
+    updates.onMixed(theta);
+    if (isComplete) {
+      armGossip(nowNs, effects);
     }
   }
 

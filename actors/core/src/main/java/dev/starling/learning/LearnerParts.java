@@ -61,7 +61,10 @@ record LearnerParts(
     FirstModels firstModels,
     ReturnSilence silence,
     GossipProtocol protocol,
-    Optional<Anchor> anchor) {
+    Optional<Anchor> anchor,
+    IncomingMoves moves,
+    AdamOptimizer sharedAdam,
+    DivergenceGuard guard) {
 
   /**
    * Creates the components of a new learner. {@link Learner}'s constructors describe the
@@ -176,7 +179,10 @@ record LearnerParts(
         task.passes()
             .<GossipProtocol>map(passes -> new StageProtocol(protocol, passes, model))
             .orElse(protocol),
-        Optional.ofNullable(anchor));
+        Optional.ofNullable(anchor),
+        new IncomingMoves(model, updates, task.runningStatistics()),
+        anchor != null && method.optimizer() instanceof AdamOptimizer adam ? adam : null,
+        guard);
   }
 
   void save(StateWriter out, long nowNs) {
@@ -224,6 +230,7 @@ record LearnerParts(
   /** Frees θ and all other native memory. */
   void close() {
     protocol.close();
+    moves.close();
     updates.close();
     anchor.ifPresent(Anchor::close);
     theta.close();

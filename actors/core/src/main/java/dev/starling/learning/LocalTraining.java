@@ -1,6 +1,7 @@
 package dev.starling.learning;
 
 import dev.starling.algorithm.Anchor;
+import dev.starling.algorithm.DriftCorrection;
 import dev.starling.algorithm.Optimizer;
 import dev.starling.algorithm.RoundAlgorithm;
 import dev.starling.learning.mixing.DivergenceGuard;
@@ -8,6 +9,7 @@ import dev.starling.learning.settings.Objective;
 import dev.starling.learning.settings.OptimizerSettings;
 import dev.starling.learning.settings.StepSchedule;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.random.RandomStream;
@@ -33,6 +35,11 @@ final class LocalTraining implements AutoCloseable {
   /** Null unless the algorithm is anchored gossip. */
   private final Anchor anchor;
 
+  private final DriftCorrection correction;
+
+  /** The learning rate of the update in progress, without any factor. */
+  private double scheduledRate;
+
   private RandomStream order;
 
   private double stepSize;
@@ -55,6 +62,8 @@ final class LocalTraining implements AutoCloseable {
     schedule = settings.schedule();
     decouplesDecay = settings.rule() != OptimizerSettings.Rule.SGD;
     this.scale = scale;
+    scheduledRate = schedule.initialRate();
+    correction = new DriftCorrection(task.parameters(), task.runningStatistics(), scheduledRate);
     this.optimizer = optimizer;
     this.guard = guard;
     this.order = order;
@@ -75,7 +84,8 @@ final class LocalTraining implements AutoCloseable {
     if (anchor != null) {
       anchor.observeScale(factor);
     }
-    stepSize = schedule.rateAt(updates, elapsedNs) * factor * taper;
+    scheduledRate = schedule.rateAt(updates, elapsedNs);
+    stepSize = scheduledRate * factor * taper;
   }
 
   boolean isAnchored() {
@@ -103,11 +113,24 @@ final class LocalTraining implements AutoCloseable {
       double rate = anchor == null ? stepSize : stepSize * anchor.rateFactor();
       optimizer.step(point, task.gradient(), rate);
       task.afterStep(point, rate);
+      // A slow machine corrects as much per second as a fast one, which keeps the sum at 0.
+      if (correction.apply(point, scheduledRate * scale.speedRatio()) && task.hasOwnParameters()) {
+        task.putBackOwn(point);
+      }
     }
     if (anchor != null) {
       anchor.endStep(theta, endsUpdate);
     }
     return loss;
+  }
+
+  /** See {@link DriftCorrection#onMove}. */
+  void onMove(int offset, ParameterView move, double moveRate) {
+    correction.onMove(offset, move, moveRate, scheduledRate);
+  }
+
+  void resetCorrection() {
+    correction.reset();
   }
 
   /** Restores the task's local parameters in θ and in the anchor, after mixing has changed them. */
@@ -130,6 +153,7 @@ final class LocalTraining implements AutoCloseable {
   /** Discards the optimizer and task state of a model that was replaced. */
   void reset() {
     optimizer.reset();
+    correction.reset();
     task.onReplaced();
   }
 
@@ -150,5 +174,6 @@ final class LocalTraining implements AutoCloseable {
   @Override
   public void close() {
     optimizer.close();
+    correction.close();
   }
 }

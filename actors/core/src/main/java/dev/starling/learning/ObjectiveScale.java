@@ -48,6 +48,11 @@ public final class ObjectiveScale {
     return pooled ? 1 : 0;
   }
 
+  /** Returns r̄/r. */
+  double speedRatio() {
+    return hasBursts ? rates.ratioOfAll() : rates.ratio();
+  }
+
   /** Returns the multiplier for the next update, and counts each time it is capped. */
   double next() {
     return next(cap);
@@ -59,7 +64,7 @@ public final class ObjectiveScale {
     if (!pooled) {
       return 1;
     }
-    double scale = shareOfSamples * (hasBursts ? rates.ratioOfAll() : rates.ratio());
+    double scale = shareOfSamples * speedRatio();
     if (scale > lowest) {
       counters.increment(LearnerCounter.SCALE_CAPPED);
       return lowest;

@@ -12,10 +12,12 @@ import dev.starling.learning.mixing.LivePeers;
 import dev.starling.learning.mixing.UpdateRateEstimator;
 import dev.starling.learning.settings.UpdateSettings;
 import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
 import dev.starling.params.StateReader;
 import dev.starling.params.StateWriter;
 import dev.starling.version.Version;
 import dev.starling.version.VersionVector;
+import java.util.function.IntPredicate;
 
 /**
  * Schedules and runs a learner's updates, at the times of its update clock. An update is τ
@@ -65,6 +67,8 @@ final class UpdateProcess implements AutoCloseable {
   /** Cached from the task to save three pointer loads per frame. */
   private final boolean hasOwnParameters;
 
+  private final IntPredicate isLiveNeighbour;
+
   private long startedNs;
   private long wakeAtNs;
 
@@ -79,6 +83,11 @@ final class UpdateProcess implements AutoCloseable {
 
   /** The lead that {@link #settings} and the node's plan allow together. */
   private long allowedLead;
+
+  private GossipPlan plan = GossipPlan.NONE;
+
+  /** Own updates since the last move between machines; negative before the first move. */
+  private long updatesSinceMove = -1;
 
   private int stepsDone;
   private boolean held;
@@ -107,6 +116,7 @@ final class UpdateProcess implements AutoCloseable {
     this.guard = guard;
     this.versions = versions;
     this.peers = peers;
+    isLiveNeighbour = learner -> plan.isNeighbour(learner) && peers.contains(learner);
     this.rates = rates;
     this.counters = counters;
     shared = settings.isLimitShared() ? new SharedProgress(settings, versions, rates) : null;
@@ -146,7 +156,8 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   /** Applies the plan's pace and lead, from the next update on. */
-  void follow(GossipPlan plan) {
+  void follow(GossipPlan next) {
+    plan = next;
     gapNs = (long) (NS_PER_SECOND / plan.maxRate());
     allowedLead = (long) settings.lead() * plan.leadFactor();
   }
@@ -230,6 +241,7 @@ final class UpdateProcess implements AutoCloseable {
     if (shared != null) {
       shared.onUpdate(updatesBefore);
     }
+    updatesSinceMove += updatesSinceMove < 0 ? 0 : 1;
     counters.increment(LearnerCounter.UPDATES);
     if (clock.isPaced()) {
       effects.record(LearnerEffects.Measure.UPDATE_LATENESS_NS, (double) clock.latenessNs(nowNs));
@@ -266,6 +278,19 @@ final class UpdateProcess implements AutoCloseable {
     }
   }
 
+  /** Learns from a move between machines, which also shows that they have not stalled. */
+  void onMove(int offset, ParameterView move, double moveRate, long nowNs, LearnerEffects effects) {
+    training.onMove(offset, move, moveRate);
+    updatesSinceMove = 0;
+    onVersionsAdvanced(nowNs, effects);
+  }
+
+  /** Must be called when a learner has come or gone. */
+  void onPeersChanged() {
+    training.resetCorrection();
+    updatesSinceMove = -1;
+  }
+
   /** Charges one update to the pace, a token bucket, and returns when the next one may start. */
   private long pace(long nowNs) {
     pacedUntilNs = Math.max(pacedUntilNs, nowNs - BURST_UPDATES * gapNs) + gapNs;
@@ -273,10 +298,19 @@ final class UpdateProcess implements AutoCloseable {
   }
 
   private boolean leads() {
-    return settings.lead() > 0 && !clock.isPaced() && leadsBy(allowedLead);
+    return settings.lead() > 0 && !clock.isPaced() && leadsBy(1);
   }
 
-  private boolean leadsBy(long lead) {
+  /**
+   * Returns whether the learner is ahead by a multiple of the allowed lead. Other machines under a
+   * paired exchange may be steadily slower, so they count only once they have fallen silent.
+   */
+  private boolean leadsBy(long times) {
+    long lead = times * allowedLead;
+    if (plan.isLocal()) {
+      return (updatesSinceMove > lead * plan.updateLength() && !Boolean.getBoolean("x.nostall"))
+          || versions.isAheadOfMany(lead, isLiveNeighbour);
+    }
     return peers.areAll()
         ? versions.isAheadOfMany(lead)
         : versions.isAheadOfMany(lead, peers::contains);
@@ -284,9 +318,7 @@ final class UpdateProcess implements AutoCloseable {
 
   private long waitNs() {
     long times = 1;
-    while (settings.limit() > 0
-        && times * MIN_WAIT_NS < MAX_WAIT_NS
-        && leadsBy(2 * times * allowedLead)) {
+    while (settings.limit() > 0 && times * MIN_WAIT_NS < MAX_WAIT_NS && leadsBy(2 * times)) {
       times *= 2;
     }
     return times * MIN_WAIT_NS;

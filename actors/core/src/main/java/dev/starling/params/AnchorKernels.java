@@ -42,6 +42,34 @@ public final class AnchorKernels {
   }
 
   /**
+   * Adds a slice m of a move, which starts at {@code offset}. The anchor takes y + 2·m as a
+   * received model, because mixing that model would move y by m:
+   *
+   * <pre>  z ← (1−a)·z + a·(y + 2·m)     y ← y + m − q·p     p ← (1−q)·p</pre>
+   */
+  public static void move(
+      ParameterVector y,
+      ParameterVector z,
+      ParameterVector p,
+      int offset,
+      ParameterView move,
+      float a,
+      float q) {
+    for (int from = 0; from < move.length(); from += BLOCK) {
+      int count = Math.min(BLOCK, move.length() - from);
+      FloatCursor slice = move.cursorAt(from);
+      FloatCursor pushed = y.cursorAt(offset + from, count);
+      FloatCursor anchor = z.cursorAt(offset + from, count);
+      blend(count, a, pushed, anchor);
+      openblas.cblas_saxpy(count, 2 * a, slice, 1, anchor, 1);
+      openblas.cblas_saxpy(count, 1, slice, 1, pushed, 1);
+      if (q > 0) {
+        release(count, q, p.cursorAt(offset + from, count), pushed);
+      }
+    }
+  }
+
+  /**
    * Begins a step: y ← y − q·p and p ← (1−q)·p, then x ← (1−ν)·z + ν·y and p ← p + x. {@link
    * #endStep} subtracts x again after the optimizer has moved it, which leaves the step in p. The
    * round trip also rounds the negligible entries of p to zero, before they decay to subnormal

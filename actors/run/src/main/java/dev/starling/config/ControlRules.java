@@ -2,6 +2,7 @@ package dev.starling.config;
 
 import static dev.starling.keys.Keys.ALGORITHM;
 import static dev.starling.keys.Keys.ATOMIC;
+import static dev.starling.keys.Keys.BETWEEN_MACHINES;
 import static dev.starling.keys.Keys.CAPACITY;
 import static dev.starling.keys.Keys.CLOCK;
 import static dev.starling.keys.Keys.COMPRESSION;
@@ -10,6 +11,7 @@ import static dev.starling.keys.Keys.FAULTS_EGRESS;
 import static dev.starling.keys.Keys.FEEDBACK;
 import static dev.starling.keys.Keys.LEAD;
 import static dev.starling.keys.Keys.LEARNERS;
+import static dev.starling.keys.Keys.MAX_STALENESS;
 import static dev.starling.keys.Keys.NETWORK_BANDWIDTH;
 import static dev.starling.keys.Keys.PLACEMENT;
 import static dev.starling.keys.Keys.PROTOCOL;
@@ -19,6 +21,7 @@ import static dev.starling.keys.Keys.TAU;
 import static dev.starling.keys.Keys.TOPOLOGY;
 import static dev.starling.keys.Keys.UPDATES;
 
+import dev.starling.algorithm.AlgorithmSettings;
 import dev.starling.algorithm.AlgorithmSettings.Timing;
 import dev.starling.algorithm.compress.Compressors;
 import dev.starling.algorithm.registry.AlgorithmSpec.Capability;
@@ -34,6 +37,7 @@ import java.util.List;
 final class ControlRules {
   static final String OFF = "off";
   private static final String ON = "on";
+  private static final String EXCHANGE = "exchange";
 
   static final List<Rule<?>> RULES =
       List.of(
@@ -44,6 +48,8 @@ final class ControlRules {
           Rule.of(COMPRESSION, ControlRules::compression)
               .reads(ALGORITHM, CONTROL)
               .alsoFor(Compressors.ADAPTIVE),
+          Rule.of(BETWEEN_MACHINES, ControlRules::betweenMachines)
+              .reads(ALGORITHM, CONTROL, CLOCK, TAU, ATOMIC, LEAD),
           Rule.of(TAU, ControlRules::tau),
           Rule.of(LEAD, ControlRules::lead).reads(ALGORITHM, CONTROL, LEARNERS, STAGES, CLOCK));
 
@@ -69,7 +75,13 @@ final class ControlRules {
   private ControlRules() {}
 
   /** Returns what resolved settings leave to a controller that is on. */
-  static ControlSettings read(Settings settings) {
+  static ControlSettings read(Settings settings, String betweenMachines) {
+    if (betweenMachines.equals(EXCHANGE)) {
+      double steps = settings.get(MAX_STALENESS);
+      return ControlSettings.ofExchange(
+          settings.unlessAuto(COMPRESSION).isEmpty(),
+          steps == 0 ? Double.POSITIVE_INFINITY : steps / settings.unlessAuto(TAU).orElse(1));
+    }
     boolean isNatural = settings.get(CLOCK).equals("natural");
     boolean isIid = RunRules.isIid(settings.get(SPLIT), settings.get(PLACEMENT));
     boolean mayLengthen = isNatural && settings.unlessAuto(TAU).isEmpty() && !settings.get(ATOMIC);
@@ -142,6 +154,23 @@ final class ControlRules {
     Choice<String> declared =
         Choice.of(in.algorithm().defaultCompression(), "the default of " + in.algorithm().name());
     return in.algorithm().timing() == Timing.GOSSIP ? declared.keptAuto() : declared;
+  }
+
+  private static Choice<String> betweenMachines(Inputs in) {
+    boolean canExchange = in.is(CONTROL, ON) && in.is(CLOCK, "natural");
+    if (in.stated(BETWEEN_MACHINES).isPresent()) {
+      if (!canExchange && in.stated(BETWEEN_MACHINES).get().equals(EXCHANGE)) {
+        throw in.refused("exchange requires gossip.control = on and clock.kind = natural");
+      }
+      return null;
+    }
+    if (!canExchange || !in.algorithm().name().equals(AlgorithmSettings.ANCHORED_GOSSIP)) {
+      return Choice.of(
+          "push", "only anchored-gossip with a controller and a natural clock exchanges");
+    }
+    return in.stated(TAU).isPresent() || in.get(ATOMIC) || in.stated(LEAD).orElse(0) > 0
+        ? Choice.of("push", "steps.tau, steps.atomic or clock.lead limits the staleness")
+        : Choice.of(EXCHANGE, "no learner waits for a link");
   }
 
   private static Choice<Integer> tau(Inputs in) {

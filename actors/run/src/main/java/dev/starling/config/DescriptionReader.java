@@ -253,7 +253,7 @@ final class DescriptionReader {
         settings.get(Keys.GOSSIP_TIMEOUT),
         resolver.get(Keys.CONTROL).equals(ControlRules.OFF)
             ? ControlSettings.OFF
-            : ControlRules.read(settings));
+            : ControlRules.read(settings, resolver.get(Keys.BETWEEN_MACHINES)));
   }
 
   private GossipMixingRule mixing() {

@@ -43,6 +43,7 @@ public final class RunMigration {
           run.normalizer = ignore
           algorithm.name = gossip
           gossip.control = off
+          gossip.between-machines = push
           """);
 
   /** Version 3 fitted the weight decay to no larger table. */

@@ -487,6 +487,18 @@ public final class Keys {
               "Whether each node's controller holds the staleness target between machines.",
               "It prefers peers on the same machine, and chooses the bits per push, the steps per update and the pace, unless algorithm.compression, steps.tau or a paced clock fixes them. auto is on for push gossip with a staleness target, natural clocks and the complete graph. A run says so if the controller is off.");
 
+  public static final Key<String> BETWEEN_MACHINES =
+      choice("gossip.between-machines", "auto", "auto", "exchange", "push")
+          .help(
+              "How machines communicate under gossip.control.",
+              "exchange: they average in pairs as fast as the link allows and correct their drift, and no learner waits. push: learners push, and slow down until the link holds the staleness target. auto is exchange for anchored-gossip with a natural clock, unless steps.tau, steps.atomic or a clock.lead above 0 is set.");
+
+  public static final Key<Double> MAX_STALENESS =
+      number("gossip.max-staleness", "0", "[0, inf)")
+          .help(
+              "Bound on the mean staleness between machines, in SGD steps; 0 for none.",
+              "Learners wait for a link that cannot hold it. Requires gossip.between-machines = exchange.");
+
   public static final Key<Boolean> FEEDBACK =
       flag("gossip.feedback", true)
           .help(

@@ -2,9 +2,11 @@ package dev.starling.run;
 
 import dev.starling.algorithm.compress.SliceQuantizer;
 import dev.starling.gossiprate.ControlSettings;
+import dev.starling.gossiprate.ExchangeController;
 import dev.starling.gossiprate.NodeChoice;
 import dev.starling.gossiprate.NodeController;
 import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.gossiprate.PacingController;
 import dev.starling.gossiprate.Placement;
 import dev.starling.measure.LaneCounter;
 import java.util.function.IntToDoubleFunction;
@@ -37,7 +39,10 @@ public final class NodeControl {
    * @param pushBytes bytes of one push on the link, by bits per parameter
    */
   public NodeControl(ControlSettings settings, double target, IntToDoubleFunction pushBytes) {
-    controller = new NodeController(settings, target, pushBytes);
+    controller =
+        settings.exchanges()
+            ? new ExchangeController(settings, target, pushBytes)
+            : new PacingController(settings, target, pushBytes);
   }
 
   /** Estimates the bytes of one push to another machine, with the headers of small frames. */

@@ -132,17 +132,7 @@ public final class ExchangeProtocol implements GossipProtocol {
       case QUERY -> answered.onQuery(frame, nowNs);
       case RECEIPT -> answered.onReceipt(frame);
       case GONE -> started.onGone(frame);
-      case PUSH_VERSIONS,
-          PUSH_PARAMETERS,
-          NUMBER,
-          PACKED_MODEL,
-          PASS,
-          PASS_GRADIENT,
-          NODE_DEMAND,
-          NODE_VERSIONS,
-          NODE_PARAMETERS,
-          SECOND_MOMENT ->
-          counters.increment(LearnerCounter.FRAMES_MALFORMED);
+      default -> counters.increment(LearnerCounter.FRAMES_MALFORMED);
     }
     sendNext(effects);
     return mixed;

@@ -60,7 +60,28 @@ public enum FrameKind {
    */
   NODE_PARAMETERS(Payload.PARAMETERS),
   /** Adam's second moment. Sequence: the bits of its bias correction 1 − β₂ᵗ, a float64. */
-  SECOND_MOMENT(Payload.PARAMETERS);
+  SECOND_MOMENT(Payload.PARAMETERS),
+  /**
+   * Opens a request of a {@code MachineExchange} with the initiator's versions. Sequence: the
+   * initiator's exchange number, here and in the following kinds.
+   */
+  EXCHANGE_VERSIONS(Payload.VERSIONS),
+  /**
+   * A slice of the initiator's model, encoded like {@link #NODE_PARAMETERS}. In place of the
+   * integral term, the header has the move rate: 1/T of {@code DriftCorrection}.
+   */
+  EXCHANGE_PARAMETERS(Payload.PARAMETERS),
+  /** Opens the reply with the responder's versions. */
+  REPLY_VERSIONS(Payload.VERSIONS),
+  /** A slice of the move that the responder has applied, with the move rate that both use. */
+  REPLY_MOVE(Payload.PARAMETERS),
+  /**
+   * A slice of a move as float32, with the move rate, from a machine's delegate to its learners.
+   * Source: the other machine's delegate.
+   */
+  MOVE(Payload.PARAMETERS),
+  /** The versions of that delegate, after the last slice of the move. */
+  MOVE_VERSIONS(Payload.VERSIONS);
 
   private final Payload payload;
 

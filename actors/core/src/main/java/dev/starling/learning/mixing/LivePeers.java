@@ -54,8 +54,13 @@ public final class LivePeers {
     among.ifPresent(this::change);
   }
 
-  /** Sets the live learners to this one plus those in {@code changed}, which is copied. */
-  public void change(BitSet changed) {
+  /**
+   * Sets the live learners to this one plus those in {@code changed}, which is copied.
+   *
+   * @return whether their number has changed
+   */
+  public boolean change(BitSet changed) {
+    int before = count;
     if (live == null) {
       live = new BitSet(size);
     }
@@ -69,6 +74,7 @@ public final class LivePeers {
     if (count == size) {
       live = null;
     }
+    return count != before;
   }
 
   /** Returns n, the number of live learners, including this one. */

@@ -96,6 +96,16 @@ public final class MixedModel {
     }
   }
 
+  /** Adds a slice of a move between machines to θ, and to the anchor, if any. */
+  public void move(int offset, ParameterView move) {
+    check.forget();
+    if (anchor == null) {
+      Kernels.axpy(1, move, theta, offset);
+    } else {
+      anchor.move(theta, offset, move);
+    }
+  }
+
   /** Returns the estimate r̂ of {@link UpdateRateEstimator}. */
   public double updatesPerSecond(long nowNs) {
     return rates.perSecond(nowNs);

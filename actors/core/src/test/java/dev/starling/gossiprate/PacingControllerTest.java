@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller on made-up measurements; the simulator's tests close the loop. */
-class NodeControllerTest {
+class PacingControllerTest {
   private static final long PERIOD_NS = 200_000_000;
   private static final Placement UNEVEN = placement(0, 0, 0, 0, 0, 0, 1, 1, 1, 2, 2);
 
@@ -63,14 +63,15 @@ class NodeControllerTest {
 
   @Test
   void shouldNotQuantizeAModelOfAFewPackets() {
-    NodeController controller = new NodeController(ControlSettings.AUTO, 1, bits -> 100.0 * bits);
+    PacingController controller =
+        new PacingController(ControlSettings.AUTO, 1, bits -> 100.0 * bits);
 
     assertThat(controller.place(UNEVEN, 0, 6, 1).bits()).isEqualTo(32);
   }
 
   @Test
   void shouldFollowTheNodeThatNeedsTheMost() {
-    NodeController controller = controller(ControlSettings.AUTO);
+    PacingController controller = controller(ControlSettings.AUTO);
     controller.place(UNEVEN, 0, 6, 1);
     NodeMeasurements measured = new NodeMeasurements();
     measured.addWork(120, PERIOD_NS, 0, PERIOD_NS);
@@ -87,7 +88,7 @@ class NodeControllerTest {
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
   void shouldRegainFullSpeedOnAFastLinkAfterAStallAtTheStart(int seed) {
     RandomStream random = RandomStream.named(seed, "stalls", 0);
-    NodeController controller = ofLargeModel();
+    PacingController controller = ofLargeModel();
     // A cold JVM, as measured on unlimited links: 4 to 30 Mbit/s, and blocked most of the time.
     for (int period = 0; period < 3; period++) {
       echo(controller, 10, 0.5e6 + 3.25e6 * random.nextDouble(), 0.9);
@@ -106,7 +107,7 @@ class NodeControllerTest {
   @ParameterizedTest
   @ValueSource(doubles = {0.5e6, 2.5e6, 12.5e6})
   void shouldKeepTheBudgetNearALinkThatFillsAtTheSameRateEveryTime(double bandwidth) {
-    NodeController controller = ofLargeModel();
+    PacingController controller = ofLargeModel();
     double budgets = 0;
     for (int period = 0; period < 200; period++) {
       double carried = bandwidth / bytesPerUpdate(controller);
@@ -122,7 +123,7 @@ class NodeControllerTest {
   @ParameterizedTest(name = "{0} MB/s")
   @CsvSource({"12, 8", "125, 8", "600, 8", "3000, 32"})
   void shouldQuantizeForBusyCoresOnlyIfThePushArrivesSooner(int megabytesPerSecond, int bits) {
-    NodeController controller = ofLargeModel();
+    PacingController controller = ofLargeModel();
 
     gossipMostOfTheTime(controller, megabytesPerSecond, 20);
 
@@ -132,7 +133,7 @@ class NodeControllerTest {
 
   @Test
   void shouldQuantizeAgainWhenAFastLinkSlowsDown() {
-    NodeController controller = ofLargeModel();
+    PacingController controller = ofLargeModel();
     assertThat(gossipMostOfTheTime(controller, 3000, 20)).contains(32);
 
     gossipMostOfTheTime(controller, 12, 1);
@@ -159,7 +160,7 @@ class NodeControllerTest {
       ControlSettings settings =
           new ControlSettings(
               true, seed % 2 == 0, 1 << seed % 7, seed % 5 > 0, seed % 3 > 0, seed % 4 == 1);
-      NodeController controller = controller(settings);
+      PacingController controller = controller(settings);
       controller.place(UNEVEN, 0, 6, 1);
       for (int period = 0; period < 50; period++) {
         NodeChoice choice = controller.decide(arbitrary(random), PERIOD_NS);
@@ -182,21 +183,21 @@ class NodeControllerTest {
   }
 
   /** Returns the controller of one of three learners, each on a machine of its own. */
-  private static NodeController ofLargeModel() {
-    NodeController controller =
-        new NodeController(ControlSettings.AUTO, 1, bits -> LARGE_BYTES_PER_BIT * bits);
+  private static PacingController ofLargeModel() {
+    PacingController controller =
+        new PacingController(ControlSettings.AUTO, 1, bits -> LARGE_BYTES_PER_BIT * bits);
     controller.place(placement(0, 1, 2), 0, 1, 1);
     return controller;
   }
 
-  private static double bytesPerUpdate(NodeController controller) {
+  private static double bytesPerUpdate(PacingController controller) {
     NodeChoice choice = controller.choice();
     return choice.plan().remotePushes() * LARGE_BYTES_PER_BIT * choice.bits();
   }
 
   /** Ends a period in which the other nodes demanded the same as this one. */
   private static void echo(
-      NodeController controller, double rate, double bytesPerSecond, double blockedShare) {
+      PacingController controller, double rate, double bytesPerSecond, double blockedShare) {
     double seconds = PERIOD_NS / 1e9;
     long updates = (long) Math.ceil(rate * seconds);
     NodeMeasurements measured = new NodeMeasurements();
@@ -213,7 +214,7 @@ class NodeControllerTest {
    * @return the bits that were chosen
    */
   private static Set<Integer> gossipMostOfTheTime(
-      NodeController controller, int megabytesPerSecond, int periods) {
+      PacingController controller, int megabytesPerSecond, int periods) {
     Set<Integer> chosen = new HashSet<>();
     for (int period = 0; period < periods; period++) {
       int bits = controller.choice().bits();
@@ -248,8 +249,8 @@ class NodeControllerTest {
     return random.nextInt(4) == 0 ? 0 : random.nextInt(bound + 1);
   }
 
-  private static NodeController controller(ControlSettings settings) {
-    return new NodeController(settings, 1, bits -> 1700.0 * bits);
+  private static PacingController controller(ControlSettings settings) {
+    return new PacingController(settings, 1, bits -> 1700.0 * bits);
   }
 
   private static Placement placement(int... machineOf) {

@@ -1,0 +1,101 @@
+package dev.starling.algorithm;
+
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+
+/**
+ * Cancels the drift of a machine toward its own data between two exchanges. The correction h
+ * estimates by how much the machine's steps differ from the mean of all machines, from the moves m
+ * that undo that difference. An asynchronous form of VRL-SGD (Liang et al. 2019, arXiv 1912.12844)
+ * and of decentralized Scaffnew (Mishchenko et al. 2022, arXiv 2202.09357):
+ *
+ * <pre>
+ *  each step:   x ← x + γ·h, besides the optimizer's step
+ *  each move:   h ← (1 − δ)·h + α·m/(γ·T)
+ * </pre>
+ *
+ * <p>γ is the learning rate, and T the number of steps between two moves plus a round trip. Both
+ * machines of an exchange apply opposite moves with the same T, so h sums to 0 over all learners
+ * and leaves the objective unchanged. The decay δ forgets what a lost reply leaves in that sum.
+ * Unlike in the papers, h corrects the step and not the gradient, so it works with any optimizer.
+ *
+ * <p>h is allocated with the first move, and is not saved: it is learned again within a few moves.
+ * Used by one thread.
+ */
+public final class DriftCorrection implements AutoCloseable {
+  /** α. */
+  private static double GAIN = Double.parseDouble(System.getProperty("x.gain", "0.5"));
+
+  /** δ. */
+  private static double DECAY = Double.parseDouble(System.getProperty("x.decay", "0.02"));
+
+  /** Lower bound on T. A move that undoes fewer steps is mostly gradient noise. */
+  private static double MIN_SPAN_STEPS = Double.parseDouble(System.getProperty("x.span", "32"));
+
+  /** Lower bound on the γ of a move, as a share of the initial learning rate. */
+  private static final double MIN_RATE_SHARE = 0.05;
+
+  private final int parameters;
+  private final int[] statistics;
+  private final double minLearningRate;
+
+  /** Null until the first move. */
+  private ParameterVector correction;
+
+  private boolean isZero = true;
+
+  /**
+   * @param statistics indices of running statistics, which have no gradient and get no correction;
+   *     not copied
+   */
+  public DriftCorrection(int parameters, int[] statistics, double initialLearningRate) {
+    this.parameters = parameters;
+    this.statistics = statistics;
+    minLearningRate = MIN_RATE_SHARE * initialLearningRate;
+  }
+
+  /**
+   * Learns from the move of the parameters from {@code offset} on.
+   *
+   * @param moveRate 1/T, in (0, 1]
+   * @param learningRate γ
+   */
+  public void onMove(int offset, ParameterView move, double moveRate, double learningRate) {
+    if (correction == null) {
+      correction = ParameterVector.allocate(parameters);
+      correction.fill(0);
+    }
+    isZero = false;
+    double rate = Math.min(moveRate, 1 / MIN_SPAN_STEPS);
+    Kernels.scale((float) (1 - DECAY * rate / moveRate), correction, offset, move.length());
+    float gain = (float) (GAIN * rate / Math.max(minLearningRate, learningRate));
+    Kernels.axpy(gain, move, correction, offset);
+    for (int index : statistics) {
+      correction.set(index, 0);
+    }
+  }
+
+  /** Adds γ·h to {@code point}, and returns whether there was any correction. */
+  public boolean apply(ParameterVector point, double learningRate) {
+    if (!isZero) {
+      Kernels.axpy((float) learningRate, correction, point);
+    }
+    return !isZero;
+  }
+
+  /** Sets h = 0, which restores its sum when all learners do so after one has come or gone. */
+  public void reset() {
+    if (!isZero) {
+      correction.fill(0);
+      isZero = true;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (correction != null) {
+      correction.close();
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package dev.starling.gossiprate;
+
+import dev.starling.gossiprate.NodeChoice.Bottleneck;
+import java.util.function.IntToDoubleFunction;
+
+/**
+ * Chooses the rate and the precision of the paired exchange between machines. Starling's own
+ * method.
+ *
+ * <p><b>Rates.</b> Pairs of learners on one machine get half of the staleness target S*, by {@link
+ * StalenessLaw}. The rest is for the way between N machines, where an exchange informs both sides,
+ * so the law asks for H(N−1)/(2·rest) exchanges per update. An integral controller corrects that
+ * rate by the measured staleness.
+ *
+ * <p><b>Limits.</b> A machine starts one exchange at a time, so a slow link carries fewer exchanges
+ * than asked for, and needs no estimate of its bandwidth. The learners go on, and the update length
+ * only reports the staleness that results. Both rates are lowered if gossip takes more than twice
+ * the CPU time of training. Learners are slowed down only for {@link
+ * ControlSettings#maxStaleness()}.
+ *
+ * <p>An exchange is symmetric, so nodes need not agree on anything. Used by one thread at a time.
+ */
+public final class ExchangeController implements NodeController {
+  private static final double NS_PER_SECOND = 1e9;
+
+  /** The first period is short, because nothing is known before it; the next ones double. */
+  private static final long FIRST_PERIOD_NS = 25_000_000;
+
+  private static final long PERIOD_NS = 200_000_000;
+
+  /** Weight of the latest period in the moving averages. */
+  private static final double SMOOTHING = 0.3;
+
+  private static final double LOCAL_SHARE = 0.5;
+  private static final double MIN_EFFORT = 0.5;
+  private static final double MAX_EFFORT = 4;
+  private static final double MAX_GOSSIP_PER_STEP_TIME = 2;
+
+  /** Factor on the lead per unit of the update length. */
+  private static final int LEAD_PER_LENGTH = 2;
+
+  /** Share by which a need must pass a whole number before the update length follows. */
+  private static final double HYSTERESIS = 0.15;
+
+  /** Share of the time with an exchange in progress above which the link limits the rate. */
+  private static final double SATURATED = 0.8;
+
+  /** That share below which 32 bits are tried, which take up to four times as long as 8. */
+  private static final double AMPLE = 0.15;
+
+  private static final int MIN_BITS = 8;
+
+  /** Models up to this size are never quantized, which would save little. */
+  private static final int SMALL_MODEL_BYTES = 4096;
+
+  private final ControlSettings settings;
+  private final double target;
+  private final IntToDoubleFunction modelBytes;
+  private final boolean choosesBits;
+  private final QuantizationCost quantization = new QuantizationCost();
+
+  private NodeChoice choice = NodeChoice.NONE;
+  private int[] neighbours;
+  private int machines;
+  private int hosted;
+
+  /** Share of a learner's peers that are on other machines. */
+  private double remotePairs;
+
+  private long periodNs = FIRST_PERIOD_NS;
+  private int bits;
+  private int cpuLength = 1;
+  private double effort = 1;
+
+  /** Time since the last period with a completed exchange began. */
+  private double unmeasuredSeconds = FIRST_PERIOD_NS / NS_PER_SECOND;
+
+  // Moving averages; rates are per second, and staleness is in configured updates.
+  private double updateRate = Double.NaN;
+  private double gossipTimeRatio = Double.NaN;
+  private double staleness = Double.NaN;
+  private double stalenessSeconds = Double.NaN;
+  private double exchangeSeconds = Double.NaN;
+  private double exchangeRate = Double.NaN;
+  private double linkBytesPerSecond = Double.NaN;
+  private double minRoundTripSeconds = Double.POSITIVE_INFINITY;
+
+  /**
+   * @param target S*, in updates
+   * @param modelBytes bytes of one model on the link, by bits per parameter
+   */
+  public ExchangeController(
+      ControlSettings settings, double target, IntToDoubleFunction modelBytes) {
+    this.settings = settings;
+    this.target = Math.min(target, settings.maxStaleness());
+    this.modelBytes = modelBytes;
+    choosesBits =
+        settings.choosesBits() && modelBytes.applyAsDouble(Float.SIZE) > SMALL_MODEL_BYTES;
+    bits = choosesBits ? MIN_BITS : Float.SIZE;
+  }
+
+  @Override
+  public NodeChoice choice() {
+    return choice;
+  }
+
+  @Override
+  public NodeChoice place(Placement placement, int machine, int hosted, int threads) {
+    this.hosted = hosted;
+    machines = placement.machines();
+    neighbours = machines < 2 || hosted == 0 ? null : placement.learnersOn(machine);
+    if (neighbours == null) {
+      choice = NodeChoice.NONE;
+    } else {
+      remotePairs = 1 - (neighbours.length - 1.0) / (placement.placed() - 1);
+      choice = choose();
+    }
+    return choice;
+  }
+
+  @Override
+  public boolean isDue(NodeMeasurements measured, long elapsedNs) {
+    return elapsedNs >= periodNs;
+  }
+
+  @Override
+  public NodeChoice decide(NodeMeasurements measured, long elapsedNs) {
+    // Without updates, as after the last one, the exchanges go on as they were.
+    if (neighbours != null && measured.updates > 0) {
+      observe(measured, elapsedNs / NS_PER_SECOND);
+      adapt(measured);
+      choice = choose();
+      periodNs = Math.min(PERIOD_NS, 2 * periodNs);
+    }
+    measured.clear();
+    return choice;
+  }
+
+  private void observe(NodeMeasurements measured, double seconds) {
+    updateRate = smooth(updateRate, (double) measured.updates / hosted / seconds);
+    linkBytesPerSecond = smooth(linkBytesPerSecond, measured.linkBytes / seconds);
+    exchangeRate = smooth(exchangeRate, measured.exchanges / seconds);
+    quantization.onEncoded(measured.encodedValues, measured.encodingNs);
+    if (measured.stepNs > 0) {
+      gossipTimeRatio =
+          smooth(gossipTimeRatio, (double) cpuLength * measured.gossipNs / measured.stepNs);
+    }
+    if (measured.exchanges > 0) {
+      exchangeSeconds =
+          smooth(exchangeSeconds, measured.exchangeNs / NS_PER_SECOND / measured.exchanges);
+      minRoundTripSeconds = Math.min(minRoundTripSeconds, measured.minRoundTripNs / NS_PER_SECOND);
+    }
+    unmeasuredSeconds += seconds;
+    if (measured.remote.count > 0) {
+      // The samples are between delegates, which an update must reach first.
+      double latest = localStaleness() + remotePairs * Math.max(0, measured.remote.staleness());
+      staleness = smooth(staleness, latest);
+      stalenessSeconds = staleness / updateRate;
+      unmeasuredSeconds = 0;
+    }
+  }
+
+  private void adapt(NodeMeasurements measured) {
+    double cpuNeed = gossipTimeRatio / MAX_GOSSIP_PER_STEP_TIME;
+    if (cpuNeed > cpuLength * (1 + HYSTERESIS) || cpuNeed < (cpuLength - 1) * (1 - HYSTERESIS)) {
+      cpuLength = lengthFor(Math.min(cpuNeed, settings.maxStaleness() / target));
+    }
+    if (measured.remote.count > 0) {
+      double error = staleness / (cpuLength * target);
+      effort = Math.max(MIN_EFFORT, Math.min(MAX_EFFORT, effort * (1 + SMOOTHING * (error - 1))));
+    }
+    if (choosesBits && measured.exchanges > 0) {
+      double load = exchangeRate * exchangeSeconds;
+      double nsPerByte = NS_PER_SECOND * exchangeSeconds / modelBytes.applyAsDouble(bits);
+      if (!quantization.savesTime(nsPerByte) || load < AMPLE) {
+        bits = Float.SIZE;
+      } else if (load > SATURATED) {
+        bits = MIN_BITS;
+      }
+    }
+  }
+
+  private NodeChoice choose() {
+    int length = Math.max(cpuLength, isBehind() ? lengthFor(staleness / target) : 1);
+    double seconds = Double.isNaN(stalenessSeconds) ? unmeasuredSeconds : stalenessSeconds;
+    double maxRate = settings.maxStaleness() / Math.max(seconds, 1 / NS_PER_SECOND);
+    GossipPlan plan =
+        new GossipPlan(
+            length,
+            LEAD_PER_LENGTH * cpuLength,
+            neighbours.length < 2
+                ? 0
+                : StalenessLaw.harmonic(neighbours.length - 1) / localStaleness(),
+            0,
+            1,
+            maxRate,
+            neighbours);
+    double rest =
+        (cpuLength * target - Math.min(localStaleness(), LOCAL_SHARE * cpuLength * target))
+            / remotePairs;
+    double perUpdate = effort * StalenessLaw.harmonic(machines - 1) / (2 * rest);
+    // Until the learners' speed is known, exchanges follow each other as fast as the link allows.
+    double perSecond =
+        Double.isNaN(updateRate) ? NS_PER_SECOND / FIRST_PERIOD_NS * 40 : perUpdate * updateRate;
+    if (Boolean.getBoolean("x.trace") && neighbours[0] == 0)
+      System.err.printf(
+          "len %d cpu %d effort %.2f S %.2f load %.2f bits %d rate %.0f exch %.1f link %.0f%n",
+          length,
+          cpuLength,
+          effort,
+          staleness,
+          exchangeRate * exchangeSeconds,
+          bits,
+          updateRate,
+          exchangeRate,
+          linkBytesPerSecond);
+    return new NodeChoice(
+        plan,
+        bits,
+        perSecond,
+        NodeChoice.NONE.demand(),
+        bottleneck(length),
+        updateRate > SATURATED * maxRate,
+        length > cpuLength ? linkBytesPerSecond : Double.POSITIVE_INFINITY,
+        target);
+  }
+
+  /** Returns whether more exchanges cannot bring the staleness down to its target. */
+  private boolean isBehind() {
+    return effort == MAX_EFFORT || exchangeRate * exchangeSeconds > SATURATED;
+  }
+
+  /** Returns the staleness that local pushes aim at, in configured updates. */
+  private double localStaleness() {
+    if (neighbours.length < 2) {
+      return 0;
+    }
+    // Behind a slow link, a machine gossips as it would alone.
+    boolean isLinkBound = choice.plan().updateLength() > cpuLength;
+    return cpuLength * target * (isLinkBound ? 1 : LOCAL_SHARE);
+  }
+
+  private Bottleneck bottleneck(int length) {
+    if (length == cpuLength) {
+      return cpuLength > 1 ? Bottleneck.CPU : Bottleneck.NONE;
+    }
+    return 2 * minRoundTripSeconds > exchangeSeconds ? Bottleneck.LATENCY : Bottleneck.BANDWIDTH;
+  }
+
+  private static int lengthFor(double need) {
+    return (int) Math.max(1, Math.round(need));
+  }
+
+  private static double smooth(double mean, double latest) {
+    return Double.isNaN(mean) ? latest : mean + SMOOTHING * (latest - mean);
+  }
+}

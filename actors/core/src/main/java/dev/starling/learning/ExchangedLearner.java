@@ -1,0 +1,49 @@
+package dev.starling.learning;
+
+import dev.starling.algorithm.AdamOptimizer;
+import dev.starling.learning.exchange.ExchangedModel;
+import dev.starling.learning.message.LearnerCounters;
+import dev.starling.learning.mixing.DivergenceGuard;
+import dev.starling.params.ParameterVector;
+import dev.starling.version.VersionVector;
+
+/** A learner as the delegate of its machine. Used by the learner's thread. */
+record ExchangedLearner(Learner learner, LearnerParts parts) implements ExchangedModel {
+  @Override
+  public ParameterVector parameters() {
+    return parts.theta();
+  }
+
+  @Override
+  public VersionVector versions() {
+    return parts.versions();
+  }
+
+  @Override
+  public DivergenceGuard guard() {
+    return parts.guard();
+  }
+
+  @Override
+  public LearnerCounters counters() {
+    return parts.counters();
+  }
+
+  @Override
+  public boolean canExchange(long nowNs) {
+    return learner.state().isActive() && !parts.silence().isActive(nowNs);
+  }
+
+  @Override
+  public boolean needsModel(long nowNs) {
+    LearnerState state = learner.state();
+    return state == LearnerState.AWAITING_MODEL
+        || state == LearnerState.QUARANTINED
+        || (state.isActive() && parts.silence().isActive(nowNs));
+  }
+
+  @Override
+  public AdamOptimizer sharedAdam() {
+    return parts.sharedAdam();
+  }
+}

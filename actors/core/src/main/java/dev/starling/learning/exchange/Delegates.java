@@ -1,0 +1,70 @@
+package dev.starling.learning.exchange;
+
+import dev.starling.gossiprate.Placement;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.IntArrayList;
+
+/**
+ * The <em>delegates</em> of a run: on each machine, the live learner with the lowest id, which
+ * exchanges for the whole machine. Immutable.
+ */
+public final class Delegates {
+  private final Placement placement;
+
+  /** In ascending order. */
+  private final int[] delegates;
+
+  /** The live learners of each delegate's machine, by the machine's id. */
+  private final Int2IntHashMap sizes = new Int2IntHashMap(0);
+
+  /**
+   * @param learners n
+   * @param isLive by learner id
+   */
+  public Delegates(Placement placement, int learners, IntPredicate isLive) {
+    this.placement = placement;
+    IntArrayList lowest = new IntArrayList();
+    for (int learner = 0; learner < learners; learner++) {
+      int machine = placement.machineOf(learner);
+      if (machine != Placement.NOWHERE && isLive.test(learner)) {
+        if (sizes.put(machine, sizes.get(machine) + 1) == 0) {
+          lowest.addInt(learner);
+        }
+      }
+    }
+    delegates = lowest.toIntArray();
+  }
+
+  /** Returns the number of machines with a live learner. */
+  public int count() {
+    return delegates.length;
+  }
+
+  /** Returns the delegate of a rank from 0 to {@link #count} − 1. */
+  public int at(int rank) {
+    return delegates[rank];
+  }
+
+  /** Returns a learner's rank among the delegates; negative if it is none. */
+  public int rankOf(int learner) {
+    return Arrays.binarySearch(delegates, learner);
+  }
+
+  /** Returns whether both learners are known to be on different machines. */
+  boolean areApart(int learner, int other) {
+    int machine = placement.machineOf(other);
+    return machine != Placement.NOWHERE && machine != placement.machineOf(learner);
+  }
+
+  /**
+   * Returns the factor on a move at the machine of {@code learner}, which is 1 between machines of
+   * equal size. The smaller machine moves further, so that the sum over all learners is conserved.
+   */
+  float moveFactor(int learner, int peer) {
+    float own = Math.max(1, sizes.get(placement.machineOf(learner)));
+    float other = Math.max(1, sizes.get(placement.machineOf(peer)));
+    return 2 * other / (own + other);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.starling.learning.exchange;
+
+import dev.starling.algorithm.compress.SliceQuantizer;
+import dev.starling.gossiprate.NodeMeasurements;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.LearnerCounter;
+import dev.starling.params.Kernels;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+
+/**
+ * The state and the operations that both roles of a {@link MachineExchange} share: the placement,
+ * the quantizer with its scratch memory, and the application of a move. Used by one thread.
+ */
+final class ExchangeContext implements AutoCloseable {
+  /** Most values in a frame; the largest packet holds fewer. */
+  static final int MAX_SLICE = 1 << 16;
+
+  /** Slices per model, so that a reply can leave while the rest of the request arrives. */
+  private static int SLICES = Integer.getInteger("x.slices", 8);
+
+  /** Below this many values, the headers of a frame would add more than a twentieth. */
+  private static int MIN_SLICE = Integer.getInteger("x.minslice", 2048);
+
+  /** Weight of the latest exchange in the moving averages. */
+  private static final double SMOOTHING = 0.2;
+
+  final ExchangedModel model;
+  final ExchangeHost host;
+  final NodeMeasurements measured;
+  final ExchangeFrame frame = new ExchangeFrame();
+  final int parameters;
+  final int id;
+
+  /** The values of one slice. */
+  final ParameterVector values;
+
+  /** Null until the host knows the placement. */
+  Delegates delegates;
+
+  int bits = Float.SIZE;
+
+  private final SliceQuantizer quantizer = new SliceQuantizer();
+  private final ParameterVector encoded;
+  private final ParameterView words = new ParameterView();
+  private final ParameterView slice = new ParameterView();
+  private final int sliceValues;
+  private long stepsAtLastMove;
+  private double intervalSteps;
+  private double roundTripSteps;
+
+  ExchangeContext(ExchangedModel model, ExchangeHost host, NodeMeasurements measured) {
+    this.model = model;
+    this.host = host;
+    this.measured = measured;
+    id = model.versions().owner();
+    parameters = model.parameters().length();
+    sliceValues = Math.min(MAX_SLICE, Math.max(MIN_SLICE, (parameters + SLICES - 1) / SLICES));
+    values = ParameterVector.allocate(Math.min(parameters, MAX_SLICE));
+    encoded = ParameterVector.allocate(SliceQuantizer.words(values.length(), Float.SIZE) + 1);
+    stepsAtLastMove = steps();
+  }
+
+  long steps() {
+    return model.counters().get(LearnerCounter.STEPS);
+  }
+
+  void count(LearnerCounter counter) {
+    model.counters().increment(counter);
+  }
+
+  int sliceValues() {
+    return sliceValues;
+  }
+
+  /** Returns the most values of a slice whose frame has a payload of {@code maxBytes}. */
+  int capacity(int maxBytes) {
+    return Math.min(sliceValues, SliceQuantizer.capacity(maxBytes / Float.BYTES, bits));
+  }
+
+  /** Returns a view of some values, valid until the next call. */
+  ParameterView view(ParameterVector vector, int offset, int count) {
+    return slice.wrap(vector, offset, count);
+  }
+
+  /** Quantizes a slice; the result is valid until the next call. */
+  ParameterView encode(ParameterVector vector, int offset, int count) {
+    long startNs = host.cpuNs();
+    words.wrap(encoded, 0, SliceQuantizer.words(count, bits));
+    quantizer.encode(vector, offset, count, bits, words);
+    if (bits < Float.SIZE) {
+      measured.addEncoded(count, host.cpuNs() - startNs);
+    }
+    return words;
+  }
+
+  /**
+   * Decodes a slice into {@link #values}.
+   *
+   * @param similar a model that is close to the encoded one; null for none
+   * @return whether the values are finite and within the model's bound
+   */
+  boolean decode(ParameterView from, ParameterVector similar, int offset) {
+    quantizer.decode(from, similar, offset, values);
+    return model.guard().isSane(view(values, 0, SliceQuantizer.count(from)));
+  }
+
+  /** Returns 1/T, where T is the number of steps between two moves plus a round trip. */
+  double moveRate() {
+    return 1 / Math.max(1, Math.max(intervalSteps, steps() - stepsAtLastMove) + roundTripSteps);
+  }
+
+  void onRoundTrip(long steps) {
+    roundTripSteps += (roundTripSteps == 0 ? 1 : SMOOTHING) * (steps - roundTripSteps);
+  }
+
+  /**
+   * Applies the move in {@link #values} to this machine's learners.
+   *
+   * @param sign 1 at the responder, −1 at the initiator
+   */
+  void applyMove(IncomingSlices from, int offset, int count, int sign, double moveRate) {
+    Kernels.scale(sign * delegates.moveFactor(id, from.peer), values, 0, count);
+    host.deliver(aim(from, moveRate).carry(FrameKind.MOVE, offset, view(values, 0, count)));
+  }
+
+  /** Hands the peer's versions to this machine's learners, once every parameter has moved. */
+  void complete(IncomingSlices from) {
+    long steps = steps();
+    intervalSteps +=
+        (intervalSteps == 0 ? 1 : SMOOTHING) * (steps - stepsAtLastMove - intervalSteps);
+    stepsAtLastMove = steps;
+    long[] versions = from.metadata.versions();
+    host.deliver(aim(from, 0).carry(FrameKind.MOVE_VERSIONS, versions, 0, versions.length));
+  }
+
+  /** Returns the frame, with the header of {@code from} as this machine's learners see it. */
+  ExchangeFrame aim(IncomingSlices from, double moveRate) {
+    return frame.aim(from.peer, id, from.sequence, from.metadata.sourceVersion(), moveRate);
+  }
+
+  /** Counts a request or reply whose last frame was sent. */
+  void onSent(int peer) {
+    count(LearnerCounter.PUSHES_SENT);
+    host.onSent(peer);
+  }
+
+  @Override
+  public void close() {
+    values.close();
+    encoded.close();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.starling.learning.exchange;
+
+import dev.starling.learning.message.FrameKind;
+import dev.starling.learning.message.FrameView;
+import dev.starling.params.ParameterView;
+
+/**
+ * A frame that a {@link MachineExchange} hands to its host. The payload is borrowed, and the object
+ * is reused for each frame. Used by one thread.
+ */
+public final class ExchangeFrame implements FrameView {
+  private FrameKind kind;
+  private int source;
+  private int target;
+  private long sequence;
+  private long sourceVersion;
+  private double moveRate;
+  private int offset;
+  private int length;
+  private long[] versions;
+  private ParameterView parameters;
+
+  /**
+   * Sets the header.
+   *
+   * @param moveRate see {@link FrameKind#EXCHANGE_PARAMETERS}; 0 for other kinds
+   */
+  public ExchangeFrame aim(
+      int source, int target, long sequence, long sourceVersion, double moveRate) {
+    this.source = source;
+    this.target = target;
+    this.sequence = sequence;
+    this.sourceVersion = sourceVersion;
+    this.moveRate = moveRate;
+    return this;
+  }
+
+  /** Copies the header of another frame. */
+  public ExchangeFrame aimLike(FrameView other) {
+    return aim(
+        other.source(),
+        other.target(),
+        other.pushSequence(),
+        other.sourceVersion(),
+        other.capacityIntegral());
+  }
+
+  public ExchangeFrame to(int learner) {
+    target = learner;
+    return this;
+  }
+
+  /** Carries {@code count} of a whole vector's columns, from {@code column} on. */
+  public ExchangeFrame carry(FrameKind kind, long[] all, int column, int count) {
+    this.kind = kind;
+    versions = all;
+    offset = column;
+    length = count;
+    return this;
+  }
+
+  /** Carries values, or the words that encode them, for the parameters from {@code first} on. */
+  public ExchangeFrame carry(FrameKind kind, int first, ParameterView values) {
+    this.kind = kind;
+    parameters = values;
+    offset = first;
+    length = values.length();
+    return this;
+  }
+
+  /** Returns the whole vector of a frame of versions. */
+  public long[] allVersions() {
+    return versions;
+  }
+
+  /** Returns a session that no stream has. */
+  @Override
+  public int session() {
+    return 0;
+  }
+
+  @Override
+  public FrameKind kind() {
+    return kind;
+  }
+
+  @Override
+  public int source() {
+    return source;
+  }
+
+  @Override
+  public int target() {
+    return target;
+  }
+
+  @Override
+  public long pushSequence() {
+    return sequence;
+  }
+
+  @Override
+  public long sourceVersion() {
+    return sourceVersion;
+  }
+
+  @Override
+  public double capacityIntegral() {
+    return moveRate;
+  }
+
+  @Override
+  public boolean carriesVersions() {
+    return kind.payload() == FrameKind.Payload.VERSIONS;
+  }
+
+  @Override
+  public int offset() {
+    return offset;
+  }
+
+  @Override
+  public int length() {
+    return length;
+  }
+
+  @Override
+  public long version(int index) {
+    return versions[offset + index];
+  }
+
+  @Override
+  public ParameterView parameters() {
+    return parameters;
+  }
+}

@@ -1,0 +1,295 @@
+package dev.starling.sim;
+
+import dev.starling.learning.DeadlineQueue;
+import dev.starling.learning.LearnerState;
+import dev.starling.learning.exchange.Delegates;
+import dev.starling.learning.exchange.ExchangeFrame;
+import dev.starling.learning.exchange.ExchangeHost;
+import dev.starling.learning.exchange.MachineExchange;
+import dev.starling.learning.message.FrameKind;
+import dev.starling.measure.LaneCounter;
+import dev.starling.measure.LinkLog;
+import dev.starling.params.ParameterVector;
+import dev.starling.params.ParameterView;
+import dev.starling.random.RandomStream;
+import dev.starling.wire.FrameWriter;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import org.agrona.UnsafeApi;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Hosts the {@link MachineExchange}s of a simulation: carries their frames over the machines' links
+ * in order, and hands moves to all learners of a machine. A paused machine neither reads nor sends.
+ * Used by one thread.
+ */
+final class MachineExchanges implements AutoCloseable {
+  /** Aeron's header and the mean padding. */
+  private static final int FRAME_OVERHEAD_BYTES = 48;
+
+  private final Machines machines;
+  private final VirtualSlot[] slots;
+  private final LinkLog links;
+  private final Bursts bursts;
+  private final long seed;
+  private final PushFaults[] faults;
+  private final Endpoint[] endpoints;
+  private final DeadlineQueue polls;
+  private final PriorityQueue<Flight> flights =
+      new PriorityQueue<>(
+          Comparator.<Flight>comparingLong(flight -> flight.arrivalNs)
+              .thenComparingLong(flight -> flight.order));
+  private final ArrayDeque<Flight> idle = new ArrayDeque<>();
+  private final NetworkAccumulator counts;
+  private Delegates delegates;
+  private long sent;
+  private long nowNs;
+
+  /**
+   * @param faults by source
+   * @param counts of the network
+   */
+  MachineExchanges(
+      Machines machines,
+      VirtualSlot[] slots,
+      LinkLog links,
+      Bursts bursts,
+      long seed,
+      PushFaults[] faults,
+      NetworkAccumulator counts) {
+    this.machines = machines;
+    this.slots = slots;
+    this.links = links;
+    this.bursts = bursts;
+    this.seed = seed;
+    this.faults = faults;
+    this.counts = counts;
+    endpoints = new Endpoint[slots.length];
+    polls = new DeadlineQueue(slots.length);
+  }
+
+  /** Chooses the delegates among the learners that are believed to be live. */
+  void place(BitSet known, long timeNs) {
+    delegates = new Delegates(machines.placement(), slots.length, known::get);
+    for (int learner = 0; learner < slots.length; learner++) {
+      follow(learner, timeNs);
+    }
+  }
+
+  /** Passes the choice of a learner's machine on, if the learner takes part in exchanges. */
+  void follow(int learner, long timeNs) {
+    if (delegates != null
+        && !slots[learner].isAbsent()
+        && (endpoints[learner] != null || delegates.rankOf(learner) >= 0)) {
+      endpointOf(learner).exchange.follow(delegates, machines.of(learner).choice, timeNs);
+      pollAt(learner, timeNs);
+    }
+  }
+
+  /** Returns the time of the next event; {@link Long#MAX_VALUE} if there is none. */
+  long nextNs() {
+    return Math.min(
+        polls.nextDeadlineNs(), flights.isEmpty() ? Long.MAX_VALUE : flights.peek().arrivalNs);
+  }
+
+  /** Processes the next event; at one instant, arrivals precede polls. */
+  void advance(long timeNs) {
+    nowNs = timeNs;
+    if (!flights.isEmpty() && flights.peek().arrivalNs <= polls.nextDeadlineNs()) {
+      Flight flight = flights.poll();
+      arrive(flight.frame);
+      idle.push(flight);
+      return;
+    }
+    int learner = polls.poll();
+    MachineExchange exchange = endpoints[learner].exchange;
+    exchange.poll(nowNs);
+    // A learner that cannot exchange has a deadline in the past, and is polled again by follow().
+    long dueNs = exchange.deadlineNs() > nowNs ? exchange.deadlineNs() : Long.MAX_VALUE;
+    if (exchange.isBlocked()) {
+      dueNs = Math.min(dueNs, machines.of(learner).roomNs(nowNs));
+    }
+    if (dueNs < Long.MAX_VALUE) {
+      pollAt(learner, dueNs);
+    }
+  }
+
+  /** Ends the exchange of a learner that departs or stops. */
+  void silence(int learner) {
+    polls.clear(learner);
+    if (endpoints[learner] != null) {
+      endpoints[learner].exchange.close();
+      endpoints[learner] = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    for (int learner = 0; learner < slots.length; learner++) {
+      silence(learner);
+    }
+    idle.addAll(flights);
+    flights.clear();
+    idle.forEach(Flight::close);
+    idle.clear();
+  }
+
+  private void pollAt(int learner, long timeNs) {
+    polls.set(learner, bursts.runsAtNs(learner, slots.length, timeNs));
+  }
+
+  private void arrive(ExchangeFrame frame) {
+    VirtualSlot target = slots[frame.target()];
+    if (target.isAbsent()) {
+      counts.framesAbsent++;
+    } else if (!MachineExchange.handles(frame.kind())) {
+      machines.deliver(frame, target, nowNs);
+    } else if (target.learner().state() != LearnerState.STOPPED) {
+      endpointOf(target.id()).exchange.onFrame(frame, nowNs);
+      follow(target.id(), nowNs);
+    }
+  }
+
+  private Endpoint endpointOf(int learner) {
+    if (endpoints[learner] == null) {
+      endpoints[learner] = new Endpoint(learner);
+    }
+    return endpoints[learner];
+  }
+
+  /** The host of one learner's exchange. */
+  private final class Endpoint implements ExchangeHost {
+    private final int id;
+    private final Machine machine;
+    private final MachineExchange exchange;
+
+    /** The peers to which the request, or the reply, in progress is lost. */
+    private final BitSet[] lostTo = {new BitSet(), new BitSet()};
+
+    private final Long2LongHashMap lastArrivalNsTo = new Long2LongHashMap(-1);
+
+    /** The latency that {@code network.latency} adds to the latest message. */
+    private long extraLatencyNs;
+
+    Endpoint(int id) {
+      this.id = id;
+      machine = machines.of(id);
+      long stream = (long) slots[id].incarnation() << Integer.SIZE | id;
+      exchange =
+          new MachineExchange(
+              slots[id].learner().exchanged(),
+              this,
+              machine.measured,
+              RandomStream.named(seed, "exchange", stream));
+    }
+
+    @Override
+    public int maxPayloadBytes(int peer) {
+      return machine.roomNs(nowNs) > nowNs ? FULL : machines.maxPayloadBytes();
+    }
+
+    @Override
+    public boolean send(ExchangeFrame frame) {
+      long bytes =
+          machines.chargeFrame(frame, FrameWriter.headerBytes() + FRAME_OVERHEAD_BYTES, nowNs);
+      counts.bytes += bytes;
+      long leftNs = machine.transmit(bytes, nowNs);
+      if (isLost(frame)) {
+        counts.framesFaulty++;
+        return true;
+      }
+      long dueNs = leftNs + machines.latencyNs(id, frame.target());
+      if (frame.carriesVersions() && frame.offset() == 0) {
+        extraLatencyNs = faults[id].latencyNs();
+      }
+      dueNs += extraLatencyNs;
+      Flight flight = idle.isEmpty() ? new Flight() : idle.pop();
+      flight.capture(frame);
+      // The transport keeps the frames to a peer in order.
+      dueNs = Math.max(dueNs, lastArrivalNsTo.get(frame.target()));
+      lastArrivalNsTo.put(frame.target(), dueNs);
+      flight.arrivalNs = bursts.runsAtNs(frame.target(), slots.length, dueNs);
+      flight.order = sent++;
+      flights.add(flight);
+      return true;
+    }
+
+    private boolean isLost(ExchangeFrame frame) {
+      FrameKind kind = frame.kind();
+      BitSet lost =
+          lostTo[kind == FrameKind.REPLY_VERSIONS || kind == FrameKind.REPLY_MOVE ? 1 : 0];
+      if (frame.carriesVersions() && frame.offset() == 0) {
+        lost.set(frame.target(), faults[id].losesPush());
+      }
+      return lost.get(frame.target()) || faults[id].losesFrame(id, frame.target(), nowNs);
+    }
+
+    @Override
+    public void onSent(int peer) {
+      machines.counters().add(LaneCounter.PUSHES_REMOTE, 1);
+      links.onSent(id, peer);
+    }
+
+    @Override
+    public void deliver(ExchangeFrame frame) {
+      for (int learner : machine.learners) {
+        if (!slots[learner].isAbsent()) {
+          if (frame.carriesVersions() && learner != id) {
+            machines.counters().add(LaneCounter.PUSHES_FANNED_OUT, 1);
+            links.onSent(frame.source(), learner);
+          }
+          machines.deliver(frame.to(learner), slots[learner], nowNs);
+        }
+      }
+    }
+
+    @Override
+    public void deliverToOwn(ExchangeFrame frame) {
+      machines.deliver(frame, slots[id], nowNs);
+    }
+
+    @Override
+    public long cpuNs() {
+      return 0;
+    }
+  }
+
+  /** A copy of a frame on its way. */
+  private static final class Flight implements AutoCloseable {
+    private final ExchangeFrame frame = new ExchangeFrame();
+    private final ParameterView view = new ParameterView();
+    private long[] versions = {};
+    private ParameterVector words;
+    private long arrivalNs;
+    private long order;
+
+    void capture(ExchangeFrame leaving) {
+      frame.aimLike(leaving);
+      int length = leaving.length();
+      if (leaving.carriesVersions()) {
+        if (versions.length < leaving.offset() + length) {
+          versions = new long[leaving.offset() + length];
+        }
+        leaving.copyVersions(versions, leaving.offset());
+        frame.carry(leaving.kind(), versions, leaving.offset(), length);
+        return;
+      }
+      if (words == null || words.length() < length) {
+        close();
+        words = ParameterVector.allocate(length);
+      }
+      UnsafeApi.copyMemory(
+          leaving.parameters().address(), words.address(), (long) length * Float.BYTES);
+      frame.carry(leaving.kind(), leaving.offset(), view.wrap(words, 0, length));
+    }
+
+    @Override
+    public void close() {
+      if (words != null) {
+        words.close();
+      }
+    }
+  }
+}
